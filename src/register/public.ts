@@ -1,4 +1,5 @@
 export { countryName } from '#kit/base/countries.ts';
+export { plainText } from '#kit/base/text.ts';
 export { readWebsite } from '#kit/base/web-address.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
@@ -100,7 +101,6 @@ export { placeText } from './core/country.rules.ts';
 export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
-export { plainText } from './core/plain-text.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,

@@ -11,10 +11,6 @@ const exceptions = {
   'funding/model/receipt.rules.ts': 'asks how many decimals a currency has',
   'kit/tables/rewritten.ts': 'lists what a spreadsheet may have made of a cell',
   'label/model/expert-names.rules.ts': 'masks names and keeps the other accents',
-  'register/core/plain-text.rules.ts': 'must agree with register.plain in the database',
-  'reports/content/measure.component.ts': 'prints a day without its year',
-  'sirene/core/fold-name.rules.ts': 'makes stored search terms',
-  'sirene/matching/readings.rules.ts': 'must agree with those terms',
   'site/core/settings.rules.ts': 'takes the day in another time zone',
 };
 

@@ -1,4 +1,5 @@
 // Exact arithmetic on decimal strings such as "-12.50".
+import { decimalText, scaled, scaleOf } from '#kit/base/decimal.ts';
 
 export function isDecimal(value: unknown): value is string {
   return typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value);
@@ -25,11 +26,7 @@ export function distanceBetween(a: string, b: string): string {
 
 /** `units` times ten to the power of minus `scale`, without trailing zeros. */
 export function decimalOf(units: bigint, scale: number): string {
-  const digits = (units < 0n ? -units : units).toString().padStart(scale + 1, '0');
-  const point = digits.length - scale;
-  let end = digits.length;
-  while (end > point && digits[end - 1] === '0') end -= 1;
-  return `${units < 0n ? '-' : ''}${digits.slice(0, point)}${end > point ? `.${digits.slice(point, end)}` : ''}`;
+  return decimalText({ digits: String(units), scale });
 }
 
 const quotientScale = 20;
@@ -43,13 +40,4 @@ export function quotient(numerator: bigint, denominator: bigint): string {
   const remainder = shifted % denominator;
   const last = remainder < 0n ? -1n : BigInt(remainder > 0n);
   return decimalOf((shifted / denominator) * 10n + last, quotientScale + 1);
-}
-
-function scaleOf(text: string): number {
-  const point = text.indexOf('.');
-  return point < 0 ? 0 : text.length - point - 1;
-}
-
-function scaled(text: string, scale: number): bigint {
-  return BigInt(text.replace('.', '') + '0'.repeat(scale - scaleOf(text)));
 }

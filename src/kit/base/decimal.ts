@@ -40,6 +40,25 @@ export function decimalText({ digits, scale }: Decimal): string {
   return (/^-0*[1-9]/.test(digits) ? '-' : '') + padded.slice(0, point) + (decimals && `.${decimals}`);
 }
 
+/** How many decimals a text such as "-12.50" has. */
+export function scaleOf(text: string): number {
+  const point = text.indexOf('.');
+  return point < 0 ? 0 : text.length - point - 1;
+}
+
+/** That text times ten to the power of `scale`. Further decimals are dropped. */
+export function scaled(text: string, scale: number): bigint {
+  const [whole = '', fraction = ''] = text.split('.');
+  return BigInt(whole + fraction.padEnd(scale, '0').slice(0, scale));
+}
+
+/** The reverse, with every decimal kept. */
+export function fixedText(units: bigint, scale: number): `${number}` {
+  const digits = String(units < 0n ? -units : units).padStart(scale + 1, '0');
+  const text = scale === 0 ? digits : `${digits.slice(0, -scale)}.${digits.slice(-scale)}`;
+  return `${units < 0n ? '-' : ''}${text}` as `${number}`;
+}
+
 /** In hundredths; null if it is finer. */
 export function hundredthsOf({ digits, scale }: Decimal): bigint | null {
   const [all, divisor] = [BigInt(digits) * 100n, 10n ** BigInt(scale)];

@@ -1,3 +1,4 @@
+import { fixedText } from './decimal.ts';
 import type { Lang } from './i18n.ts';
 import { formatDecimal, formatNumber } from './numbers.ts';
 import { type NumberNotation, parseNumber } from './parse-number.ts';
@@ -40,8 +41,7 @@ export function hundredthsText(amount: Cents | number | null): string {
 
 /** Euros with a point and two decimals, as files write them: « -0.05 ». */
 export function decimalEuros(amount: Cents): `${number}` {
-  const digits = String(amount < 0n ? -amount : amount).padStart(3, '0');
-  return `${amount < 0n ? '-' : ''}${digits.slice(0, -2)}.${digits.slice(-2)}` as `${number}`;
+  return fixedText(amount, 2);
 }
 
 export function sumCents(amounts: readonly Cents[]): Cents {

@@ -1,6 +1,7 @@
 // What a name says about which organisation it is.
+
+import { plainText } from '#kit/base/text.ts';
 import { nameForm, wordClass } from '#sirene/public.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 
 /** How names are compared: without accents, case, legal form nor spaces; « Fit Lab » is « Fitlab ». */
 export function nameKey(name: string): string {

@@ -1,8 +1,8 @@
 import { present } from '#kit/base/result.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
+import { plainText } from '#kit/base/text.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { identityReasons, type MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { emailWebsiteKey, websiteKey } from './domains.rules.ts';

@@ -1,5 +1,5 @@
+import { plainText } from '#kit/base/text.ts';
 import { communeKey, departmentOfPostcode, foldDistrict } from '#sirene/public.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { type Commune, communeNames, frenchCommunes } from '../places/communes.rules.ts';
 import { findTerritory } from '../places/territory-codes.rules.ts';

@@ -1,8 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { slugWords } from '#kit/base/slug-of.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { PlainProperty } from './plain-fields.rules.ts';
-import { plainText } from './plain-text.rules.ts';
 import type { Domain, Kind, Layer, RelationType } from './vocabulary.rules.ts';
 
 /** How well a fact is known: read in the source, read in the press or a third party, inferred, not established. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { plainText } from '#kit/base/text.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
-import { plainText } from './plain-text.rules.ts';
 
 onEmpty('the database and the program make a text plain in the same way', async ({ ctx }) => {
   const texts = [

@@ -1,3 +1,4 @@
+import { fixedText, scaled, scaleOf } from '#kit/base/decimal.ts';
 import { sumRaw } from '../figures/totals.rules.ts';
 import { type FigureKind, type Indicator, lastWholeYear } from '../model/indicator.rules.ts';
 import type { PerimeterKind } from './request.rules.ts';
@@ -94,20 +95,8 @@ function share({ known, of }: Known): number {
 
 /** Exact, whatever the decimals: « 0.3 » less « 0.1 » is « 0.2 ». */
 export function minus(a: string, b: string): string {
-  const scale = Math.max(decimals(a), decimals(b));
-  const difference = scaled(a, scale) - scaled(b, scale);
-  const digits = String(difference < 0n ? -difference : difference).padStart(scale + 1, '0');
-  const whole = scale === 0 ? digits : `${digits.slice(0, -scale)}.${digits.slice(-scale)}`;
-  return `${difference < 0n ? '-' : ''}${whole}`;
-}
-
-function decimals(text: string): number {
-  return text.split('.')[1]?.length ?? 0;
-}
-
-function scaled(text: string, scale: number): bigint {
-  const [whole = '0', part = ''] = text.split('.');
-  return BigInt(whole.replace(/^-/, '') + part.padEnd(scale, '0')) * (text.startsWith('-') ? -1n : 1n);
+  const scale = Math.max(scaleOf(a), scaleOf(b));
+  return fixedText(scaled(a, scale) - scaled(b, scale), scale);
 }
 
 /** One thing on both sides: a count of the register, or an indicator. */

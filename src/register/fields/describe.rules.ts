@@ -2,6 +2,7 @@ import { type ChoiceColour, colourByRank } from '#kit/base/colours.ts';
 import { countryName } from '#kit/base/countries.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { plainText } from '#kit/base/text.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import {
   type Field as BaseField,
@@ -11,7 +12,6 @@ import {
   valueList,
 } from '#kit/fields/field.ts';
 import { countingChoices, countingKey, countingLabel } from '../core/counting.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';

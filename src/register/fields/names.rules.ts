@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import type { OwnChoice } from './field.rules.ts';
 

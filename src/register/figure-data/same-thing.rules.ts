@@ -1,8 +1,8 @@
 // When two reports say the same thing, and how to find such a report without comparing every pair.
 
 import type { Cents } from '#kit/base/money.ts';
+import { plainText } from '#kit/base/text.ts';
 import { addDays, lastDay } from '#kit/dates/calendar.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { sourceKey } from '../model/actor-fields.rules.ts';
 import { type FactContent, isYearTotal, measures } from './fact.rules.ts';
 

@@ -1,7 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
+import { plainText } from '#kit/base/text.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { readBracket } from '../figure-data/bracket.rules.ts';
 import type { FigureContent } from '../model/figure.rules.ts';

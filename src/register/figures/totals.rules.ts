@@ -1,3 +1,4 @@
+import { decimalText, scaled } from '#kit/base/decimal.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount, formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -102,16 +103,12 @@ const decimals = 6;
 /** Cents, or millionths of a unit; null for words and reasons. */
 function quantityOf(content: FigureContent): bigint | null {
   if (content.is === 'money') return content.cents;
-  if (content.is !== 'number') return null;
-  const [whole = '', fraction = ''] = content.number.split('.');
-  return BigInt(whole + fraction.padEnd(decimals, '0'));
+  return content.is === 'number' ? scaled(content.number, decimals) : null;
 }
 
 /** A sum of quantities, as `FigureTotal.sum` holds it. */
 export function sumText(sum: bigint, measure: Indicator['measure']): string {
-  if (measure === 'money') return String(sum);
-  const digits = String(sum < 0n ? -sum : sum).padStart(decimals + 1, '0');
-  return `${sum < 0n ? '-' : ''}${plainNumber(`${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`)}`;
+  return decimalText({ digits: String(sum), scale: measure === 'money' ? 0 : decimals });
 }
 
 /** What one actor brings to a year's total; null when nothing of it is a number or an amount in euros. */

@@ -3,12 +3,11 @@ import { parseBoolean } from '#kit/base/boolean.ts';
 import { parseDecimal } from '#kit/base/decimal.ts';
 import { isEmail } from '#kit/base/email.ts';
 import { firstDistinct, type Sequence, withFewerRepeats } from '#kit/base/sequence.ts';
-import { plainWords } from '#kit/base/text.ts';
+import { plainText, plainWords } from '#kit/base/text.ts';
 import { readLink } from '#kit/base/web-address.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { splitNames } from '#kit/imports/rows.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 

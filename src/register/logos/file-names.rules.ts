@@ -1,5 +1,5 @@
 import { memoize } from '#kit/base/memoize.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 
 export interface NamedActor {
   readonly id: string;

@@ -1,8 +1,8 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { Membership, Terms } from './rules.ts';
 
 /** Under /mon-entreprise. */

@@ -1,7 +1,7 @@
 import type { Cents } from '#kit/base/money.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
 import { type Payment, paymentOf } from './payment.rules.ts';
 

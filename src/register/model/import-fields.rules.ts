@@ -1,6 +1,6 @@
+import { plainText } from '#kit/base/text.ts';
 import type { DateOrder } from '#kit/dates/parse-date.ts';
 import type { ColumnChoice } from '#kit/imports/target.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { FigureColumn } from './figure.rules.ts';
 import type { FieldType } from './shipped-fields.rules.ts';

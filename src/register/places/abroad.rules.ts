@@ -1,8 +1,8 @@
 // Reads the country of an address, and its city when that country is not France.
 
 import { countryName, parseCountry } from '#kit/base/countries.ts';
+import { plainText } from '#kit/base/text.ts';
 import { isAbroad } from '../core/country.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { type Address, type AddressPart, endingsOf } from './address.rules.ts';
 import { departmentsNamed } from './areas.rules.ts';
 import { majorCity } from './major-cities.rules.ts';

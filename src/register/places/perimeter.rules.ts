@@ -1,8 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { foldDistrict } from '#sirene/public.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { frenchCommunes } from './communes.rules.ts';
 import { everyTerritory, findTerritory, type NamedTerritory } from './territory-codes.rules.ts';
 

@@ -1,4 +1,4 @@
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 
 /** A place's whole name as it is compared: lower-case words without accents, and « St » written out. */
 export function placeKey(name: string): string {

@@ -1,6 +1,6 @@
 import { slugWords } from '#kit/base/slug-of.ts';
+import { plainText } from '#kit/base/text.ts';
 import { graphExtra, readGraph } from '../charts/graph.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { readDashboardExtra } from '../dashboards/request.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { addressWith, type Extra, type Picture, picturePaths } from '../model/pictures.rules.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runSteps } from '#kit/base/steps.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { eachDoc } from './doc-set.rules.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { findDocuments } from './find-documents.rules.ts';

@@ -1,4 +1,4 @@
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import {
   addDoc,
   countDocs,

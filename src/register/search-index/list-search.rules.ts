@@ -1,6 +1,6 @@
 // The directory's search, for other lists: a cohort, the site's pages, the network's companies, needs.
 import { runSteps } from '#kit/base/steps.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { createSearchIndex, type SearchIndex } from './search-index.rules.ts';

@@ -1,6 +1,6 @@
 // Which words of a text made it match.
 import { memoize } from '#kit/base/memoize.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { stemOf } from './french-stem.rules.ts';
 import { formsOf, isFalseFriend, isInGlossary, rootOfWording, type Wording } from './glossary.rules.ts';
 import { isBuiltOn, isPartOf, type Query, readQuery, type TypedWord } from './query.rules.ts';

@@ -1,7 +1,7 @@
 // Reads what was typed as terms: words, or phrases of the glossary, each with its translations.
 import type { Lang } from '#kit/base/i18n.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import {
   isInGlossary,
   lookUp,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { searchWords } from './words.rules.ts';
 
 const plain = [

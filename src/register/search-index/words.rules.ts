@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 import { codesOf, type Domain, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { stemOf } from './french-stem.rules.ts';
 import { relatedStems } from './related-words.rules.ts';

@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
+import { plainText } from '#kit/base/text.ts';
 import { isOrdered, meets } from '#kit/fields/condition.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { shippedField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';

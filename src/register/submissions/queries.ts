@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
+import { plainText } from '#kit/base/text.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
@@ -9,7 +10,6 @@ import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
 import type { KnownActor } from '../actors/name-index.rules.ts';
 import type { Rate } from '../companies/settings.rules.ts';
 import { cachedByActor, type Those, thoseActors, thoseInBatches } from '../core/cache.queries.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';

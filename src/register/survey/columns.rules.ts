@@ -1,7 +1,7 @@
 // A question that fills one of the directory's own columns must be answerable with that column's values.
 
+import { plainText } from '#kit/base/text.ts';
 import type { Entry, Item, QuestionItem, Questionnaire } from '#kit/questionnaire/definition.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { valueKey } from './own-questions.rules.ts';

@@ -2,6 +2,7 @@
 
 import { cached } from '#journal/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { plainText } from '#kit/base/text.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { combinedTest, conditionTest, type Filter } from '#kit/lists/filters.ts';
 import { groupRows, type SummedColumn, summedColumns } from '#kit/lists/groups.ts';
@@ -10,7 +11,6 @@ import { type ListQuery, queryParameters } from '#kit/lists/query.ts';
 import { isBlocked } from '#kit/lists/unapplied.ts';
 import { sortedRows } from '#kit/lists/values.ts';
 import { followUpKeys } from '../contacts/follow-up-cells.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { cacheKey } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';

@@ -1,5 +1,5 @@
 // Which drafts still need finishing. The others stay in the list of imports, without a task.
-import { plainText } from '../core/plain-text.rules.ts';
+import { plainText } from '#kit/base/text.ts';
 
 export interface ImportSummary {
   readonly fileName: string;

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Release } from '#kit/base/secrecy.ts';
+import { formatDayOfYear } from '#kit/dates/partial-date.ts';
 import {
   type Bar,
   both,
@@ -38,8 +39,7 @@ export function orderedChart(counts: Counts): Display {
 
 /** « 12 mars »: the year is the report's. */
 export function shortDay(day: string): Said {
-  const style = { day: 'numeric', month: 'short', timeZone: 'UTC' } as const;
-  return both((lang) => new Date(day).toLocaleDateString(lang === 'fr' ? 'fr-FR' : 'en-GB', style));
+  return both((lang) => formatDayOfYear(day, lang));
 }
 
 function labelOf(key: keyof typeof measureNames, display: Display): Said {

@@ -1,3 +1,4 @@
+import { scaled } from '#kit/base/decimal.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { countsOf, type Release, releaseCounts, releaseSum, sumOf } from '#kit/base/secrecy.ts';
@@ -29,13 +30,8 @@ interface Result extends Pick<Measure, 'label' | 'display' | 'basis'> {
 const percent = (part: number, whole: number): Said =>
   both((lang) => formatShare(Math.round((100 * part) / whole) * 100, lang));
 
-function millionths(decimal: string): bigint {
-  const [whole = '', fraction = ''] = decimal.split('.');
-  return BigInt(whole + fraction.padEnd(6, '0').slice(0, 6));
-}
-
 function numberResult({ label, answers }: Question, earlier: string | undefined): Result {
-  const all = answers.map((one) => ({ ...one, value: millionths(String(one.value)) }));
+  const all = answers.map((one) => ({ ...one, value: scaled(String(one.value), 6) }));
   const release = releaseSum(
     all.filter((one) => one.confidential),
     earlier,

@@ -1,3 +1,5 @@
+import { plainText } from '#kit/base/text.ts';
+
 /**
  * A name as it is compared: lower case, no accents, no punctuation. « L'Éducation » is `education`, « R.P.S. » is `rps`,
  * « & » is `et`, « œ » is `oe`, any space is one space. An apostrophe ends an elided article, which goes.
@@ -15,13 +17,7 @@ function fold(name: string): string {
   // Most names hold nothing that the long way would change.
   if (/^(?:[A-Za-z0-9]+(?: [A-Za-z0-9]+)*)?$/.test(name))
     return name.toLowerCase().replace(spacedForms, ' ').trim();
-  return name
-    .normalize('NFKD')
-    .replace(marks, '')
-    .toLowerCase()
-    .replace(/œ/g, 'oe')
-    .replace(/æ/g, 'ae')
-    .replace(/ß/g, 'ss')
+  return plainText(name)
     .replace(/ø/g, 'o')
     .replace(/&/g, ' et ')
     .replace(/['’‘ʼ`´]/g, "'")
@@ -32,7 +28,6 @@ function fold(name: string): string {
     .trim();
 }
 
-const marks = /[\u0300-\u036f]/g;
 const elision = /(?<![a-z0-9])(?:[cdjlmnst]|qu|jusqu|lorsqu|puisqu)'(?=[a-z0-9])/g;
 /** « r.p.s. », « r.p.s », « a. i. m. »: one word. */
 const dottedLetters = /(?<![a-z0-9])(?:[a-z0-9]\. ?){2,}(?:[a-z0-9](?![a-z0-9]))?/g;

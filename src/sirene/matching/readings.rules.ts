@@ -1,3 +1,4 @@
+import { withoutMarks } from '#kit/base/text.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { aboutAnother, addedWords, noteWords, otherNameMark, withoutDecoration } from './decoration.rules.ts';
 import { letterDistance } from './letter-distance.rules.ts';
@@ -34,11 +35,7 @@ const partsMax = 4;
 /** The names that a cell may hold, once repaired and rid of what lists write around a name. */
 export function readCell(cell: string, territories: Territories): CellReadings {
   const written = cell.slice(0, cellMax);
-  const text = repairName(written)
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .replace(/[’‘]/g, "'")
-    .toLowerCase();
+  const text = withoutMarks(repairName(written), 'NFKD').replace(/[’‘]/g, "'").toLowerCase();
   const readings: Reading[] = [];
   const searched: NameForm[] = [];
   const departments: string[] = [];

@@ -1,9 +1,9 @@
+import { plainText } from '#kit/base/text.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
 import { readErasedAddresses } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
 import { correctedAddresses, editedContacts, readContacts } from '../../contacts/queries.ts';
-import { plainText } from '../../core/plain-text.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
