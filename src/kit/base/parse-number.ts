@@ -33,8 +33,10 @@ export function parseNumber(
   const ownPower = bn ? 9 : m ? 6 : k ? 3 : before || after ? 0 : null;
   if (ownPower !== null && kind !== 'money') return refuse('NUMBER_UNREAD');
   const shift = ownPower ?? power;
+  // « 1,250 M€ » may have been copied from a French text.
+  const mayBeFrench = notation === 'en' && Boolean(ownPower) && !before && digits.includes(',');
   // Euros and counts have no third decimal: whoever types « 300,000 » in French may mean thousands.
-  const mark = markOf(digits, notation, kind === 'number' || shift > 0);
+  const mark = mayBeFrench ? null : markOf(digits, notation, kind === 'number' || shift > 0);
   const read = parseDecimal(digits, kind === 'percent' ? (digits.includes(',') ? ',' : '.') : mark);
   if (!read.ok) return read;
   const scale = read.value.scale - shift;

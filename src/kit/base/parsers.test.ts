@@ -7,6 +7,7 @@ import { parseBoolean } from './boolean.ts';
 import { decimalMarkOf, parseDecimal, unitPower } from './decimal.ts';
 import { parseIban } from './iban.ts';
 import { formatAmount, readAmount } from './money.ts';
+import { parseNumber } from './parse-number.ts';
 import type { Result } from './result.ts';
 import { isSiren, isSiret, parseSiren, parseSiret } from './siren.ts';
 
@@ -97,6 +98,7 @@ test('the unit of a heading, whatever its wording', () => {
 
 test('1,275 is read only when its column tells the decimal mark', () => {
   assert.equal(answer(parseDecimal('1,275')), 'NUMBER_AMBIGUOUS');
+  assert.equal(answer(parseNumber('1,275 M€', 'money', 'en')), 'NUMBER_AMBIGUOUS');
   assert.deepEqual(answer(parseDecimal('1,275', decimalMarkOf(['1,275', '2,5 M€']))), {
     digits: '1275',
     scale: 3,

@@ -239,8 +239,8 @@ export const figureFaultWords = {
     en: 'Enter a number, such as 1234.5.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: '« 1,234 » est ambigu. Pour des milliers, saisissez 1234. Pour des décimales, ajoutez un zéro : 1,2340.',
-    en: '"1,234" is ambiguous. For thousands, enter 1234. For decimals, add a zero: 1.2340.',
+    fr: 'Ce nombre est ambigu. Pour des milliers, saisissez par exemple 1234. Pour des décimales, ajoutez un zéro : 1,2340.',
+    en: 'This number is ambiguous. For thousands, enter for example 1234. For decimals, add a zero: 1.2340.',
   },
   NUMBER_TOO_FINE: {
     fr: 'Six décimales au plus pour un nombre, deux pour un montant.',
