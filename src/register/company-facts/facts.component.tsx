@@ -17,14 +17,17 @@ import {
   isYearTotal,
   reportsOf,
 } from '../figure-data/fact.rules.ts';
+import { raisedToDate } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import {
+  type FactTotal,
   isStale,
   latestFact,
   openOffices,
   statusDefinitions,
   statusPeriods,
   totalOf,
+  totalRaised,
 } from '../figure-data/summary.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { sourceName } from '../sources/name.rules.ts';
@@ -80,9 +83,8 @@ export function FactDetails({ visit, fact }: { visit: Visit; fact: FactContent }
 }
 
 /** A total, and what it leaves out. */
-export function Total({ facts, lang }: { facts: readonly CompanyFact[]; lang: Lang }): VNode {
+export function Total({ total, lang }: { total: FactTotal; lang: Lang }): VNode {
   const w = inLang(factWords, lang);
-  const total = totalOf(facts);
   const left = [
     total.undisclosed > 0 && w.undisclosed(total.undisclosed),
     total.foreign > 0 && w.foreign(total.foreign),
@@ -127,13 +129,18 @@ export function KeyFacts({ visit, facts }: Props): VNode {
   const offices = openOffices(facts, today);
   const date = (one: string): string => formatPartialDate(one, lang);
   const known = <T extends FactType>(...types: T[]): T[] =>
-    types.filter((type) => facts[type].length > 0 || latestShown(facts, type, today));
+    types.filter(
+      (type) =>
+        facts[type].length > 0 ||
+        (type === 'round' && raisedToDate in facts) ||
+        latestShown(facts, type, today),
+    );
   const valuation = latestFact(facts, 'valuation', today);
   return (
     <dl class="facts">
       {known('round', 'grant', 'debt').map((type) => (
         <Fact key={type} term={totals[type]}>
-          <Total facts={facts[type]} lang={lang} />
+          <Total total={type === 'round' ? totalRaised(facts) : totalOf(facts[type])} lang={lang} />
         </Fact>
       ))}
       {known('turnover', 'headcount', 'valuation', 'exit').map((type) => (

@@ -18,6 +18,7 @@ import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType, isAccounts } from '../figure-data/fact.rules.ts';
+import { raisedToDate, raisedToDateCode } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { freshMonths } from '../figure-data/summary.rules.ts';
 import { hasDuplicate } from '../figure-data/year-total.rules.ts';
@@ -55,7 +56,8 @@ function crumbsOf(visit: Visit, actor: NamedActor): Crumb[] {
 
 function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode {
   const w = inLang(factWords, visit.lang);
-  if (!hasFacts(facts) && !latestHeadcount(facts)) return <p class="muted">{w.none}</p>;
+  if (!hasFacts(facts) && !latestHeadcount(facts) && !(raisedToDate in facts))
+    return <p class="muted">{w.none}</p>;
   return (
     <>
       {Object.values(facts).some((ofType) => ofType.some((one) => hasDuplicate(one, ofType))) && (
@@ -72,7 +74,9 @@ export const showFacts: Screen = async (visit) => {
   const actor = await actorOf(visit);
   const facts = (await publicFacts(visit.ctx, [actor.slug])).get(actor.slug) ?? noFacts;
   const told = await actorFigures(visit.ctx, actor.slug);
-  const inWords = otherFigures(told, facts).filter((one) => one.indicator.type === 'headcount');
+  const inWords = otherFigures(told, facts).filter(
+    ({ indicator }) => indicator.type === 'headcount' || indicator.code === raisedToDateCode,
+  );
   const backed = await backedCompanies(visit.ctx, actor.slug);
   const moved = await movedNotice(visit, actor.slug);
   return page(visit, {

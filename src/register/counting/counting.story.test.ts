@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { highlightWords } from '#site/pages/highlights.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { countingFormPath, doubtsPath } from './list.page.tsx';
 import { countingRefusals, countingWords } from './messages.ts';
 import { countDoubts } from './queries.ts';
@@ -74,7 +74,8 @@ onPeople('members elsewhere stay listed, and are neither counted nor featured', 
   await addFact(lead, 'arvelune', 'round', { date: '2026', value: '2 M€' });
   const visitor = world.visitor();
   (await visitor.get('/acteurs')).shows('Dorsavel');
-  (await visitor.get('/')).shows(highlightWords.withoutLarge.fr(1));
+  for (const path of ['/', '/acteurs/tableau'])
+    (await visitor.get(path)).shows(territoryWords.withoutLarge.fr(1));
   for (const path of ['/', '/acteurs?local=yes', '/acteurs/tableau']) {
     const page = await visitor.get(path);
     page.shows('Arvelune');
@@ -128,4 +129,6 @@ onPeople('a total raised to date ranks a company on the home page', async (world
     root.querySelectorAll('.home-companies h3').map((one) => one.text),
     ['Belcadre', 'Arvelune'],
   );
+  const funding = await world.visitor().get('/acteurs/belcadre/faits');
+  assert.equal(funding.root.querySelector('.facts dd').text.replace(/\D/g, ''), '30000000');
 });

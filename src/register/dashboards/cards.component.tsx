@@ -270,8 +270,10 @@ export function coverageSaid(total: FigureTotal, board: Board, { lang }: Pick<Vi
   const all = number(coverageBase(board, total));
   const type = board.measured && board.indicators.find((one) => one.code === total.code)?.type;
   const ofCompanies = type === 'round' && total.known > 0 ? territoryWords.raisedBy : territoryWords.coverage;
+  const largeLeftOut = (type === 'headcount' && board.measured?.largeWithoutJobs) || 0;
   return [
     type ? ofCompanies[lang](total.known, all) : w.coverage(total.known, number(total.known), all),
+    ...(largeLeftOut > 0 ? [territoryWords.withoutLarge[lang](largeLeftOut)] : []),
     ...(total.inBrackets ? [w.inBrackets(number(total.inBrackets))] : []),
     ...(total.inWords > 0 ? [w.inWords(total.inWords, number(total.inWords))] : []),
     ...(total.foreign > 0 ? [w.foreign(total.foreign)] : []),

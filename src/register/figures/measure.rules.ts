@@ -115,6 +115,8 @@ export interface TerritoryMeasure<One extends Measurable> {
   /** How many of them count although neither a town nor the team places them. */
   readonly withoutTown: number;
   readonly jobs: JobsTotal;
+  /** How many large employers are missing from `jobs`, because their local jobs are not known. */
+  readonly largeWithoutJobs: number;
   /** By year. A company that has closed since keeps what it raised. */
   readonly funds: ReadonlyMap<number, { readonly cents: bigint; readonly known: number }>;
   /** The other organisations: those whose standing does not count, and the companies that are not active. */
@@ -131,6 +133,7 @@ export function measure<One extends Measurable>(
   const apart: MeasuredLine<One>[] = [];
   const funds = new Map<number, { cents: bigint; known: number }>();
   let withoutTown = 0;
+  let largeWithoutJobs = 0;
   for (const organisation of organisations) {
     const standing = standingOf(organisation, perimeter);
     if (isBasedHere(standing))
@@ -139,12 +142,14 @@ export function measure<One extends Measurable>(
         if (year <= thisYear) funds.set(year, { cents: before.cents + cents, known: before.known + 1 });
       }
     if (countsAsCompany(standing) && isActiveOn(organisation, day)) {
-      companies.push({ organisation, standing, jobs: jobsIn(organisation, standing, thisYear) });
+      const jobs = jobsIn(organisation, standing, thisYear);
+      companies.push({ organisation, standing, jobs });
+      if (standing === 'large' && !jobs) largeWithoutJobs += 1;
       if (!organisation.counting && townSide(organisation, perimeter) === 'unknown') withoutTown += 1;
     } else apart.push({ organisation, standing, jobs: null });
   }
   const known = companies.map((one) => one.jobs).filter((jobs) => jobs !== null);
-  return { companies, withoutTown, jobs: addJobs(known), funds, apart };
+  return { companies, withoutTown, jobs: addJobs(known), largeWithoutJobs, funds, apart };
 }
 
 /** A year is measured on its last day, and the current one today. */

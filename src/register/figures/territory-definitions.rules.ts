@@ -18,6 +18,10 @@ export const territoryWords = {
     fr: (count: number) => `dont ${counted(count, 'fr', 'entreprise')} sans commune connue`,
     en: (count: number) => `including ${counted(count, 'en', 'company', 'companies')} with no known town`,
   },
+  withoutLarge: {
+    fr: (count: number) => `hors ${counted(count, 'fr', 'grand employeur', 'grands employeurs')}`,
+    en: (count: number) => `excluding ${counted(count, 'en', 'large employer')}`,
+  },
   jobs: { fr: 'Emplois', en: 'Jobs' },
   localJobs: { fr: 'Emplois locaux', en: 'Local jobs' },
   jobsDefinition: {

@@ -51,7 +51,7 @@ export async function headlineFigures(visit: Visit): Promise<LargeFigure[]> {
     territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
   const figures = [
     companies > 0 && count(companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
-    ...(await sums(visit, measured.companies.filter((one) => one.standing === 'large' && !one.jobs).length)),
+    ...(await sums(visit, measured.largeWithoutJobs)),
     // A small share more often means that most kinds are unknown.
     startups > companies / 2 &&
       startups < companies &&
@@ -104,7 +104,9 @@ async function sums({ ctx, lang, href }: Visit, largeLeftOut: number): Promise<L
       note: [
         period,
         counted(total.known, lang, w.company, w.companies),
-        ...(type === 'headcount' && largeLeftOut > 0 ? [w.withoutLarge(largeLeftOut)] : []),
+        ...(type === 'headcount' && largeLeftOut > 0
+          ? [territoryWords.withoutLarge[lang](largeLeftOut)]
+          : []),
       ].join(', '),
       href: href(territoryTotalPath(total, known !== undefined)),
     };

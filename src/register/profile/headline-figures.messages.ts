@@ -1,5 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
-
 export const headlineFigureWords = {
   organisations: { fr: 'Organisations', en: 'Organisations' },
   startups: { fr: 'Start-up', en: 'Startups' },
@@ -9,8 +7,4 @@ export const headlineFigureWords = {
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
   company: { fr: 'entreprise', en: 'company' },
   companies: { fr: 'entreprises', en: 'companies' },
-  withoutLarge: {
-    fr: (count: number) => `hors ${counted(count, 'fr', 'grand employeur', 'grands employeurs')}`,
-    en: (count: number) => `excluding ${counted(count, 'en', 'large employer')}`,
-  },
 } as const;
