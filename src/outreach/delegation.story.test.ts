@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { requestWords } from '#register/introductions/request.messages.ts';
-import { claimWords } from '#register/parts.tsx';
+import { claimWords } from '#register/updates/claims.messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { correct, linkWith } from '../../test/harness/corrections.ts';
 import { fills } from '../../test/harness/funding-steps.ts';

@@ -5,7 +5,7 @@ import { missionSurveyRoutes } from './mission-survey/routes.ts';
 import { missionsRoutes } from './missions/routes.ts';
 import { overviewRoutes } from './overview/routes.ts';
 import { pressKitRoutes } from './press-kit/routes.ts';
-import { missingTexts } from './winners/missing-texts.component.tsx';
+import { missingTexts } from './winners/missing-texts.page.tsx';
 
 export const outreachRoutes: readonly Route[] = [
   ...overviewRoutes,

@@ -16,7 +16,7 @@ export { languageHint } from './search/language-hint.component.tsx';
 export { Marked, MatchingNotes, PartialMatches } from './search/matches.component.tsx';
 export { actorSuggestionsFor } from './search/suggested-actors.component.ts';
 export { actorSuggestions } from './search/suggestions.component.ts';
-export { summariesPath } from './settings/translations.messages.ts';
+export { summariesPath } from './settings/summaries-path.rules.ts';
 export {
   ShortlistBar,
   ShortlistToggle,
@@ -24,4 +24,4 @@ export {
   withShortlist,
 } from './shortlist-links/links.component.tsx';
 export { SourceLine, SourceLink } from './sources/citation.component.tsx';
-export { claimWords } from './updates/claims.messages.ts';
+export { profileFaultText } from './updates/refusal.component.ts';

@@ -3,7 +3,6 @@ import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intak
 import { hasArea } from '#kit/context/areas.ts';
 import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
 import { acceleratorPath } from '../awards/published.rules.ts';
-import { fromOfficeWords } from '../from-office/messages.ts';
 import { callListings } from './calls.queries.ts';
 
 async function calls({ ctx }: SearchReader): Promise<Entry[]> {
@@ -35,7 +34,7 @@ async function accelerators({ ctx }: SearchReader): Promise<Entry[]> {
       ? {
           path: acceleratorPath(siren),
           title: inBoth(() => name),
-          detail: fromOfficeWords.accelerator,
+          detail: { fr: 'Accélérateur', en: 'Accelerator' },
           text: siren,
         }
       : [],

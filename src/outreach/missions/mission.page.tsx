@@ -25,7 +25,8 @@ import { readDelegateCards } from './delegation.queries.ts';
 import { introductionResults } from './introductions.component.tsx';
 import { missionWords } from './messages.ts';
 import { findMission, listMissions } from './queries.ts';
-import { Results, resultFigures } from './results.page.tsx';
+import { resultFigures } from './result-figures.component.ts';
+import { Results } from './results.page.tsx';
 
 const all = { ...words, ...missionWords, ...delegationWords };
 

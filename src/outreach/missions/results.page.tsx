@@ -1,8 +1,7 @@
 // A mission's budget and results: their tables, and the form that records either.
 import type { ComponentChildren, VNode } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
-import { measuresOf } from '#funding/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -11,16 +10,14 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
-import type { LargeFigure } from '#register/parts.tsx';
-import { sumShort } from '#register/public.ts';
 import { cited, defined, noted } from '../core/display.component.tsx';
 import { refusals, words } from '../core/messages.ts';
 import { budgetLines, type Mission, type MissionMeasure, type MissionResult } from '../core/model.rules.ts';
 import { costOf, missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { type NewResults, recordResults } from './actions.ts';
-import { delegationWords } from './delegation.messages.ts';
 import { missionWords } from './messages.ts';
+import { coverageOf, resultMeasures } from './result-figures.component.ts';
 
 const all = { ...words, ...missionWords };
 
@@ -32,28 +29,6 @@ interface Props {
 }
 
 type Row = Partial<MissionResult> & { readonly name: MissionMeasure };
-
-const resultMeasures: readonly MissionMeasure[] = [...measuresOf.event_abroad, 'contracts'];
-
-/** Null unless it is a total of the delegates' answers whose source was not corrected since. */
-function coverageOf({ answered, delegates, source }: Partial<MissionResult>, lang: Lang): string | null {
-  const { coverage } = delegationWords;
-  if (!answered || !delegates || source?.name !== coverage.fr(answered, delegates)) return null;
-  return coverage[lang](answered, delegates);
-}
-
-/** The known results and the amount spent. `href` leads to their sources. */
-export function resultFigures(results: Props['results'], lang: Lang, href: string): LargeFigure[] {
-  const shown = [...resultMeasures, 'spent'].flatMap((name) => results.filter((one) => one.measure === name));
-  return shown.map((one) => ({
-    value: missionMeasures[one.measure].unit
-      ? resultSaid(one.measure, one.value, lang)
-      : sumShort(String(one.value), 'money', lang),
-    label: missionMeasures[one.measure].name[lang],
-    note: coverageOf(one, lang) ?? formatPartialDate(one.asOf, lang),
-    href,
-  }));
-}
 
 export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   const { lang } = visit;

@@ -10,7 +10,7 @@ import { lowerBoundWords } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { whereAndWhen } from '../core/display.component.tsx';
 import type { Mission } from '../core/model.rules.ts';
-import { resultFigures } from '../missions/results.page.tsx';
+import { resultFigures } from '../missions/result-figures.component.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import type { PressSettings } from '../press/queries.ts';
 import { all, facts, heading, said, withFallback } from './blocks.component.ts';

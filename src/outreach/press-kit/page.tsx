@@ -19,7 +19,7 @@ import { missionPath, outreachPermissions, pressPath } from '../core/access.rule
 import { missionCrumbs } from '../core/display.component.tsx';
 import { pressWords } from '../missions/messages.ts';
 import { findMission, listTerritories } from '../missions/queries.ts';
-import { resultFigures } from '../missions/results.page.tsx';
+import { resultFigures } from '../missions/result-figures.component.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import { all } from './blocks.component.ts';
 import { introductionBlocks, type PressKit, pressDocument, sourceBlocks } from './document.component.ts';

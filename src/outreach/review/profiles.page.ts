@@ -12,7 +12,7 @@ import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { companyFieldNames } from '#kit/questionnaire/messages.ts';
-import { claimWords } from '#register/parts.tsx';
+import { profileFaultText } from '#register/parts.tsx';
 import { factTypes } from '#register/public.ts';
 import { inState } from '../calls/application.rules.ts';
 import { callPath, editPath, type PlaceCall } from '../calls/call.rules.ts';
@@ -80,7 +80,7 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
     ),
     notes: ask.each(offer.refused, ({ field, code, text }) =>
       ask
-        .note(`${w.refused(names[field]?.[lang] ?? field, text)} ${claimWords[code][lang]}`)
+        .note(`${w.refused(names[field]?.[lang] ?? field, text)} ${profileFaultText(code, lang)}`)
         .named(`refused-${field}-${id}`),
     ),
     figures: ask.ticked(offer.figures, ({ type, date, number, euroCents }) =>

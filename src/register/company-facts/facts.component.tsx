@@ -83,7 +83,15 @@ export function FactDetails({ visit, fact }: { visit: Visit; fact: FactContent }
 }
 
 /** A total, and what it leaves out. */
-export function Total({ total, lang }: { total: FactTotal; lang: Lang }): VNode {
+export function Total({
+  facts,
+  total = totalOf(facts),
+  lang,
+}: {
+  facts: readonly CompanyFact[];
+  total?: FactTotal;
+  lang: Lang;
+}): VNode {
   const w = inLang(factWords, lang);
   const left = [
     total.undisclosed > 0 && w.undisclosed(total.undisclosed),
@@ -140,7 +148,7 @@ export function KeyFacts({ visit, facts }: Props): VNode {
     <dl class="facts">
       {known('round', 'grant', 'debt').map((type) => (
         <Fact key={type} term={totals[type]}>
-          <Total total={type === 'round' ? totalRaised(facts) : totalOf(facts[type])} lang={lang} />
+          <Total facts={facts[type]} total={type === 'round' ? totalRaised(facts) : undefined} lang={lang} />
         </Fact>
       ))}
       {known('turnover', 'headcount', 'valuation', 'exit').map((type) => (

@@ -8,7 +8,6 @@ import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { type Company, factTypes, isYearTotal, measures, reportsOf } from '../figure-data/fact.rules.ts';
-import { totalOf } from '../figure-data/summary.rules.ts';
 import { factText, typeText } from './display.rules.ts';
 import { FactValue, Total } from './facts.component.tsx';
 import { factWords, overviewWords } from './messages.ts';
@@ -109,7 +108,7 @@ export const showOverview: Screen = async (visit) => {
             { head: w.year, cell: (one) => one.year },
             ...(['round', 'grant', 'debt'] as const).map((type) => ({
               head: totals[type],
-              cell: (one: (typeof years)[number]) => <Total total={totalOf(one[type])} lang={lang} />,
+              cell: (one: (typeof years)[number]) => <Total facts={one[type]} lang={lang} />,
             })),
           ]}
         />

@@ -2,7 +2,6 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 
 export const translationsPath = '/territoire/taxonomie#traductions';
-export const summariesPath = '/territoire/traductions';
 
 export const translationWords = {
   title: { fr: 'Traductions en anglais', en: 'English translations' },

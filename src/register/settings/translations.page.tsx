@@ -11,14 +11,10 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { choiceNameMax } from '../fields/names.rules.ts';
 import { countUntranslatedSummaries } from '../search/summaries.queries.ts';
+import { summariesPath } from './summaries-path.rules.ts';
 import { taxonomyPath } from './terms.page.tsx';
 import { saveTranslations, translationField } from './translations.actions.ts';
-import {
-  summariesPath,
-  translationRefusals,
-  translationsPath,
-  translationWords,
-} from './translations.messages.ts';
+import { translationRefusals, translationsPath, translationWords } from './translations.messages.ts';
 import { type OwnName, ownNames, untranslatedNames } from './translations.queries.ts';
 
 function mayTranslate({ ctx, viewer }: Visit): boolean {

@@ -4,7 +4,8 @@ import { storedRow } from '../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { summariesPath, translationWords as w } from '../settings/translations.messages.ts';
+import { summariesPath } from '../settings/summaries-path.rules.ts';
+import { translationWords as w } from '../settings/translations.messages.ts';
 import { summaryRefusals, summaryWords } from './messages.ts';
 import { countToTranslate } from './queries.ts';
 

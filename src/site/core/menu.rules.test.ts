@@ -19,6 +19,6 @@ test('a section that leaves the menu is marked under its parent', () => {
     menu.map((entry) => entry.path),
     ['/champions', '/programme', '/territoire', '/acteurs', '/conseil', '/actualites'],
   );
-  assert.deepEqual(menu[1]?.also, ['/appels', '/labels', '/candidatures', '/financements', '/international']);
+  assert.deepEqual(menu[1]?.also, ['/appels', '/labels', '/international', '/candidatures', '/financements']);
   assert.deepEqual(menu[2]?.also, ['/chiffres']);
 });
