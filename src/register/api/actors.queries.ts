@@ -9,18 +9,17 @@ import type { CellValue } from '#kit/fields/field.ts';
 import type { SourceJson } from '../actors/actor.queries.ts';
 import { otherLinks } from '../actors/links.queries.ts';
 import type { Those } from '../core/cache.queries.ts';
+import { cachedRows } from '../core/cache.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
-import { visibleTo } from '../core/visibility.queries.ts';
+import { listedFor, visibleTo } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
-import { type ActorFilters, countFilters, everyActor, facets } from '../model/filters.rules.ts';
+import { type ActorFilters, countFilters, facets } from '../model/filters.rules.ts';
 import { type NeedsRow, needsAsJson } from '../need-data/queries.ts';
 import { matchedActors } from '../search/filters.queries.ts';
-import { searchIndex } from '../search-index/queries.ts';
-import type { SearchIndex } from '../search-index/search-index.rules.ts';
-import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
+import type { Selection } from '../search-index/select-actors.rules.ts';
 
 /** It holds private values: show only what a `Field` reads from `own`. */
 export interface ActorRow extends ActorColumns, NeedsRow {
@@ -135,16 +134,23 @@ function sortedRanks({ ranks, total }: Selection): Uint32Array {
   return Uint32Array.from(ranks('name', new Map(), 0, total)).sort();
 }
 
-const allRanks = memoize((index: SearchIndex, _version: number) =>
-  sortedRanks(selectActors(index, everyActor, new Map())),
+const rankRows = cachedRows(
+  async (ctx, those) => {
+    const { rows } = await sql<{ id: string; rank: number }>`select id, rank from register.actor
+      where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    return rows;
+  },
+  { hasTeamCopy: true },
+);
+
+const allRanks = memoize((rows: readonly { readonly rank: number }[]) =>
+  Uint32Array.from(rows, (row) => row.rank).sort(),
 );
 
 /** The ranks of the listed actors that pass the directory's filters, in ascending order. */
 export async function matchingRanks(ctx: Reader, filters: ActorFilters): Promise<Uint32Array> {
-  if (countFilters(filters) === 0) {
-    const { index } = await searchIndex(ctx);
-    return allRanks(index, index.version);
-  }
+  // After a start, the search index takes seconds to load.
+  if (countFilters(filters) === 0) return allRanks(await rankRows(ctx));
   const selection = await matchedActors(ctx, filters);
   // The directory ignores a town where nobody is listed, and says so. A program expects an empty list.
   const isEmpty = facets.some((facet) => {
