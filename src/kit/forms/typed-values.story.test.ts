@@ -31,7 +31,8 @@ onPeople('a form takes an amount, a SIRET and an IBAN as they are typed or paste
     assert.deepEqual(await faulty({ siret }), [], siret);
   for (const typed of [iban.toLowerCase(), `IBAN ${iban}`, `\u200b${iban}`, `\u202a${iban}`])
     assert.deepEqual(await faulty({ iban: typed }), [], typed);
-  for (const amount of ['15 k€', '1,5 M€']) assert.deepEqual(await faulty({ amount }), ['amount'], amount);
+  for (const amount of ['15 k€', '1,5 M€']) assert.deepEqual(await faulty({ amount }), [], amount);
+  for (const amount of ['15 k$', '1,500']) assert.deepEqual(await faulty({ amount }), ['amount'], amount);
   assert.deepEqual(await faulty({ siret: '356000000-00049', iban: iban.replace('76', '77') }), [
     'siret',
     'iban',

@@ -72,7 +72,7 @@ onPeople('lists of actors from workbooks and other software give what they show'
     [false, false, true, true],
   );
   assert.equal((await published(lead, '/relations.csv')).length, 3);
-  assert.match((await lead.get('/acteurs/hubrane/valeurs')).text, /hubspot-french\.csv/);
+  (await lead.get('/acteurs/hubrane/valeurs')).shows('Liste de Digital Grenoble').lacks('hubspot-french.csv');
 });
 
 onPeople(

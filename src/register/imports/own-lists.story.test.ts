@@ -84,7 +84,7 @@ onPeople(
       Effectif: '3',
       Adresse: '3 rue des Essais',
     });
-    assert.partialDeepStrictEqual(table['Estialab'], { Badge: '0042', Date: '11/07/2024' });
+    assert.partialDeepStrictEqual(table['Estialab'], { Badge: '0042', Date: '11 Jul 2024' });
     assert.partialDeepStrictEqual(table['Brémolys Labs'], {
       'Raised to date ($)': '37,500',
       Tags: 'B2C ; AI/ML ; Impact',
