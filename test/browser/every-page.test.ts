@@ -95,6 +95,7 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
 function usualRoles(path: string): readonly (typeof roles)[number][] {
   if (['/financements/paiements/selection', '/financements/dossiers/:id/parties'].includes(path))
     return ['fund_manager'];
+  if (path === '/financements/dossiers/:id/start-up') return ['beneficiary'];
   return path.startsWith('/international/') ? ['programme_office'] : roles;
 }
 

@@ -313,6 +313,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/reseau.csv': null,
   '/reseau/territoires.csv': null,
   '/reseau/territoires.xlsx': null,
+  '/territoire/decompte.csv': null,
+  '/territoire/decompte.xlsx': null,
   '/reseau/logos/:hash': null,
   '/reseau/territoires/selection': '/reseau/territoires/selection?act=add',
   '/labels/reseau': '/labels/reseau?au=2015-06-25',
