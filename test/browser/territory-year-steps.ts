@@ -104,7 +104,7 @@ export async function createSurvey(team: User): Promise<void> {
     [editorWords.required.fr]: false,
   });
   await team.goTo(bold('Enquête annuelle'));
-  await team.follow('Enquête annuelle');
+  await team.follow('Enquête annuelle 20');
 }
 
 export async function copySurvey(team: User): Promise<void> {

@@ -108,7 +108,7 @@ onPeople(
     const stored = await lead.submit(await checkColumns(lead, next), 'Importer ces données');
     assert.match(
       (await lead.get('/acteurs/orvalys/faits/gestion')).text,
-      /2024 850 000 USD.*chiffres-2024\.csv/,
+      /2024 850 000 USD.*Liste de Digital Grenoble/,
     );
     await lead.submit(stored, 'Annuler tout l’import');
     assert.equal((await published(lead, '/acteurs/faits-entreprises.csv')).length, 2);
