@@ -1,4 +1,4 @@
-// A follow-up is a note with a due date. See docs/reference/register-follow-ups.md.
+// A follow-up is a note with a due date. See docs/reference/register-actors.md#follow-ups.
 import { addDays, addMonths, type PlainDate } from '#kit/dates/calendar.ts';
 
 /** Somebody who is in the territory's team today. */

@@ -1,4 +1,4 @@
-// See docs/reference/register-shortlist.md.
+// See docs/reference/register-search.md#shortlists.
 
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Scope } from '#kit/context/scope.ts';

@@ -1,4 +1,4 @@
-// See docs/reference/register-introductions.md.
+// See docs/reference/company.md#introductions.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';

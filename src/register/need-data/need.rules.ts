@@ -1,4 +1,4 @@
-// What a company is looking for: see docs/reference/register-needs.md.
+// What a company is looking for: see docs/reference/register-actors.md#needs.
 import { countryName } from '#kit/base/countries.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { addDays, addMonths } from '#kit/dates/calendar.ts';

@@ -1,4 +1,4 @@
-// Who may publish: see docs/reference/register-publishing.md.
+// Who may publish: see docs/reference/register-visibility.md#who-may-publish.
 import { type FigureChoices, hidesGroup } from '../figure-data/choices.rules.ts';
 import { type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
 import { raisedToDateCode } from '../figure-data/figures.rules.ts';

@@ -1,4 +1,4 @@
-// A shortlist is the `company` parameters of an address: see docs/reference/register-shortlist.md.
+// A shortlist is the `company` parameters of an address: see docs/reference/register-search.md#shortlists.
 
 export const shortlistPath = '/territoire/ma-liste';
 export const bookletPath = `${shortlistPath}.pdf`;
