@@ -1,4 +1,4 @@
-// See docs/reference/register-search.md#shortlists.
+// See docs/reference/register-search.md#followed-searches.
 
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Scope } from '#kit/context/scope.ts';
