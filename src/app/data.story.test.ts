@@ -11,7 +11,7 @@ import { onEmpty, story } from '../../test/harness/world.ts';
 onEmpty(
   'every table, text column and reference to a person is declared, with its place in the download',
   async (world) => {
-    assert.deepEqual(await declarationFaults(world), [], 'see docs/reference/data-declarations.md');
+    assert.deepEqual(await declarationFaults(world), [], 'see docs/reference/extending.md#data-declarations');
     const contents = declaredFiles(world.ctx.data)
       .map((files) => files.contents.en)
       .join('\n');

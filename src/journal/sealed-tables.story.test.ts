@@ -122,7 +122,7 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
   assert.deepEqual(
     [...undeclared].map(([table, names]) => `${table}: ${names.join(', ')}`),
     [],
-    'call journal.seal_table in a migration, or give the reason in this file: see docs/reference/seals.md',
+    'call journal.seal_table in a migration, or give the reason in this file: see docs/reference/extending.md',
   );
   assert.deepEqual(new Set(excuses), used);
   assert.deepEqual(

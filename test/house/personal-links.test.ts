@@ -1,4 +1,4 @@
-// Only `people/links` makes or hashes the secret of a link: see docs/reference/personal-links.md.
+// Only `people/links` makes or hashes the secret of a link: see docs/reference/extending.md#a-personal-link.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { kindOf } from './import-table.ts';
@@ -15,7 +15,7 @@ function assertOnlyIn(pattern: RegExp, exceptions: Readonly<Record<string, strin
     Object.values(exceptions)
       .flatMap((paths) => paths.trim().split(/\s+/))
       .sort(),
-    'see docs/reference/personal-links.md',
+    'see docs/reference/extending.md#a-personal-link',
   );
 }
 

@@ -1,4 +1,4 @@
-// The page on which a record is corrected, withdrawn or restored. See docs/reference/corrections.md.
+// The page on which a record is corrected, withdrawn or restored. See docs/reference/extending.md#a-correction.
 import type { ComponentChildren } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';

@@ -1,4 +1,4 @@
-// A call of any kind, as lists and headings show it. See docs/reference/calls.md.
+// A call of any kind, as lists and headings show it. See docs/reference/extending.md#a-kind-of-call.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { Area } from '#kit/context/areas.ts';

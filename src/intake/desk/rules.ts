@@ -1,4 +1,4 @@
-// What a kind of call gives the desk. See docs/reference/desk.md.
+// What a kind of call gives the desk. See docs/reference/extending.md#a-kind-of-call.
 
 import type { Piece } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';

@@ -17,7 +17,7 @@ const pollMs = 2_000;
 const defaultTurnMs = 5_000;
 const defaultStopMs = 20_000;
 
-/** Runs the recurring tasks: see docs/reference/scheduler.md. */
+/** Runs the recurring tasks: see docs/reference/jobs.md#recurring-tasks. */
 export class Scheduler {
   readonly #id = crypto.randomUUID();
   readonly #ctx: Ctx;

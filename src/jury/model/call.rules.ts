@@ -1,4 +1,4 @@
-// What a kind of call gives the jury. See docs/reference/jury.md.
+// What a kind of call gives the jury. See docs/reference/extending.md#a-kind-of-call.
 
 import type { ComponentChildren } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';

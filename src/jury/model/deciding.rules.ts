@@ -1,4 +1,4 @@
-// What a kind of call gives the page that decides from the ranking. See docs/reference/jury.md.
+// What a kind of call gives the page that decides from the ranking. See docs/reference/extending.md#a-kind-of-call.
 
 import type { ComponentChildren } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';

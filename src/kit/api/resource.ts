@@ -1,4 +1,4 @@
-// What a module declares to offer one kind of record under /api/v1. See docs/reference/api.md.
+// What a module declares to offer one kind of record under /api/v1. See docs/reference/extending.md#an-api-resource.
 import type { z } from 'zod';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Result } from '../base/result.ts';

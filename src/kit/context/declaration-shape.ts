@@ -1,4 +1,4 @@
-// What a feature says about its tables, in its `data.ts`: see docs/reference/data-declarations.md.
+// What a feature says about its tables, in its `data.ts`: see docs/reference/extending.md#data-declarations.
 
 import type { RawBuilder } from 'kysely';
 import type { Lang, Said } from '../base/i18n.ts';

@@ -1,4 +1,4 @@
-// A kind of personal link: see docs/reference/personal-links.md.
+// A kind of personal link: see docs/reference/extending.md#a-personal-link.
 import type { ColumnPath } from '../db/refers-to.ts';
 
 export interface Lifetime {

@@ -1,4 +1,4 @@
-// What a waiting message is about: see docs/reference/mail.md.
+// What a waiting message is about: see docs/reference/extending.md#mail-that-can-become-out-of-date.
 import type { Clock } from '../dates/clock.ts';
 import type { ReadDb } from '../db/database.ts';
 

@@ -1,4 +1,4 @@
-// One declaration of a field. See docs/reference/fields.md.
+// One declaration of a field. See docs/reference/forms.md#a-records-fields.
 
 import type { ChoiceColour } from '../base/colours.ts';
 import type { DecimalMark } from '../base/decimal.ts';

@@ -1,4 +1,4 @@
-// What a questionnaire asks, as its owner stores it. See docs/reference/questionnaires.md.
+// What a questionnaire asks, as its owner stores it. See docs/reference/calls.md#questionnaires.
 
 import { z } from 'zod';
 import { parseIban } from '../base/iban.ts';

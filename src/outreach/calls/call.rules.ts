@@ -1,4 +1,4 @@
-// A call that gives a place. See docs/reference/place-calls.md.
+// A call that gives a place. See docs/reference/calls.md#calls-that-give-a-place.
 
 import type { Owner } from '#champions/public.ts';
 import { allCallsPath, type CallTabPaths, hasClosed } from '#intake/public.ts';
