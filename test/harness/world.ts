@@ -40,6 +40,8 @@ export interface World {
   at(moment: string): void;
   /** Somebody without an account. */
   visitor(): Visitor;
+  /** The same, on a site that is not a demonstration, and so has no outbox. */
+  visitorWithoutMail(): Visitor;
   /** Somebody of the example, by the mandate's example name (`mandate/…`), already signed in. */
   enter(mandate: string): Promise<Visitor>;
 }
@@ -152,13 +154,14 @@ export function worldOn(
     jobDelays: { job: Number.POSITIVE_INFINITY, heldUp: Number.POSITIVE_INFINITY },
   };
   const app = createApp(parts);
-  const newVisitor = (): Visitor => {
+  const visitorOf = (app: ReturnType<typeof createApp>, parts: AppParts): Visitor => {
     const { id, recorder } = current;
     const visitor = new Visitor(recorder?.around(app) ?? app);
     if (sandbox && probesFile) visitor.beforeSending = (form) => probe(probesFile, parts, source, form, id);
     else if (sandbox && recorder) visitor.beforeSending = (form) => recorder.beforeSending(form);
     return visitor;
   };
+  const newVisitor = (): Visitor => visitorOf(app, parts);
   return {
     parts,
     source,
@@ -167,6 +170,10 @@ export function worldOn(
       clock.now = new Date(moment);
     },
     visitor: newVisitor,
+    visitorWithoutMail: () => {
+      const real = { ...parts, demo: false };
+      return visitorOf(createApp(real), real);
+    },
     enter: async (mandate) => {
       const visitor = newVisitor();
       const body = new URLSearchParams({ mandate: exampleId(mandate) });

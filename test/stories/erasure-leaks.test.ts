@@ -65,7 +65,9 @@ onEmpty('every table that holds the hash of a link is emptied or closed by an er
     `select table_schema || '.' || table_name as name from information_schema.columns
      where column_name ~ 'token|link_hash' and table_schema not in ('pg_catalog', 'information_schema') order by 1`,
   );
-  const closed = declaredLinks(world.ctx.data).filter((one) => one.revoke === 'close');
+  const closed = declaredLinks(world.ctx.data).filter(
+    (one) => one.revoke === 'close' || (one.revoke === 'expire' && one.address),
+  );
   const references = declaredReferences(world.ctx.data);
   const handled = [...closed, ...references.filter((one) => one.erase === 'delete')].map((one) => one.table);
   assert.deepEqual(

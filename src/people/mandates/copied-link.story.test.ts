@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import { createApp } from '#app/app.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { appointAdministrator, issuePersonalLinks } from '../sign-in/operator.actions.ts';
 import { copiedLinkWords } from './copied-link.messages.ts';
@@ -11,9 +10,8 @@ import { mandateWords } from './messages.ts';
 onPeople(
   'a copied link opens the inviter’s role once, and nothing else until the address is confirmed',
   async (world) => {
-    const app = createApp({ ...world.parts, demo: false });
     const open = async (link: string): Promise<Visitor> => {
-      const visitor = new Visitor(app);
+      const visitor = world.visitorWithoutMail();
       await visitor.post(link.replace(/^https?:..[^/]+/, ''), {});
       return visitor;
     };

@@ -102,11 +102,12 @@ export async function restoreMergeAccess(
 }
 
 /** `answers` are by mandate. */
-export function reviewMergeAccess(
+export async function reviewMergeAccess(
   ctx: Ctx,
   answers: ReadonlyMap<string, string | undefined>,
   once: string,
 ): Promise<Result<unknown, Repeated>> {
+  if (answers.size === 0) return ok(null);
   return runAction<JournalEvent[], never>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once,

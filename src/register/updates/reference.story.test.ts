@@ -66,7 +66,10 @@ story(
     assert.match(done.text, /Accepté : Grenoble-Alpes Métropole/);
     assert.match((await visitor.get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
     const values = await visitor.get('/acteurs/grenoble-alpes-metropole/valeurs');
-    assert.match(values.text, /30 juin 2026 .*S.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/);
+    assert.match(
+      values.text,
+      /30 juin 2026 .*sourcé.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/,
+    );
     assert.deepEqual(itemKeys(done), []);
 
     const undone = await undo(editor, done);
