@@ -1,4 +1,6 @@
 // A territory that keeps its directory on its own site has neither public pages nor a directory's tools on this one.
+
+import { isMethodPage } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Route } from '#kit/http/route.ts';
@@ -21,8 +23,9 @@ function staysHere({ path }: Route): boolean {
   return path.includes(':') && !/^\/(acteurs|integrer|vues)\b/.test(path);
 }
 
-function isClosed(route: Route, { ctx, viewer, address, path }: Visit): boolean {
+function isClosed(route: Route, { ctx, viewer, address, path, url }: Visit): boolean {
   if (route.gate.kind !== 'public') return addsOrganisations.test(route.path);
+  if (isMethodPage(path, url.searchParams)) return false;
   // Without a prefix, the other pages are also the programme's.
   if (staysHere(route) || (address === path && !/^\/(acteurs|territoire)\b/.test(path))) return false;
   return route.path === '/' || !viewer.mandates.some((one) => one.organisationId === ctx.territory?.id);

@@ -20,6 +20,7 @@ import { savedViewPages } from '#register/saved-views/public-pages.ts';
 import { reportPages } from '#reports/reading/public-pages.ts';
 import { resultPages } from '#results/territory/public-pages.ts';
 import { sirenePages } from '#sirene/directory/public-pages.ts';
+import { guidePages } from '#site/guides/public-pages.ts';
 import { sitePages } from '#site/pages/public-pages.ts';
 import { postPages } from '#site/posts/public-pages.ts';
 
@@ -48,5 +49,6 @@ export const publicPages: readonly PublicPages[] = [
   openDataPages,
   postPages,
   sitePages,
+  guidePages,
   resultPages,
 ];

@@ -14,5 +14,6 @@ export {
   privateFigureWords,
 } from './editing/private-figure.component.ts';
 export { FigureInline, FigureValue, RivalFigures } from './figures/figure.component.tsx';
+export { MethodLink } from './figures/method-link.component.tsx';
 export { PieceRow } from './pieces/piece.component.tsx';
 export { Mark, MarksKey, SourceLine } from './sources/citation.component.tsx';

@@ -59,6 +59,7 @@ export {
   withContent,
 } from './corrections/rules.ts';
 export { listEvents, type TimelineEvent } from './events/queries.ts';
+export { isMethodPage, type MethodSection, methodPath } from './figures/method.rules.ts';
 export {
   allFigures,
   type CitedFigure,

@@ -43,6 +43,8 @@ story(
       /0 ?5 000 € ?sans objet/,
     ])
       assert.match(text, row);
+    const [, contacts] = root.querySelectorAll('.figures .figure-number');
+    assert.equal(contacts?.text, '564', 'a total also counts the accepted report of an unpaid award');
     assert.doesNotMatch((await world.visitor().get('/international?livres=reels')).text, /€/);
     assert.equal(await loadOutreachExample(world.ctx), 0);
   },

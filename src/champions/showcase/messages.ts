@@ -95,10 +95,6 @@ export const showcaseWords = {
   },
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Comprendre les chiffres', en: 'Understanding the figures' },
-  definitions: {
-    fr: 'Les fonds levés sont le total des levées publiées, hors subventions et dette, ou un total déclaré plus élevé. Le signe « ≥ » indique qu’un montant n’est pas communiqué ou est dans une autre devise. Seuls les francs Pacifique sont convertis. L’effectif est le dernier connu de chaque entreprise en activité, et une tranche compte pour son minimum. La croissance d’un total est calculée sur les entreprises dont le chiffre est connu pour les deux années. Les chiffres inconnus ou non publics ne sont ni affichés ni comptés dans les totaux.',
-    en: 'Funds raised are the total of published funding rounds, excluding grants and debt, or a higher stated total. “≥” means that an amount is undisclosed or in another currency. Only Pacific francs are converted. The headcount is the latest known for each active company, and a range counts at its lower end. The growth of a total is calculated only from companies with figures for both years. Figures that are unknown or not public are not shown and are left out of totals.',
-  },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },
   csv: {
     fr: 'Télécharger les chiffres et leurs sources (CSV)',

@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -289,7 +290,7 @@ function About({ view }: { view: View }): VNode {
     <div class="columns showcase-about">
       <section class="stack" data-gap="small" aria-labelledby="sources">
         <h2 id="sources">{w.reading}</h2>
-        <p>{w.definitions}</p>
+        <MethodLink visit={visit} section="cohorts" />
         <SourceList lang={lang} sources={showcase.sources} csv={csvOf(view)} />
       </section>
       <section class="stack" data-gap="small" aria-labelledby="reuse">

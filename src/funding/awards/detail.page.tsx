@@ -238,7 +238,7 @@ function AwardOverview({ award, ...reading }: Reading & { readonly award: Award 
   return (
     <>
       <TotalFigures
-        lang={visit.lang}
+        visit={visit}
         totals={awardTotals(award)}
         of="award"
         award={award}

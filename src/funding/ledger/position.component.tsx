@@ -1,3 +1,4 @@
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -217,7 +218,7 @@ interface TotalFiguresProps {
   readonly award?: Award;
   /** Of envelopes. Shown if anything was repaid. */
   readonly repaid?: Cents;
-  readonly lang: Lang;
+  readonly visit: Visit;
   readonly totals: Totals;
   readonly day: string;
   /** An award has no authorisations of its own. */
@@ -226,13 +227,14 @@ interface TotalFiguresProps {
 
 /** Committed, payable, paid, each with its definition (FND-12). */
 export function TotalFigures({
-  lang,
+  visit,
   totals,
   day,
   of,
   award,
   repaid = award ? repaidOf(award) : 0n,
 }: TotalFiguresProps) {
+  const { lang } = visit;
   const names = (['available', 'authorised', 'committed', 'payable', 'paid'] as const).slice(
     of === 'award' ? 2 : 0,
   );
@@ -267,6 +269,7 @@ export function TotalFigures({
           ))}
         </dl>
         <p class="muted">{ledgerSource(day, lang)}</p>
+        <MethodLink visit={visit} section="money" />
       </Fold>
     </>
   );

@@ -70,7 +70,7 @@ export const showEnvelope: Screen = async (visit) => {
         <CallDrafts visit={visit} drafts={drafts} />
         <LookForm visit={visit} look={look} />
         <TotalFigures
-          lang={lang}
+          visit={visit}
           totals={totalsOf(balances)}
           repaid={balances.repaid}
           of="envelopes"

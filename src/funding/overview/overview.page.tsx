@@ -148,7 +148,7 @@ export const showOverview: Screen = async (visit) => {
         ) : (
           <>
             <TotalFigures
-              lang={lang}
+              visit={visit}
               totals={position.totals}
               repaid={repaidOfAll(position.awards)}
               of="envelopes"

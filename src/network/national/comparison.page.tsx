@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -50,6 +51,7 @@ export const showComparison: Screen = async (visit) => {
           <>
             <h2 id="comparaison">{w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}</h2>
             <Comparison visit={visit} chosen={chosen} rows={rows} year={network.years.raised} />
+            <MethodLink visit={visit} section="network" />
             {rows.length > 0 && <p class="muted">{w.source}</p>}
             {rows.length > 0 && reader === 'public' && <p class="muted">{w.filedHint}</p>}
           </>

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { isOffered } from '#kit/context/areas.ts';
@@ -102,6 +103,7 @@ function About({ visit, network, asked }: Props & { readonly asked: string | nul
   return (
     <section class="stack network-about" data-gap="small" aria-labelledby="definitions">
       <h2 id="definitions">{w.method}</h2>
+      <MethodLink visit={visit} section="network" />
       <Definitions lang={lang} network={network} />
       {offMap.length > 0 && <p>{w.offMap(offMap.join(' ; '))}</p>}
       <p>{mapWords.mapCredit[lang](outlinesCredit)}</p>

@@ -88,7 +88,6 @@ export function Definitions({ lang, network }: Props): VNode | null {
           const { definitions, known: count, value, inBrackets } = totals[measure];
           const sentences = [
             ...definitions.map((one) => definitionText({ lang, network }, measure, one)),
-            ...(inBrackets ? [lowerBoundWords.rule[lang]] : []),
             ...(value === null || isKeyFigure(network, measure)
               ? []
               : [w.partialTotal(asMinimum(valueText(measure, value, lang), { inBrackets }, lang))]),

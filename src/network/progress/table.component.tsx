@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -61,7 +62,8 @@ interface Props {
 }
 
 /** Each indicator's baseline, latest value and target. Nothing where none is known. */
-export function ProgressTable({ visit: { lang }, progress }: Props): VNode | null {
+export function ProgressTable({ visit, progress }: Props): VNode | null {
+  const { lang } = visit;
   const w = inLang(progressWords, lang);
   const { source, url, readOn } = progress;
   const rows = progress.indicators.filter((one) => one.baseline || one.present || one.target);
@@ -103,6 +105,7 @@ export function ProgressTable({ visit: { lang }, progress }: Props): VNode | nul
           <p>{url === null ? sourceText : <a href={siteLink(url, '/acteurs', lang)}>{sourceText}</a>}</p>
         )}
       </details>
+      <MethodLink visit={visit} section="change" />
     </>
   );
 }

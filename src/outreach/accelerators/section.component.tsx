@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { publicAward, standings } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -94,6 +95,7 @@ export function AcceleratorResults({ visit, ledgers, companies, elsewhere, repor
       {companies.length > 0 && <Companies visit={visit} companies={companies} />}
       {others.length > 0 && <NetworkCompanies visit={visit} companies={others} />}
       {!hasCompanies && <p class="muted">{w.noCompany}</p>}
+      <MethodLink visit={visit} section="accelerators" />
     </section>
   );
 }

@@ -88,9 +88,8 @@ export function StartupOutcomes({ visit, reported }: { visit: Visit; reported: R
           </li>
         ))}
       </ul>
-      <Fold compact title={w.method}>
+      <Fold compact title={w.sourcesTitle}>
         <p>{worded(outcomeWords.sources, { day: civilDay(visit.ctx.now()) }, lang)}</p>
-        <p>{w.definitions}</p>
       </Fold>
       <PagedTable<ReportedStartups['found'][number]>
         visit={visit}

@@ -22,13 +22,9 @@ export const outcomeWords = {
   notMeasuredAgain: { fr: 'non mesuré depuis', en: 'not measured since' },
   raisedSince: { fr: 'Fonds levés depuis', en: 'Funds raised since' },
   champion: { fr: 'Champion', en: 'Champion' },
-  method: { fr: 'Définitions et sources', en: 'Definitions and sources' },
+  sourcesTitle: { fr: 'Sources', en: 'Sources' },
   sources: {
     fr: 'Start-up nommées dans les rapports acceptés, retrouvées par SIREN ou par nom dans les annuaires publics, au {day} ou à leur dernière lecture. Les autres ne sont ni affichées ni mesurées.',
     en: 'Startups named in accepted reports, found by SIREN or by name in the public directories, as of {day} or when last read. The others are neither shown nor measured.',
-  },
-  definitions: {
-    fr: 'Une start-up a grandi si son dernier effectif dépasse celui de son année d’entrée ; une entreprise fermée n’a pas grandi. Les fonds sont les montants publics levés depuis cette année-là, incluse. Sans date d’entrée, l’année de l’aide est retenue. Un champion figure dans une promotion publiée sur ce site, ou dans la dernière de son territoire.',
-    en: 'A startup grew if its latest headcount exceeds that of the year it joined; a company that closed did not grow. Funds are the public amounts raised in or after that year. Without a date of joining, the award’s year is used. A champion is in a cohort published on this site, or in its territory’s latest one.',
   },
 } as const;

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { Corrections } from '#evidence/parts.tsx';
+import { Corrections, MethodLink } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { measuresOf, withAnyMandate } from '#funding/public.ts';
@@ -68,6 +68,7 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
     <section aria-labelledby="resultats">
       <h2 id="resultats">{w.results}</h2>
       <LargeFigures lang={visit.lang} figures={resultFigures(results, visit.lang, '#sources')} />
+      <MethodLink visit={visit} section="missions" />
       <Fold title={w.details} open={mayEdit} compact>
         <div class="stack" id="sources">
           <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />

@@ -87,7 +87,7 @@ export const showAbroad: Screen = async (visit) => {
     <>
       <h2>{w.money}</h2>
       {books === 'rehearsal' && <RehearsalNotice lang={lang} />}
-      {awards.length > 0 ? <Totals lang={lang} awards={awards} /> : <p class="muted">{w.noAward}</p>}
+      {awards.length > 0 ? <Totals visit={visit} awards={awards} /> : <p class="muted">{w.noAward}</p>}
       {calls
         .filter((one) => one.envelope.standing === books && callState(one, ctx.now()) === 'open')
         .map((one) => (

@@ -1,28 +1,38 @@
 import type { VNode } from 'preact';
-import { type Award, measures, measuresOf } from '#funding/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { MethodLink } from '#evidence/parts.tsx';
+import { type Award, measures, measuresOf, sumAwards } from '#funding/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { words } from '../core/messages.ts';
-import { outcomeOf, resultSaid, totalsOfAll } from '../core/outcome.rules.ts';
+import { resultSaid, totalsOfAll } from '../core/outcome.rules.ts';
 import { overviewWords } from './messages.ts';
 
 /** What was paid in one set of books, and each result that at least one award has reported. */
-export function Totals({ lang, awards }: { readonly lang: Lang; readonly awards: readonly Award[] }): VNode {
+export function Totals({
+  visit,
+  awards,
+}: {
+  readonly visit: Visit;
+  readonly awards: readonly Award[];
+}): VNode {
+  const { lang } = visit;
   const w = inLang(overviewWords, lang);
   const { paid, committed } = totalsOfAll(awards);
-  const results = measuresOf.event_abroad
-    .map((name) => outcomeOf(awards, name))
-    .filter((one) => one.known > 0);
+  const reported = sumAwards(awards).results;
+  const results = measuresOf.event_abroad.flatMap((name) =>
+    reported[name] ? { name, ...reported[name] } : [],
+  );
   const tiles = [
     {
       label: words.paid[lang],
       value: formatAmount(paid, lang),
       note: w.committed(formatAmount(committed, lang)),
     },
-    ...results.map(({ name, value, known }) => ({
+    ...results.map(({ name, value, known, of }) => ({
       label: measures[name].name[lang],
       value: resultSaid(name, value, lang),
-      note: w.coverage(known, awards.length),
+      note: w.coverage(known, of),
     })),
   ];
   return (
@@ -39,6 +49,7 @@ export function Totals({ lang, awards }: { readonly lang: Lang; readonly awards:
       <p>
         <a href="#spending">{w.method}</a>
       </p>
+      <MethodLink visit={visit} section="missions" />
     </>
   );
 }

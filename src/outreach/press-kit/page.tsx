@@ -1,6 +1,8 @@
 import type { VNode } from 'preact';
 import { findCohort, listCohorts } from '#champions/public.ts';
 import { DocumentBlocks } from '#council/parts.tsx';
+import { MethodLink } from '#evidence/parts.tsx';
+import type { MethodSection } from '#evidence/public.ts';
 import { addressIn, inLang, languages } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { scopedPath } from '#kit/context/scope.ts';
@@ -104,6 +106,11 @@ function Downloads({ visit, query }: { visit: Visit; query: string }): VNode {
   );
 }
 
+function methodSectionOf({ results, network }: PressKit): MethodSection {
+  if (results.length > 0) return 'missions';
+  return network.figures ? 'network' : 'territory';
+}
+
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
   const { mission, kit, query, others, cohorts, facts, territory, shown } = await load(visit);
@@ -130,6 +137,7 @@ export const showPressKit: Screen = async (visit) => {
           <DocumentBlocks blocks={introductionBlocks(kit)} />
         </div>
         <LargeFigures lang={lang} figures={kit.results.length > 0 ? kit.results : kit.figures} />
+        <MethodLink visit={visit} section={methodSectionOf(kit)} />
         <PressContact kit={kit} />
         <Downloads visit={visit} query={query} />
         <RecentMission kit={kit} />

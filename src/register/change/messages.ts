@@ -35,8 +35,8 @@ export const changeWords = {
   sinceAward: { fr: 'Emplois des lauréats depuis l’attribution', en: 'Winners’ jobs since their award' },
   byOrigin: { fr: 'Écart d’emplois, par origine', en: 'Change in jobs, by source' },
   byCompany: { fr: 'Détail par entreprise', en: 'Company by company' },
-  method: {
-    fr: 'Derniers effectifs publics des entreprises de l’annuaire, sans les laboratoires ni les autres organisations ; la page de chaque entreprise en donne la source. Ces chiffres disent ce qui a changé, pas pourquoi.',
-    en: 'Latest public headcounts of the directory’s companies, without laboratories or other organisations; each company’s page gives their source. These figures show what changed, not why.',
+  source: {
+    fr: 'La page de chaque entreprise donne la source de ses chiffres. Ils disent ce qui a changé, pas pourquoi.',
+    en: 'Each company’s page gives the source of its figures. They show what changed, not why.',
   },
 } as const;

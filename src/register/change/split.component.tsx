@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -127,7 +128,7 @@ export function FoldedChangeLines(props: Omit<LinesProps, 'caption'>): VNode {
     <details open={props.visit.url.searchParams.has(linesId)}>
       <summary>{w.byCompany}</summary>
       <div class="stack">
-        <p class="muted">{w.method}</p>
+        <p class="muted">{w.source}</p>
         <ChangeLines {...props} caption={w.byCompany} />
       </div>
     </details>
@@ -171,6 +172,7 @@ export function JobsSince({ visit, companies, title, hrefOf }: JobsSinceProps): 
       </dl>
       <ChangeSplit visit={visit} split={split} caption={w.byOrigin} />
       <FoldedChangeLines visit={visit} lines={changeLines(companies)} hrefOf={hrefOf} />
+      <MethodLink visit={visit} section="cohorts" />
     </section>
   );
 }

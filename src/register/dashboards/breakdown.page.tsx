@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { Mark } from '#evidence/parts.tsx';
+import { Mark, MethodLink } from '#evidence/parts.tsx';
+import type { MethodSection } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -13,8 +14,7 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
-import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { ageDetail, ageText, carriesOver } from '../figures/latest.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
 import { perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
@@ -97,18 +97,14 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
     period: latest?.sum ? ageText(latest, lang) : periodSaid(indicator.kind, String(total.year), lang),
     said: `${asMinimum(sumSaid(total.sum, indicator, lang), total, lang)}, ${coverageSaid(total, board, visit)}.`,
     definition: definitionText(indicator, visit),
+    method: indicator.type ? methodByType[indicator.type] : 'years',
     count: lines.length,
     body: (
       <>
         {indicator.measure === 'money' && total.sum && (
           <p>{w.rounded(formatShortAmount(BigInt(total.sum), lang))}</p>
         )}
-        {latest?.sum && (
-          <p>
-            {latestWords.rule[lang](latest.year)} {ageDetail(latest, lang)}
-          </p>
-        )}
-        {total.inBrackets && <p>{lowerBoundWords.rule[lang]}</p>}
+        {latest?.sum && <p>{ageDetail(latest, lang)}</p>}
         {funding && <FundingTables visit={visit} funding={funding} />}
         {told.length === 0 ? (
           <p>{w.nothing}</p>
@@ -234,7 +230,10 @@ async function drawActors(visit: Visit, board: Board, what: 'actives' | 'creatio
   });
 }
 
+const methodByType = { headcount: 'headcount', round: 'amounts', turnover: 'amounts' } as const;
+
 interface Said {
+  readonly method?: MethodSection;
   readonly name: string;
   readonly period: string;
   readonly said: string;
@@ -270,6 +269,7 @@ function drawPage(visit: Visit, board: Board, said: Said): Response {
         {said.count >= linesMax && (
           <p>{w.cut(formatNumber(linesMax, lang), formatNumber(Math.max(all, said.count), lang))}</p>
         )}
+        <MethodLink visit={visit} section={said.method ?? 'territory'} />
         {said.body}
         <p>
           <a href={visit.href(addressWith(picturePaths.dashboard, board.asked, board.extra))}>{w.back}</a>

@@ -225,9 +225,7 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
           <span lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</span> (
           {figureKinds[indicator.kind][lang]})
         </Fact>
-        <Fact term={w.counted}>
-          {indicator.counted[lang]} {total.inBrackets && lowerBoundWords.rule[lang]}
-        </Fact>
+        <Fact term={w.counted}>{indicator.counted[lang]}</Fact>
         <Fact term={w.within}>{scopeName(board)[lang]}</Fact>
         <Fact term={w.sources}>
           {total.sources.length === 0 ? w.noSource : <span lang="fr">{total.sources.join(' ; ')}</span>}

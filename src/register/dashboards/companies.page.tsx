@@ -1,3 +1,4 @@
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -46,14 +47,11 @@ export async function showCompanies(visit: Visit, board: Board): Promise<Respons
     heading: {
       kicker: behindWords.kicker[lang],
       lead: `${count.filter(Boolean).join(', ')}.`,
-      details: (
-        <p>
-          {w.companiesDefinition} {w.perimeter(perimeterName(perimeter)[lang])}
-        </p>
-      ),
+      details: <p>{w.perimeter(perimeterName(perimeter)[lang])}</p>,
     },
     body: (
       <>
+        <MethodLink visit={visit} section="territory" />
         {companies.length > 0 && (
           <LinesTable
             {...{ visit, indicator }}
@@ -66,7 +64,7 @@ export async function showCompanies(visit: Visit, board: Board): Promise<Respons
         {jobs.sum !== null && (
           <p>
             {w.jobsTotal(asMinimum(sumSaid(jobs.sum, indicator, lang), jobs, lang))},{' '}
-            {coverageSaid(jobs, board, visit)}. {w.headcount}
+            {coverageSaid(jobs, board, visit)}.
           </p>
         )}
         <CountedApart {...{ visit, indicator, lines }} />

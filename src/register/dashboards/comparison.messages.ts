@@ -5,19 +5,6 @@ export const comparisonWords = {
     fr: 'Comparez deux années d’un même périmètre, ou deux périmètres de même nature. Chaque chiffre indique le nombre d’organisations couvertes. Il n’y a pas de classement.',
     en: 'Compare two years for one area, or two areas of the same type. Each figure shows how many organisations it covers. There is no ranking.',
   },
-  rule: { fr: 'Calcul des différences', en: 'How differences are calculated' },
-  ruleYears: {
-    fr: 'Entre deux années d’un même périmètre, la différence porte seulement sur les organisations dont le chiffre est connu les deux années. Leur nombre est indiqué.',
-    en: 'When you compare two years for the same area, the difference only covers organisations with a known figure for both years. The number of these organisations is shown.',
-  },
-  rulePlaces: {
-    fr: 'Entre deux périmètres, pour une même année, la différence est calculée à deux conditions. Le chiffre doit être connu pour au moins la moitié des organisations de chaque périmètre. L’écart entre les deux taux de couverture ne doit pas dépasser dix points.',
-    en: 'When you compare two areas for the same year, a difference is shown only if the figure is known for at least half of the organisations in each, and the two coverage rates are no more than ten percentage points apart.',
-  },
-  ruleBoth: {
-    fr: 'Si le périmètre et l’année changent tous les deux, les valeurs sont affichées, mais leur différence n’est pas calculée.',
-    en: 'If both the area and the year differ, the values are shown but no difference is calculated.',
-  },
   sideA: { fr: 'Première sélection', en: 'First selection' },
   sideB: { fr: 'Seconde sélection', en: 'Second selection' },
   perimeter: { fr: 'Périmètre', en: 'Area' },

@@ -1,3 +1,4 @@
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
@@ -67,14 +68,7 @@ export const showComparison: Screen = async (visit) => {
             <Files visit={visit} drawn={sketch !== null} />
           </>
         )}
-        <section class="stack" data-gap="small" aria-labelledby="rule">
-          <h2 id="rule">{w.rule}</h2>
-          <ul>
-            {[w.ruleYears, w.rulePlaces, w.ruleBoth].map((one) => (
-              <li key={one}>{one}</li>
-            ))}
-          </ul>
-        </section>
+        <MethodLink visit={visit} section="years" />
         <p class="muted">
           <small>{creditLines(visit, await registerDate(visit.ctx), []).join(' ')}</small>
         </p>

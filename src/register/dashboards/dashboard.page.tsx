@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { RivalFigures } from '#evidence/parts.tsx';
+import { MethodLink, RivalFigures } from '#evidence/parts.tsx';
 import { figuresOf, type IndicatorFigures } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -326,6 +326,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
       <>
         <TerritoryCards visit={visit} board={board} />
         {!board.measured && yearCards}
+        <MethodLink visit={visit} section="territory" />
       </>
     ),
     controls: <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />,

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { MarksKey } from '#evidence/parts.tsx';
+import { MarksKey, MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -48,6 +48,7 @@ export const showActorFigures: Screen = async (visit) => {
         {standing.map((one) => (
           <FigureTable key={one.indicator.code} visit={visit} slug={slug} told={one} acts={null} />
         ))}
+        <MethodLink visit={visit} section="headcount" />
         <Gone visit={visit} told={told} />
         <section class="stack" aria-labelledby="marks">
           <h2 id="marks">{inLang(profileWords, lang).marks}</h2>

@@ -1,3 +1,4 @@
+import { MethodLink } from '#evidence/parts.tsx';
 import { listIndicators } from '#evidence/public.ts';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -53,6 +54,7 @@ export async function showIndicators(visit: Visit): Promise<Response> {
     ],
     body: (
       <>
+        <MethodLink visit={visit} section="territory" />
         {indicators.map((one) => (
           <section key={one.code} class="panel" aria-labelledby={one.code}>
             <h2 id={one.code}>{one.name[lang]}</h2>

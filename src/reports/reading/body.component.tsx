@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -168,6 +169,7 @@ export function ReportBody({ visit, content, logoAddress }: BodyProps): VNode {
         </section>
       ))}
       {entriesOf(content).length > 0 && <Annex content={content} lang={lang} />}
+      <MethodLink visit={visit} section="territory" />
       {contact && <ContactDetails contact={contact} />}
     </>
   );

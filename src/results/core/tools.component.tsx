@@ -1,6 +1,7 @@
 // What every page of results has besides its figures: the year, the files and the definitions.
 
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -100,6 +101,7 @@ export function Definitions({
           </dl>
         )}
       </details>
+      <MethodLink visit={visit} section="results" />
     </div>
   );
 }

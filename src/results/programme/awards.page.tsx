@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { RehearsalNotice } from '#funding/parts.tsx';
 import type { Award } from '#funding/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
@@ -91,6 +92,7 @@ export const showAwards: Screen = async (visit) => {
         {isRehearsal && <RehearsalNotice lang={lang} />}
         <AwardTable visit={visit} caption={w.awards} lines={standingLines(awards.map(awardLine))} />
         {await acceleratorTable(visit, awards)}
+        <MethodLink visit={visit} section="money" />
       </>
     ),
   });

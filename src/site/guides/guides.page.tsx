@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { isMethodPage } from '#evidence/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Area, type AreaState, isOffered } from '#kit/context/areas.ts';
 import type { Role } from '#kit/context/viewer.ts';
@@ -7,7 +7,9 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { page } from '#kit/ui/page.tsx';
-import { guideText } from './text.rules.ts';
+import { guideHtml } from './html.component.ts';
+import { showMethod } from './method.page.tsx';
+import { readGuide } from './text.queries.ts';
 
 interface Guide {
   /** Its text is docs/guides/NAME.LANG.md. */
@@ -83,9 +85,10 @@ export function withGuides(showWorkspace: Screen): Screen {
   };
 }
 
-/** GET /territoire/guide, the one guide that needs no account. */
-export const showVisitorGuide: Screen = async (visit) =>
-  page(visit, {
+/** GET /territoire/guide, the guides that need no account: the visitor's, or the method. */
+export const showVisitorGuide: Screen = async (visit) => {
+  if (isMethodPage(visit.path, visit.url.searchParams)) return showMethod(visit);
+  return page(visit, {
     title: visitorGuide[visit.lang],
     crumbs: [{ path: '/acteurs', label: directory[visit.lang] }],
     body: (
@@ -95,18 +98,10 @@ export const showVisitorGuide: Screen = async (visit) =>
       />
     ),
   });
-
-async function readGuide(name: string, lang: Lang, state: AreaState): Promise<string> {
-  const file = new URL(`../../../docs/guides/${name}.${lang}.md`, import.meta.url);
-  return guideText(await readFile(file, 'utf8'), state);
-}
+};
 
 async function render(name: string, lang: Lang, state: AreaState): Promise<string> {
-  const { default: MarkdownIt } = await import('markdown-it');
-  const [start, ...parts] = new MarkdownIt({ html: false })
-    .render(await readGuide(name, lang, state))
-    .split('<h2>');
-  return start + parts.map((part, at) => `<h2 id="section-${at + 1}">${part}`).join('');
+  return guideHtml(await readGuide(name, lang, state), (_heading, number) => `section-${number}`);
 }
 
 /** The sections of the guide at this path, for the search. */

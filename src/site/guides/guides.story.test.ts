@@ -5,11 +5,13 @@ import { globSync } from 'tinyglobby';
 import { lateWords } from '#council/convocations/late.messages.ts';
 import { sittingStates } from '#council/model/sitting-state.rules.ts';
 import { deskWords } from '#council/sittings/desk.messages.ts';
+import { methodPath } from '#evidence/public.ts';
 import { signUpWords } from '#intake/sign-up/messages.ts';
 import { panelWords } from '#register/panel/messages.ts';
 import { leadOfNewTerritory, newUser, setUpWith } from '../../../test/harness/site-steps.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import type { User } from '../../../test/journey/user.ts';
+import { methodWords } from './messages.ts';
 
 const plain = (text: string): string => text.replace(/\s+/g, ' ').trim();
 const textsOf = (user: User, selector: string): string[] =>
@@ -87,4 +89,13 @@ onEmpty('a person is offered the guide of their role, and an unknown guide is no
   lead.sees('Importer une liste d’organisations');
   for (const name of ['', 'mayor', '../guides/clerk'])
     assert.equal((await visitor.get(`/mon-espace?guide=${name}`)).status, 404, name);
+});
+
+onEmpty('a site without a territory serves the method, in its search and its sitemap', async (world) => {
+  await setUpWith(world, { 'Un programme': true });
+  const visitor = world.visitor();
+  assert.equal((await visitor.get(`/en${methodPath}`)).root.querySelector('h1')?.text, methodWords.title.en);
+  for (const path of ['/programme', '/reseau', '/recherche?q=tranches'])
+    assert.ok((await visitor.get(path)).root.querySelector(`main a[href^="${methodPath}"]`), path);
+  assert.ok((await visitor.get('/sitemap.xml')).body.includes(`${methodPath}</loc>`));
 });

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { nextEvents, publicPlace, whenText } from '#events/public.ts';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay, formatMonthOfDay } from '#kit/dates/instant.ts';
@@ -22,7 +23,12 @@ const totals: Draw = async (visit) => {
   if (figures.length === 0) return null;
   return {
     title: highlightWords.totals[visit.lang],
-    body: <LargeFigures lang={visit.lang} figures={figures} />,
+    body: (
+      <>
+        <LargeFigures lang={visit.lang} figures={figures} />
+        <MethodLink visit={visit} section="territory" />
+      </>
+    ),
   };
 };
 

@@ -1,4 +1,4 @@
-import { privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
+import { MethodLink, privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
@@ -69,6 +69,7 @@ export function CountedInRegister({ visit, path, count, unit, isPresented }: Pro
       <p>
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>
+      <MethodLink visit={visit} section="territory" />
       <acceptance.Form visit={visit} thing={{ path, seen: String(count.value), isPresented }} />
     </section>
   );
