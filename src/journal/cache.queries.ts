@@ -2,7 +2,13 @@ import { memoize } from '#kit/base/memoize.ts';
 import { createCache, createPinnedCache, type Outdated } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { hasOnlyEventsAfter, isInTransaction, journalState, latestIn } from './changes.queries.ts';
+import {
+  hasOnlyEventsAfter,
+  isInTransaction,
+  type JournalState,
+  journalState,
+  latestIn,
+} from './changes.queries.ts';
 
 interface CachedRead<Context, Args extends readonly unknown[], Value> {
   /** The subjects (`module` or `module/kind`) whose journal rows can change the value. Without it, any row can. */
@@ -25,6 +31,9 @@ interface CachedRead<Context, Args extends readonly unknown[], Value> {
   update?(before: Value, since: bigint, ctx: Context, ...args: Args): Promise<Value>;
 }
 
+/** After a write, the caches of one page often ask the journal the same question. */
+const onlyIgnoredUpTo = memoize((_state: JournalState) => new Map<string, boolean>());
+
 /**
  * A read that is cached until the journal has a new row that concerns it, whichever process wrote that row. After a restore it is
  * loaded again. Inside a transaction, whose own writes are not in the journal yet, it is never cached.
@@ -44,8 +53,12 @@ export function cached<Context extends Pick<Ctx, 'db'>, Args extends readonly un
     const refresh = async ({ value, version }: Outdated<Value>): Promise<Value> => {
       const [series, since = '0'] = version.split(' ');
       if (series !== state.series) return load();
-      if (ignoredEvents && (await hasOnlyEventsAfter(ctx, BigInt(since), ignoredEvents, dependsOn)))
-        return value;
+      if (ignoredEvents) {
+        const [answers, question] = [onlyIgnoredUpTo(state), `${since} ${ignoredEvents} ${dependsOn}`];
+        if (!answers.has(question))
+          answers.set(question, await hasOnlyEventsAfter(ctx, BigInt(since), ignoredEvents, dependsOn));
+        if (answers.get(question)) return value;
+      }
       return update ? update(value, BigInt(since), ctx, ...args) : load();
     };
     return cacheOf(ctx.db).get(

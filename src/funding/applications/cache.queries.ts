@@ -33,7 +33,9 @@ const readAll = cached({
   load: async (ctx: Db) => withNames(ctx, await withApplications(ctx, null, await allIds(ctx))),
   update: async (before, since, ctx) => {
     const written = await subjectsAfter(ctx, since);
-    const subjects = written.filter((one) => !/^(register|jury|intake\/(note|check))\//.test(one));
+    const subjects = written.filter(
+      (one) => !/^(register|jury|network\/directory|intake\/(note|check))\//.test(one),
+    );
     const current = written.some((one) => one.startsWith('register/'))
       ? await withPresent(ctx, before)
       : before;

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
-import { type Commitment, cachedCommitments } from '#evidence/public.ts';
+import { type Commitment, cachedCommitments, commitmentOnlyEvents } from '#evidence/public.ts';
+import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { grantedRenewals } from '../commitments/label-commitments.queries.ts';
@@ -19,19 +20,30 @@ interface Published {
   readonly noted: readonly Noted[];
 }
 
+/** Both by journal subject. */
+const cachedApplications = cached({
+  dependsOn: ['label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: async (ctx: Pick<Ctx, 'db'>) => {
+    const { rows } = await sql<{ id: string; slug: string }>`
+      select id, slug from label.candidature where known_from <> 'never' and standing <> 'rehearsal'`.execute(
+      ctx.db,
+    );
+    return {
+      slugs: new Map(rows.map(({ id, slug }) => [`label/candidature/${id}`, slug])),
+      renewals: new Map((await grantedRenewals(ctx)).map((one) => [`label/candidature/${one.id}`, one])),
+    };
+  },
+});
+
 /** A renewal's commitments date from the day on which it was granted. */
 async function readPublished(ctx: Pick<Ctx, 'db'>): Promise<Published[]> {
-  const applications = await sql<{ id: string; slug: string }>`
-    select id, slug from label.candidature where known_from <> 'never' and standing <> 'rehearsal'`.execute(
-    ctx.db,
-  );
-  const slugs = new Map(applications.rows.map(({ id, slug }) => [`label/candidature/${id}`, slug]));
+  const { slugs, renewals } = await cachedApplications(ctx);
   const { rows } = await sql<Noted & { commitmentId: string }>`
     select commitment_id as "commitmentId", outcome, happened, said from label.delivery order by at, id`.execute(
     ctx.db,
   );
   const deliveries = Map.groupBy(rows, (one) => one.commitmentId);
-  const renewals = new Map((await grantedRenewals(ctx)).map((one) => [`label/candidature/${one.id}`, one]));
   return (await cachedCommitments(ctx)).flatMap((one) => {
     const renewal = renewals.get(one.subject);
     const slug = slugs.get(renewal ? `label/candidature/${renewal.labelId}` : one.subject);

@@ -1,11 +1,12 @@
 import { type RawBuilder, sql } from 'kysely';
 import { commitmentOnlyEvents } from '#evidence/public.ts';
-import { cached } from '#journal/public.ts';
+import { cached, hasOnlyEventsAfter } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { applicantLabels, cachedLabelsOn, type LabelRow } from '#label/public.ts';
+import { type ApplicantLabel, applicantLabels, cachedLabelsOn, type LabelRow } from '#label/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
 import { followsTerritory, withApplicantLabels } from './applicants.rules.ts';
+import { changedMembers } from './shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -18,25 +19,53 @@ async function membersWhere({ db }: Reader, condition: RawBuilder<unknown>): Pro
   return rows;
 }
 
-/** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
-export async function listMembers(ctx: Reader): Promise<Member[]> {
-  const stored = await membersWhere(ctx, sql`state <> 'removed' order by name_key collate "C", id`);
-  const members = stored.some(followsTerritory)
-    ? withApplicantLabels(stored, await applicantLabels(ctx))
-    : stored;
+const everyListed = sql`state <> 'removed' order by name_key collate "C", id`;
+
+async function withLabels(stored: Member[], readLabels: () => Promise<ApplicantLabel[]>): Promise<Member[]> {
+  const members = stored.some(followsTerritory) ? withApplicantLabels(stored, await readLabels()) : stored;
   const hasReal = members.some((one) => one.state === 'active' && one.kind !== 'example');
   return hasReal ? members.filter((one) => one.kind !== 'example') : members;
 }
 
-export async function activeMembers(ctx: Reader): Promise<Member[]> {
-  return (await listMembers(ctx)).filter((one) => one.state === 'active');
+/** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
+export async function listMembers(ctx: Reader): Promise<Member[]> {
+  return withLabels(await membersWhere(ctx, everyListed), () => applicantLabels(ctx));
 }
 
-/** The same, shared by the cached reads that one page makes. */
+const isActive = (member: Member): boolean => member.state === 'active';
+
+export async function activeMembers(ctx: Reader): Promise<Member[]> {
+  return (await listMembers(ctx)).filter(isActive);
+}
+
+/** After some directories were read, the other members keep their rows. */
+const storedMembers = cached<Reader, [], Member[]>({
+  dependsOn: ['network', 'label'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: (ctx) => membersWhere(ctx, everyListed),
+  update: async (before, since, ctx) => {
+    const onlyRead = await hasOnlyEventsAfter(ctx, since, ['territory.read'], ['network', 'label']);
+    const ids = onlyRead ? await changedMembers(ctx, since) : null;
+    if (ids === null) return membersWhere(ctx, everyListed);
+    const fresh = await membersWhere(ctx, sql`id = any(${ids}::uuid[])`);
+    const members = before.map((member) => fresh.find((one) => one.id === member.id) ?? member);
+    const isRenamed = members.some((one, rank) => one.name !== before[rank]?.name);
+    return isRenamed ? membersWhere(ctx, everyListed) : members;
+  },
+});
+
+const cachedApplicantLabels = cached({
+  dependsOn: ['label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: applicantLabels,
+});
+
+/** The active members, shared by the cached reads that one page makes. */
 export const cachedMembers: typeof activeMembers = cached({
   dependsOn: ['network', 'label', 'evidence'],
   ignoredEvents: commitmentOnlyEvents,
-  load: activeMembers,
+  load: async (ctx: Reader) =>
+    (await withLabels(await storedMembers(ctx), () => cachedApplicantLabels(ctx))).filter(isActive),
 });
 
 export async function lockMember(ctx: Reader, id: string): Promise<Member | undefined> {

@@ -1,6 +1,7 @@
 // The network on one day: its territories, its totals and its medians. The page, the JSON and the CSV all show this.
 
 import type { Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type LabelStart, type NetworkRow } from '#label/public.ts';
 import {
@@ -248,17 +249,25 @@ export function networkOf(
       }),
     )
     .sort((a, b) => collator.compare(a.name.fr, b.name.fr));
-  const totalsOf = (all: readonly Territory[]): Network['totals'] =>
-    Object.fromEntries(
-      measures.map((measure) => [measure, nationalTotal(all, measure, shared)]),
-    ) as Network['totals'];
+  // Worked out when first read: the results' page needs one of these totals at most.
+  const totalsOf = memoize(
+    (all: readonly Territory[]) =>
+      Object.fromEntries(
+        measures.map((measure) => [measure, nationalTotal(all, measure, shared)]),
+      ) as Network['totals'],
+  );
+  const directories = territories.map((one) => ({ ...one, figures: one.directoryFigures }));
   return {
     day: question.day,
     years,
     raisedYears: [...new Set(raised.flatMap((one) => one.year ?? []))].sort((a, b) => b - a),
     territories,
-    totals: totalsOf(territories),
-    directoryTotals: totalsOf(territories.map((one) => ({ ...one, figures: one.directoryFigures }))),
+    get totals() {
+      return totalsOf(territories);
+    },
+    get directoryTotals() {
+      return totalsOf(directories);
+    },
     exactJobs: nationalTotal(territories.map(withExactJobs), 'jobs', shared),
     withoutSiren: sumOf(
       territories.map(

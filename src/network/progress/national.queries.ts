@@ -59,6 +59,11 @@ interface Contribution {
   readonly companies: Share | null;
 }
 
+interface Counted extends Contribution {
+  readonly isLabelled: boolean;
+  readonly version: string;
+}
+
 function contributionOf(
   followed: Followed,
   day: string,
@@ -98,6 +103,7 @@ function championCount(all: readonly Contribution[], day: string): number | null
 }
 
 const contributions = memoize((_db: ReadDb) => createCache<Contribution>(2000));
+const nationalSums = memoize((_db: ReadDb) => createCache<NetworkProgress>(8));
 
 /** Without its last attempt, which changes no figure when it fails. */
 const memberVersion = memoize((member: Member) =>
@@ -114,7 +120,7 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
   const shared = await (subjects.some((one) => one.kept)
     ? sharedSirensOfYear(ctx, yearOf(day), unkept)
     : sharedSirens(ctx, frozen.size));
-  const all: (Contribution & { readonly isLabelled: boolean })[] = [];
+  const all: Counted[] = [];
   for (const subject of subjects) {
     const { label, earlier, member, kept, isLabelled } = subject;
     const id = kept?.directoryId ?? member?.remoteId ?? member?.id ?? '';
@@ -142,8 +148,14 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
     all.push({
       ...(await contributions(ctx.db).get(`${label.slug} ${day.slice(0, 4)}`, version, load)),
       isLabelled,
+      version,
     });
   }
+  const versions = sha256(all.map((one) => `${one.version} ${one.isLabelled}`).join());
+  return nationalSums(ctx.db).get(day, versions, async () => sumContributions(all, day));
+}
+
+function sumContributions(all: readonly Counted[], day: string): NetworkProgress {
   const withJobs = all.flatMap((one) => (one.progress.jobs.split && one.jobs) ?? []);
   const countedOf = (name: 'jobs' | 'companies'): Level | null =>
     nationalSplit(all.flatMap((one) => one[name] ?? [])).split.after;

@@ -1,3 +1,4 @@
+import { commitmentOnlyEvents } from '#evidence/public.ts';
 import { listFactSheets } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -12,12 +13,28 @@ import { readCommitments, readLedger, withStatus } from '../core/queries.ts';
 import { governanceOf } from './governance.rules.ts';
 import { type ProgrammeResults, programmeResults } from './rules.ts';
 
+const cachedHolders = cached({
+  dependsOn: ['people', 'label', 'evidence', 'funding'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: async (ctx: Ctx) => ({
+    functions: await listFunctions(ctx),
+    organisations: await listOrganisations(ctx),
+  }),
+});
+
+const cachedSheets = cached({ dependsOn: ['funding/facts'], load: listFactSheets });
+
+const cachedMissions = cached({
+  dependsOn: ['outreach', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: startedMissions,
+});
+
 async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Promise<ProgrammeResults> {
   const { day, year, isCurrent } = period;
   const ledger = await readLedger(ctx, period);
   const holders = {
-    functions: await listFunctions(ctx),
-    organisations: await listOrganisations(ctx),
+    ...(await cachedHolders(ctx)),
     envelopes: ledger.envelopes.filter((one) => one.standing === 'real' && (one.year ?? year) <= year),
   };
   return programmeResults({
@@ -29,8 +46,8 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     network: await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' }),
     progress: await networkProgress(ctx, year),
     commitments: await readCommitments(ctx, day),
-    sheets: hasArea(ctx, 'funding') ? await listFactSheets(ctx) : [],
-    missions: await startedMissions(ctx, day),
+    sheets: hasArea(ctx, 'funding') ? await cachedSheets(ctx) : [],
+    missions: await cachedMissions(ctx, day),
     governance: governanceOf(holders, day),
   });
 }

@@ -70,17 +70,15 @@ function labelFigures({ labels, period, starts }: Records): Figure[] {
 }
 
 /** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
-function networkFigures({
-  network: { territories, directoryTotals: totals },
-  period,
-  progress,
-}: Records): Figure[] {
+function networkFigures({ network, period, progress }: Records): Figure[] {
+  const { territories } = network;
   const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
 
   const table = `${inPeriod(programmePath, period)}#territoires`;
   if (!period.isCurrent && !kinds.has(true))
     return [{ key: 'champions', value: progress.champions, href: table }];
   if (kinds.size !== 1) return [];
+  const totals = network.directoryTotals;
   // The network's pages leave out a territory whose label has ended.
   const hasFormer = territories.some(({ label }) => label && hasEnded(label));
   const about = { href: hasFormer ? table : '/reseau', isFictitious: kinds.has(true) };
