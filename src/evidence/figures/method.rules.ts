@@ -13,6 +13,7 @@ export const methodSections = {
   headcount: { fr: 'Emplois et tranches', en: 'Jobs and brackets' },
   amounts: { fr: 'Fonds et chiffre d’affaires', en: 'Funds and turnover' },
   years: { fr: 'Quelle année', en: 'Which year' },
+  report: { fr: 'Le rapport annuel', en: 'The annual report' },
   change: { fr: 'Évolution et cibles', en: 'Change and targets' },
   cohorts: { fr: 'Champions et lauréats', en: 'Champions and winners' },
   network: { fr: 'Le réseau', en: 'The network' },

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -113,6 +114,9 @@ export function FrozenFigures({ visit, indicators, figures }: FigureProps) {
                 <strong>{figureText(figure.given, lang)}</strong>
                 <FigureProof visit={visit} figure={figure.given} />
                 <EarlierValues visit={visit} figure={figure.given} />
+                {figure.given.definition?.startsWith('territory_') && (
+                  <MethodLink visit={visit} section="territory" />
+                )}
               </>
             )}
             <Blank visit={visit} filled={figure} />

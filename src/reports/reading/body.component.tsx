@@ -169,7 +169,7 @@ export function ReportBody({ visit, content, logoAddress }: BodyProps): VNode {
         </section>
       ))}
       {entriesOf(content).length > 0 && <Annex content={content} lang={lang} />}
-      <MethodLink visit={visit} section="territory" />
+      <MethodLink visit={visit} section="report" />
       {contact && <ContactDetails contact={contact} />}
     </>
   );

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -62,6 +63,7 @@ export const showReports: Screen = async (visit) => {
             notesAt={visit.href(`${publicPath}/${edition.year}`)}
           />
         )}
+        {rank === 0 && <MethodLink visit={visit} section="report" />}
       </section>
     )),
   });

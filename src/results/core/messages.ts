@@ -37,6 +37,7 @@ export const resultWords = {
     en: `Choose a year between ${earliestYear} and this year.`,
   },
   badFormat: { fr: 'Choisissez le format pdf, csv ou json.', en: 'Choose the format pdf, csv or json.' },
+  sourcesLink: { fr: 'Sources', en: 'Sources' },
   method: { fr: 'Méthode et sources', en: 'Method and sources' },
   noCause: {
     fr: 'Ces chiffres montrent ce qui a changé et ce qui a été dépensé. Ils ne disent pas que l’un a causé l’autre.',

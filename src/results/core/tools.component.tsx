@@ -63,8 +63,9 @@ export function Tools({ visit, period, firstYear, fileOf }: ToolsProps): VNode {
           </button>
         </form>
       )}
+      <MethodLink visit={visit} section="results" />
       <p class="no-print">
-        <a href="#definitions">{w.method}</a>
+        <a href="#definitions">{w.sourcesLink}</a>
         {formats.map((format) => (
           <a key={format} href={visit.href(fileOf(format))} data-turbo="false" rel="nofollow">
             <span class="visually-hidden">{w.download} </span>
@@ -101,7 +102,6 @@ export function Definitions({
           </dl>
         )}
       </details>
-      <MethodLink visit={visit} section="results" />
     </div>
   );
 }
