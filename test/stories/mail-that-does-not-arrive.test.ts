@@ -3,7 +3,7 @@ import { createApp } from '#app/app.ts';
 import { agendaWords } from '#events/agenda/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { MailError } from '#kit/context/mail.ts';
-import { unsentNote } from '#kit/forms/mailed.ts';
+import { missingMailWords } from '#kit/forms/mailed.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { historyWords } from '#register/panel/messages.ts';
@@ -26,7 +26,17 @@ onPeople(
     );
     const team = new Visitor(createApp({ ...world.parts, demo: false }));
     await team.post((await issuePersonalLinks(world.ctx, lead, '')).link ?? '', {});
-    (await team.get('/territoire/adherents/nouvelle')).shows(unsentNote);
+    const event = await publishEvent(team, {});
+    // A form's notice, a page's own, and pages that have both.
+    for (const path of [
+      '/territoire/adherents/nouvelle',
+      '/mandats/nouveau',
+      `/mandats/${mandate['id']}`,
+      `/territoire/evenements/${event}/inscrits/nouvelle`,
+    ]) {
+      const { text } = await team.get(path);
+      assert.equal(text.split(missingMailWords.title.fr).length - 1, 1, path);
+    }
     await (await apiAs(world, 'territory-lead')).done('POST', '/memberships', { actorId, year: 2027 });
     await runTask(world, 'memberships');
     const record = await team.get(`/acteurs/${slug}`);

@@ -20,8 +20,8 @@ export const eventWords = {
   attended: { fr: 'Présents', en: 'Attended' },
   save: { fr: 'Enregistrer', en: 'Save' },
   saved: { fr: 'Modification enregistrée.', en: 'Change saved.' },
-  noMail: {
-    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même les inscrits.',
-    en: 'This site does not send e-mail. Please notify attendees yourself.',
+  noReminder: {
+    fr: 'Le rappel demande un serveur de courriel.',
+    en: 'The reminder needs a mail server.',
   },
 } as const;

@@ -11,6 +11,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
@@ -46,7 +47,7 @@ function rareFields(sendsReminder: boolean): string[] {
 function eventField({ lang, site }: Visit): FormField<Changes<EventFormValues>> {
   return ask.record(eventFormFields, {
     hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` },
-    sendsReminder: site.mail === 'none' ? { hint: eventWords.noMail[lang] } : {},
+    sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
   });
 }
 
@@ -141,12 +142,14 @@ export const editEventForm: ActScreens = fieldScreens({
     tellGuests: tellGuestsField(guests, visit.lang, 'replaced'),
     optionsAsked: ask.hidden(),
   }),
-  page: ({ lang, site }, { event }) => {
+  page: (visit, { event }) => {
+    const { lang, site } = visit;
     const [w, e] = [inLang(editWords, lang), inLang(eventWords, lang)];
-    const told = site.mail === 'none' ? e.noMail : w.willBeTold;
+    const told = site.mail === 'none' ? undefined : w.willBeTold;
     return {
       title: w.editTitle,
       lead: event.state === 'draft' ? w.savedAsDraft : told,
+      before: event.state !== 'draft' && MissingMail({ visit }),
       crumbs: [{ path: registrationsPath(event), label: event.title }],
       hidden: { optionsAsked: 'yes' },
       saved: { event: formValuesOf(event) },
@@ -183,7 +186,8 @@ export function stepForm(step: Step): ActScreens {
       return {
         kicker: event.title,
         title: w.steps[step],
-        lead: isSilent(visit, event) ? eventWords.noMail[lang] : w.leads[step],
+        lead: isSilent(visit, event) ? undefined : w.leads[step],
+        before: isSilent(visit, event) && MissingMail({ visit }),
         crumbs: [{ path: registrationsPath(event), label: event.title }],
         values: { tellGuests: true },
         closed: mayTake(step, event) ? null : editRefusals.STATE_CHANGED[lang],

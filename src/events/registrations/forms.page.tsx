@@ -4,6 +4,7 @@ import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
@@ -37,16 +38,18 @@ export const registrationForm: ActScreens = fieldScreens({
   revise: ({ answering }) => answering.filling.revision,
   fields: ({ lang, site }, { answering }) => ({
     person: ask.record(registrationFields, {
-      state: { hint: (site.mail === 'none' ? eventWords.noMail : registrationWords.stateHint)[lang] },
+      state: site.mail === 'none' ? {} : { hint: registrationWords.stateHint[lang] },
     }),
     answered: answersField(answering),
     // A program that does not know of the questions leaves the answers as they are.
     questionsAsked: ask.hidden(),
   }),
-  page: ({ lang }, { event, row, answering }) => {
+  page: (visit, { event, row, answering }) => {
+    const { lang } = visit;
     const w = inLang(registrationWords, lang);
     return {
       title: row ? w.edit : w.add,
+      before: <MissingMail visit={visit} />,
       crumbs: [{ path: registrationsPath(event), label: event.title }],
       values: { person: { state: 'registered' as const } },
       hidden: { questionsAsked: 'yes' },

@@ -35,7 +35,7 @@ export const applicantWords = {
     en: 'The invitation has been sent. Your colleague has 7 days to accept it.',
   },
   colleagueAwaits: {
-    fr: 'Ce site n’envoie pas de courriels. Demandez à l’organisateur de l’appel de valider l’invitation dans les 7 jours.',
+    fr: 'Ce site n’envoie pas de courriel. Demandez à l’organisateur de l’appel de valider l’invitation dans les 7 jours.',
     en: 'This site does not send e-mail. Ask the call’s organiser to approve the invitation within 7 days.',
   },
   existing: { fr: 'Organisation déjà connue', en: 'Existing organisation' },

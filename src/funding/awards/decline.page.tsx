@@ -3,8 +3,8 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { worded } from '#kit/http/objection.ts';
-import { MailNotice } from '#people/parts.tsx';
 import { declineWords, stepLeads, stepTitles } from '../applications/messages.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { mailedByStep } from '../core/mailed.component.ts';
@@ -40,7 +40,7 @@ export function declineForm(step: DeclineStep): ActScreens {
         before: isOpen && (
           <>
             <p>{worded(declineWords.amount, { amount: awardTotals(application).committed }, lang)}</p>
-            <MailNotice visit={visit} forNews />
+            <MissingMail visit={visit} />
           </>
         ),
         button: { label: stepTitles[step][lang], kind: 'danger' },

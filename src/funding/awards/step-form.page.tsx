@@ -6,9 +6,9 @@ import { refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { documentTypes } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { fileFields } from '#kit/questionnaire/files.ts';
-import { MailNotice } from '#people/parts.tsx';
 import { stopUnlessRecentSignIn } from '#people/public.ts';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
@@ -171,7 +171,7 @@ export function stepForm(
             {(step === 'award' || step === 'refuse') && (
               <UnansweredNotice visit={visit} applications={[application]} />
             )}
-            {mailingSteps.includes(step) && <MailNotice visit={visit} forNews />}
+            {mailingSteps.includes(step) && <MissingMail visit={visit} />}
             {content.before}
           </>
         ),

@@ -3,12 +3,12 @@ import { closingWords } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { MailNotice } from '#people/parts.tsx';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
@@ -60,7 +60,7 @@ export const correctionForm = actScreens({
       title: w.correct,
       lead: w.correctLead,
       crumbs: callCrumbs(lang, call),
-      before: MailNotice({ visit, forNews: true }),
+      before: MissingMail({ visit }),
       hidden: { [keepsQuestions]: 'yes', closingAsked: 'yes' },
       saved: callValues(call),
       questions: [

@@ -11,6 +11,7 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { mailConditions } from '#kit/forms/mailed.ts';
 import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
@@ -19,7 +20,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
@@ -245,7 +245,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
         {selection.exclusions?.notice}
         {selection.deMinimisWarning}
         <UnansweredNotice visit={visit} applications={open} />
-        <MailNotice visit={visit} forNews />
+        <MissingMail visit={visit} />
         <Rows
           visit={visit}
           caption={w.leftOut(leftOutCount)}

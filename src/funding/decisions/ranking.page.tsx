@@ -9,6 +9,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { FormField } from '#kit/fields/form-field.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { typedTexts } from '#kit/forms/typed-answers.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -16,7 +17,6 @@ import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
@@ -221,7 +221,7 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding<Form
         {await selectionNotice(visit, open)}
         {visit.request.method !== 'POST' && funderNotice(open, lang)}
         <UnansweredNotice visit={visit} applications={open} />
-        <MailNotice visit={visit} forNews />
+        <MissingMail visit={visit} />
         {isOpen && (
           <p>
             {callWords.staysOpen[lang]}{' '}

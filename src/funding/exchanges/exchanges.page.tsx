@@ -23,10 +23,10 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { mayCorrect } from '../applications/forms.rules.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
@@ -243,7 +243,7 @@ export const showExchanges: Screen = async (visit) => {
         {asks && (
           <section>
             <h2>{filingWords.ask[lang]}</h2>
-            <MailNotice visit={visit} forNews />
+            <MissingMail visit={visit} />
             <newRequest.Form visit={visit} thing={application} />
           </section>
         )}

@@ -1,10 +1,10 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { bulkTitles } from '../applications/messages.ts';
 import { toSides } from '../core/mailed.component.ts';
@@ -28,7 +28,7 @@ export function withdrawalContent(
   return {
     before: (
       <>
-        <MailNotice visit={visit} forNews />
+        <MissingMail visit={visit} />
         <ul>
           {applications.map((one) => (
             <li key={one.id}>

@@ -7,13 +7,13 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { type ActPage, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
-import { MailNotice } from '#people/parts.tsx';
 import { awardsList } from '../applications/lists.page.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
@@ -155,7 +155,7 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
     notice: rehearsalNotice(isPractice ? 'rehearsal' : undefined, lang),
     before: (
       <>
-        {name !== 'ordre' && name !== 'approbation' && <MailNotice visit={visit} forNews />}
+        {name !== 'ordre' && name !== 'approbation' && <MissingMail visit={visit} />}
         <LeftOut
           visit={visit}
           rows={leftOut.map((one) => ({ award: one.line.award, reason: reasonOf(hand, one, lang) }))}

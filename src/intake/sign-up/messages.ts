@@ -33,7 +33,7 @@ export const signUpWords = {
     en: 'The manager has to approve your sign-up',
   },
   awaitsManagerText: {
-    fr: 'Ce site n’envoie pas de courriels. Prévenez l’organisateur de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
+    fr: 'Ce site n’envoie pas de courriel. Prévenez l’organisateur de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
     en: 'This site does not send e-mail. Tell the call’s organiser that you have signed up. They have 7 days to approve your sign-up, and will then give you a sign-in link.',
   },
   confirm: { fr: 'Confirmer mon inscription', en: 'Confirm my sign-up' },

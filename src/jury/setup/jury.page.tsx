@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -154,7 +155,7 @@ function Notices({ visit, jury, forms }: Props): VNode {
   const canAssign = closedAt === null && planOf(jury, 'complete').added.length > 0;
   return (
     <>
-      {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
+      <MissingMail visit={visit} advice={w.noMail} />
       <InvitedNotice
         visit={visit}
         jurors={jury.jurors.map(({ id, email }) => ({ id, label: email ?? '' }))}
@@ -189,7 +190,7 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
       body: (
         <>
           <NotifiedNotice visit={visit} />
-          {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
+          <MissingMail visit={visit} advice={w.noMail} />
           <forms.setUp.Form visit={visit} thing={thing} />
         </>
       ),

@@ -89,8 +89,8 @@ export const setupWords = {
   remindedOn: { fr: 'Relancé le {day}', en: 'Reminded on {day}' },
   actions: { fr: 'Actions', en: 'Actions' },
   noMail: {
-    fr: 'Ce site n’envoie pas de courriel. Une fois le jury constitué, téléchargez les liens, puis envoyez à chaque juré le sien depuis votre messagerie.',
-    en: 'This site does not send email. Once the jury is set up, download the links, then send each juror their own from your email account.',
+    fr: 'Une fois le jury constitué, téléchargez les liens, puis envoyez à chaque juré le sien depuis votre messagerie.',
+    en: 'Once the jury is set up, download the links, then send each juror their own from your email account.',
   },
   downloadLinks: { fr: 'Télécharger les liens', en: 'Download the links' },
   downloadLink: { fr: 'Télécharger son lien', en: 'Download their link' },

@@ -3,11 +3,11 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import { applicationName, type CallKind, juryPath, shortlistPath } from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
 import { juryFrame, managedJury } from '../panels/access.page.ts';
@@ -127,7 +127,7 @@ export function shortlistScreens(kinds: readonly CallKind[]): Record<'show' | 'p
       body: (
         <>
           <NotifiedNotice visit={visit} />
-          <MailNotice visit={visit} forNews />
+          <MissingMail visit={visit} />
           {isScoring && <Notice kind="warning" text={w.stillScoring} />}
           <AbstentionNotice visit={visit} call={call} rows={open} />
           {open.length === 0 ? <p class="muted">{w.nothingOpen}</p> : <Form visit={visit} thing={loaded} />}

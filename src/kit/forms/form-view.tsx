@@ -65,7 +65,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
       {questions.map((one) => (
         <Asked key={one.name} {...asking} question={one} />
       ))}
-      <MailNote visit={visit} mails={spec.mails} />
+      <MailNote visit={visit} mails={spec.mails} isFolded={Boolean(folded)} />
       {isButtonsOnly ? (
         buttons
       ) : (

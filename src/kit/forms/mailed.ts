@@ -50,7 +50,10 @@ export function mailedText({ to, when, atMost = false }: Mailed, lang: Lang): st
   return `${when ? `${when.en}, an` : 'An'} email ${verb.en} sent to ${people}.`;
 }
 
-export const unsentNote: Said = {
-  fr: 'Sans serveur de courriel, le message prévu ne partira pas : prévenez vous-même les personnes concernées.',
-  en: 'There is no mail server, so the usual message will not be sent: tell the people concerned yourself.',
-};
+export const missingMailWords = {
+  title: { fr: 'Ce site n’envoie pas de courriel.', en: 'This site does not send email.' },
+  tellThem: {
+    fr: 'Prévenez vous-même les personnes concernées.',
+    en: 'You will need to notify the people concerned yourself.',
+  },
+} as const satisfies Record<string, Said>;

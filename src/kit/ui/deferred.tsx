@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { render } from 'preact-render-to-string';
 import type { Visit } from '../http/visit.ts';
 
-type Draw = () => Promise<VNode>;
+type Draw = () => Promise<VNode | null>;
 
 const pending = new WeakMap<Request, Draw[]>();
 
@@ -18,8 +18,8 @@ export async function withDeferredParts({ request }: Visit, response: Response):
   if (!draws || !response.headers.get('content-type')?.startsWith('text/html')) return response;
   const parts = (await response.text()).split(/<template data-deferred="(\d+)"><\/template>/);
   for (let rank = 1; rank < parts.length; rank += 2) {
-    const draw = draws[Number(parts[rank])];
-    parts[rank] = draw ? render(await draw()) : '';
+    const part = await draws[Number(parts[rank])]?.();
+    parts[rank] = part ? render(part) : '';
   }
   return new Response(parts.join(''), { status: response.status, headers: response.headers });
 }

@@ -10,8 +10,8 @@ export const missionSurveyWords = {
   send: { fr: 'Envoyer le questionnaire', en: 'Send the questionnaire' },
   remind: { fr: 'Relancer celles qui n’ont pas répondu', en: 'Remind those that have not answered' },
   noMail: {
-    fr: 'Ce site n’envoie pas d’e-mail : saisissez les réponses que vous recevez.',
-    en: 'This site sends no email. Enter the answers that you receive.',
+    fr: 'Saisissez les réponses que vous recevez.',
+    en: 'Enter the answers that you receive.',
   },
   answers: { fr: 'Réponses', en: 'Answers' },
   company: { fr: 'Entreprise', en: 'Company' },

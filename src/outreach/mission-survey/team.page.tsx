@@ -5,6 +5,7 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -196,7 +197,7 @@ export const showSurvey: Screen = async (visit) => {
     crumbs: crumbsTo(mission, lang),
     body: (
       <>
-        {visit.site.mail === 'none' && <p>{w.noMail}</p>}
+        <MissingMail visit={visit} advice={w.noMail} />
         {dueRecipients(recipients, respondents, ctx.now()).length > 0 && (
           <sendForm.Form visit={visit} thing={survey} />
         )}

@@ -119,18 +119,13 @@ export const signInWords = {
     en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the demo users.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
-  noMail: { fr: 'Ce site n’envoie pas de courriel', en: 'This site does not send e-mail' },
-  tellThem: {
-    fr: 'Prévenez vous-même les personnes concernées.',
-    en: 'You will need to notify the people concerned yourself.',
-  },
   askTeam: {
     fr: 'Contactez directement l’équipe du territoire.',
     en: 'Contact the territory’s team directly.',
   },
   noMailHint: {
-    fr: 'Ce site n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut générer un lien personnel, puis le transmettre à son destinataire :',
-    en: 'This site has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
+    fr: 'La personne qui gère le serveur peut générer un lien personnel, puis le transmettre à son destinataire :',
+    en: 'Whoever runs the server can generate a personal link, then pass it on to its recipient:',
   },
   askAdministrator: {
     fr: 'Pour vous connecter, demandez un lien personnel à l’administrateur du site.',

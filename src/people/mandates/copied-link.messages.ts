@@ -1,11 +1,11 @@
 export const copiedLinkWords = {
   offer: {
-    fr: 'Ce site n’envoie pas de courriel. La page suivante vous dira comment transmettre l’invitation : pour un collègue de votre équipe, un lien à copier.',
-    en: 'This site does not send e-mail. The next page tells you how to pass the invitation on: for a colleague in your team, a link to copy.',
+    fr: 'La page suivante vous dira comment transmettre l’invitation : pour un collègue de votre équipe, un lien à copier.',
+    en: 'The next page tells you how to pass the invitation on: for a colleague in your team, a link to copy.',
   },
   intro: {
-    fr: 'Ce site n’envoie pas de courriel : transmettez vous-même un lien à cette personne.',
-    en: 'This site does not send e-mail, so give this person a link yourself.',
+    fr: 'Transmettez vous-même un lien à cette personne.',
+    en: 'Give this person a link yourself.',
   },
   byHost: { fr: 'Passer par l’hébergeur', en: 'Ask the host instead' },
   create: { fr: 'Créer un lien d’invitation', en: 'Create an invitation link' },

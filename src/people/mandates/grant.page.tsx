@@ -5,12 +5,12 @@ import { eachMandate, mayWithAny, type Role, roleNames, roles } from '#kit/conte
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mayInvite } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -171,7 +171,7 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
     crumbs: [{ path: '/mandats', label: w.title }],
     before:
       visit.site.mail === 'none' ? (
-        <Notice kind="info" text={copiedLinkWords.offer[lang]} />
+        <MissingMail visit={visit} advice={copiedLinkWords.offer[lang]} />
       ) : (
         <MailNotice visit={visit} />
       ),

@@ -6,6 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
@@ -14,9 +15,10 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { organisationNameIn, roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
+import { signInWords } from '../core/messages.ts';
 import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { hasUnconfirmedAddress } from '../core/unconfirmed.queries.ts';
-import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { MailNotice, SignInCommand } from '../outbox/mail-notice.component.tsx';
 import { copiedLinkDays, createCopiedLink } from './copied-link.actions.ts';
 import { copiedLinkWords } from './copied-link.messages.ts';
 import { copiableMandates } from './copied-link.queries.ts';
@@ -74,7 +76,6 @@ export const copiedLinkForm: DeclaredForm<MandateHeld> = fieldForm({
   load: keptMandate,
   form: ({ lang }, { id }) => ({
     path: `/mandats/${id}/lien`,
-    intro: copiedLinkWords.intro[lang],
     button: copiedLinkWords.create[lang],
     data: { turbo: 'false' },
   }),
@@ -102,10 +103,13 @@ async function signInHelp(visit: Visit, mandate: MandateHeld): Promise<VNode> {
   if (copiable.includes(mandate.id))
     return (
       <>
+        <MissingMail visit={visit} advice={copiedLinkWords.intro[lang]} />
         <copiedLinkForm.Form visit={visit} thing={mandate} />
         <details>
           <summary>{copiedLinkWords.byHost[lang]}</summary>
-          <MailNotice visit={visit} email={mandate.email} />
+          <p>
+            {signInWords.noMailHint[lang]} <SignInCommand lang={lang} email={mandate.email} />
+          </p>
         </details>
       </>
     );
@@ -142,6 +146,9 @@ export async function showMandate(visit: Visit): Promise<Response> {
   return page(visit, {
     title,
     heading: {},
+    actions: [
+      mandate.state !== 'ended' && mandate.endsOn !== null && { path: '/mandats/nouveau', label: w.invite },
+    ],
     crumbs: [{ path: '/mandats', label: w.title }],
     body: (
       <>

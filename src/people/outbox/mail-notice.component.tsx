@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { signInWords } from '../core/messages.ts';
 import { mailingWords } from './mailing.messages.ts';
 import type { Mailing } from './mailing.rules.ts';
@@ -11,30 +11,23 @@ interface Props {
   readonly email?: string | null | undefined;
   /** For a reader who does not run the server: no command is shown. */
   readonly forCompany?: boolean;
-  /** For a form whose mail only gives news, with no link to pass on. */
-  readonly forNews?: boolean;
   /** It is the answer to the form just sent, and takes the focus. */
   readonly isOutcome?: boolean;
 }
 
 /** Says that no mail leaves this instance, and how a person gets their link instead. Nothing when mail is sent. */
-export function MailNotice({ visit, email, forCompany, forNews, isOutcome }: Props): VNode | null {
-  if (visit.site.mail === 'smtp' || (forNews && visit.site.mail === 'outbox')) return null;
+export function MailNotice({ visit, email, forCompany, isOutcome }: Props): VNode | null {
+  if (visit.site.mail === 'smtp') return null;
   const w = inLang(signInWords, visit.lang);
-  // The operator pastes the command into a shell: only a plain address may appear in it.
-  const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : w.addressArgument;
-  const command = <code>totem sign-in-link {address}</code>;
+  const command = <SignInCommand lang={visit.lang} email={email} />;
   const role = isOutcome ? 'status' : undefined;
-  if (visit.site.mail === 'none' && visit.viewer.personId === null && !forCompany && !forNews)
+  if (visit.site.mail === 'none' && visit.viewer.personId === null && !forCompany)
     return (
-      <Notice kind="warning" role={role}>
-        <p>
-          <strong>{w.noMail}.</strong> {w.askAdministrator}
-        </p>
+      <MissingMail visit={visit} role={role} advice={w.askAdministrator}>
         <p>
           {w.forAdministrator} {command}
         </p>
-      </Notice>
+      </MissingMail>
     );
   return visit.site.mail === 'outbox' ? (
     <p class="muted">
@@ -46,19 +39,26 @@ export function MailNotice({ visit, email, forCompany, forNews, isOutcome }: Pro
       )}
     </p>
   ) : (
-    <Notice kind="warning" role={role}>
-      <p>
-        <strong>{w.noMail}.</strong>{' '}
-        {forCompany || forNews ? (
-          w[forNews ? 'tellThem' : 'askTeam']
+    <MissingMail
+      visit={visit}
+      role={role}
+      advice={
+        forCompany ? (
+          w.askTeam
         ) : (
           <>
             {w.noMailHint} {command}
           </>
-        )}
-      </p>
-    </Notice>
+        )
+      }
+    />
   );
+}
+
+export function SignInCommand({ lang, email }: { lang: Lang; email: Props['email'] }): VNode {
+  // The operator pastes the command into a shell: only a plain address may appear in it.
+  const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : signInWords.addressArgument[lang];
+  return <code>totem sign-in-link {address}</code>;
 }
 
 /** For a site without a mail server. Only the addresses that the list already shows to its reader. */

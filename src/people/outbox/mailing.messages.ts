@@ -106,8 +106,8 @@ export const mailingWords = {
 
 export const mailingRefusals = {
   NO_MAIL_SERVER: {
-    fr: 'Ce site ne peut pas envoyer de courriel. Écrivez depuis votre messagerie, ou demandez à votre hébergeur d’ajouter un serveur de courriel.',
-    en: 'This site cannot send email. Write from your own mailbox, or ask your host to add a mail server.',
+    fr: 'Ce site n’envoie pas de courriel. Écrivez depuis votre messagerie, ou demandez à votre hébergeur d’ajouter un serveur de courriel.',
+    en: 'This site does not send email. Write from your own mailbox, or ask your host to add a mail server.',
   },
   NONE_SELECTED: listWords.noneSelected,
   NO_ADDRESS: {

@@ -92,7 +92,7 @@ export const followRefusals = {
     en: 'Too many subscriptions have been requested today.',
   },
   NO_MAIL: {
-    fr: 'Ce site n’envoie pas de courriels. Vous pouvez suivre cette recherche par son flux.',
+    fr: 'Ce site n’envoie pas de courriel. Vous pouvez suivre cette recherche par son flux.',
     en: 'This site does not send email. You can follow this search with its feed.',
   },
   TOO_MANY_SEARCHES: {

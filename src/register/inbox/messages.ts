@@ -63,8 +63,8 @@ export const inboxWords = {
   kind: { fr: 'Type de proposition', en: 'Type of proposal' },
   number: { fr: 'Nombre', en: 'Number' },
   notMailed: {
-    fr: 'Aucun courriel n’est parti : ce site n’en envoie pas.',
-    en: 'No email was sent, because this site sends none.',
+    fr: 'Aucun courriel n’est parti.',
+    en: 'No email was sent.',
   },
   masked: {
     fr: 'Les noms retirés pour diffusion partielle ne reviennent pas si vous annulez.',
@@ -111,8 +111,8 @@ export const inboxWords = {
   reasonPrivate: { fr: 'Seule l’équipe le voit.', en: 'Only the team sees it.' },
   noReason: { fr: 'aucun motif précisé', en: 'no reason given' },
   noMail: {
-    fr: 'Ce site n’envoie pas de courriel : notez l’adresse du demandeur et prévenez-le vous-même.',
-    en: 'This site does not send email. Note the requester’s address and tell them yourself.',
+    fr: 'Notez l’adresse du demandeur et prévenez-le vous-même.',
+    en: 'Note the requester’s address and tell them yourself.',
   },
   mailStays: {
     fr: 'Les courriels déjà envoyés ne sont pas rappelés.',

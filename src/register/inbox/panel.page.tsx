@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
 import { readQuery } from '#kit/lists/query.ts';
@@ -99,7 +100,6 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
   const hidden = { item: key, seen: origin.version(row), list: placeOf(visit.url.search), next };
   const amend = (await origin.amend?.(visit, row)) ?? null;
   const thing = { hidden, entry, amend, asked: (await origin.ask?.(visit, row)) ?? null };
-  const isUnsent = origin.mails && visit.site.mail === 'none';
   return {
     title: entry.name,
     path: detail.slug && `/acteurs/${detail.slug}`,
@@ -109,7 +109,7 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
           <strong>{originNames[origin.id][lang]}</strong> · {entry.kind?.label ?? entry.subject}
         </p>
         <DetailView lang={lang} detail={detail} />
-        {isUnsent && <p class="muted">{inboxWords.noMail[lang]}</p>}
+        {origin.mails && <MissingMail visit={visit} advice={inboxWords.noMail[lang]} />}
         {thing.amend && <amendForm.Form visit={visit} thing={thing} />}
         <verdictForm.Form visit={visit} thing={thing} />
         {detail.confirmation && <ConfirmationDialog lang={lang} {...detail.confirmation} />}

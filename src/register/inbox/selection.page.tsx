@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
@@ -75,7 +76,7 @@ const decisionForm: ActScreens = actScreens({
       closed: entries.length === 0 ? listWords.noneSelected[lang] : null,
       before: entries.length > 0 && (
         <>
-          {isUnsent && <Notice kind="info" text={w.noMail} />}
+          {isUnsent && <MissingMail visit={visit} advice={w.noMail} />}
           {options
             .flatMap((one) => one?.warnings ?? [])
             .map((text) => text && <Notice key={text} kind="warning" text={text} />)}

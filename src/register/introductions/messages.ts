@@ -45,10 +45,6 @@ export const introductionWords = {
   decide: { fr: 'Transmettre ou refuser', en: 'Forward or decline' },
   forward: { fr: 'Transmettre', en: 'Forward' },
   decline: { fr: 'Refuser', en: 'Decline' },
-  noMail: {
-    fr: 'Ce site n’envoie pas de courriel. Écrivez vous-même au destinataire et au demandeur.',
-    en: 'This site does not send email. Write to the recipient and the requester yourself.',
-  },
   notSent: {
     fr: 'Aucun courriel n’est parti : ce site n’en envoie pas. Transmettez vous-même chaque message ci-dessous à son destinataire.',
     en: 'No email was sent because this site does not send email. Forward each message below to its recipient yourself.',

@@ -58,7 +58,7 @@ function decisionPage({ lang, site }: Visit, { rows, recipients, version, query 
       .join(', ') || '–';
   return {
     title: w.decide,
-    lead: canMail ? w.decideLead : w.noMail,
+    lead: canMail ? w.decideLead : undefined,
     crumbs: [{ path: queuePath, label: w.title }],
     closed: rows.length === 0 ? refusals.NOTHING_TO_DECIDE[lang] : null,
     before: rows.length > 0 && (

@@ -99,7 +99,7 @@ function introductionForm(findMissions: FindMissions): ActScreens {
       const w = inLang(teamWords, lang);
       return {
         title: w.introduce,
-        lead: site.mail === 'none' ? introductionWords.noMail[lang] : w.introduceLead,
+        lead: site.mail === 'none' ? undefined : w.introduceLead,
         crumbs: [back],
         before: [...leftOut].map(([obstacle, some]) => (
           <Notice key={obstacle} kind="warning" title={obstacleNames[obstacle][lang]} text={namesOf(some)} />

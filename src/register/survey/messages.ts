@@ -112,8 +112,8 @@ export const invitationWords = {
   send: { fr: 'Envoyer', en: 'Send' },
   download: { fr: 'Télécharger les liens', en: 'Download the links' },
   noMail: {
-    fr: 'Ce site n’envoie pas de courriel. Téléchargez les liens, puis envoyez-les depuis votre messagerie.',
-    en: 'This site does not send email. Download the links, then send them from your own email account.',
+    fr: 'Téléchargez les liens, puis envoyez-les depuis votre messagerie.',
+    en: 'Download the links, then send them from your own email account.',
   },
   link: { fr: 'Lien', en: 'Link' },
   mailAll: { fr: 'Envoyer les invitations par courriel', en: 'Email the invitations' },

@@ -6,6 +6,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -13,7 +14,6 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { closedQuestion, signatureOf, skipsClosed } from '#people/parts.tsx';
 import { unsubscribedAmong } from '#people/public.ts';
 import { generalAddressees } from '../companies/people.rules.ts';
@@ -48,7 +48,8 @@ interface Addressed {
 }
 
 /** The buttons, and how many of the selection have an address. */
-function sendingLook({ lang, site }: Visit, people: readonly Addressed[] | null): Partial<ActPage> {
+function sendingLook(visit: Visit, people: readonly Addressed[] | null): Partial<ActPage> {
+  const { lang, site } = visit;
   const w = inLang(invitationWords, lang);
   const canMail = site.mail !== 'none';
   const download = { label: w.download, name: 'act', value: 'download' };
@@ -56,7 +57,7 @@ function sendingLook({ lang, site }: Visit, people: readonly Addressed[] | null)
   return {
     before: (
       <>
-        {!canMail && <Notice kind="info" text={w.noMail} />}
+        <MissingMail visit={visit} advice={w.noMail} />
         {people && <p>{w.counts(mailed, people.length - mailed)}</p>}
       </>
     ),

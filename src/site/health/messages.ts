@@ -21,8 +21,8 @@ export const healthWords = {
   on: { fr: 'Activées', en: 'On' },
   off: { fr: 'Désactivées', en: 'Off' },
   noMail: {
-    fr: 'Aucun serveur d’e-mail n’est configuré : ni lien de connexion ni alerte ne part. Demandez à votre hébergeur de renseigner SMTP_URL et MAIL_FROM.',
-    en: 'No mail server is set up, so no sign-in link or alert is sent. Ask your host to set SMTP_URL and MAIL_FROM.',
+    fr: 'Ni lien de connexion ni alerte ne part. Demandez à votre hébergeur de renseigner SMTP_URL et MAIL_FROM.',
+    en: 'No sign-in link or alert is sent. Ask your host to set SMTP_URL and MAIL_FROM.',
   },
   test: { fr: 'Envoyer un e-mail de test', en: 'Send a test email' },
   yourAddress: { fr: 'votre adresse', en: 'your address' },

@@ -7,6 +7,7 @@ import type { Hosting } from '#kit/context/hosting.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -128,7 +129,7 @@ function Mail({ visit, health: { mail, status } }: Props): VNode {
   const w = inLang(healthWords, lang);
   return (
     <Section id="courriels" title={w.mail}>
-      {site.mail === 'none' && <Notice kind="warning" text={w.noMail} />}
+      <MissingMail visit={visit} advice={w.noMail} />
       <dl class="facts">
         <Fact term={w.lastMail}>{mail.lastAt ? formatInstant(mail.lastAt, lang) : w.none}</Fact>
         <Fact term={w.waiting}>{formatNumber(mail.waiting, lang)}</Fact>
