@@ -61,7 +61,7 @@ const cards: Readonly<Record<Role, Card>> = {
     events: ['follow_ups.changed', 'survey.answers_accepted'],
     async play(who) {
       await submit(who, formOf(who, '/rappels'));
-      await follow(who, 'origine=enquetes');
+      await follow(who, 'origine=enquetes', '*');
       await who.opens(
         (await who.page
           .locator('main tr', { hasText: 'Nivosphère' })

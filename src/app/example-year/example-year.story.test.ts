@@ -14,7 +14,10 @@ import { askAboutNeeds } from '#register/needs/link.actions.ts';
 import { registerYear } from '#register/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { roleMandates } from '../../../test/harness/role-mandates.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from './example.ts';
 
@@ -84,6 +87,18 @@ async function assertTeamsYear(world: World): Promise<void> {
   (await company.get('/mon-entreprise')).shows('Enquête annuelle 2026 (fictive)');
 }
 
+async function assertTasksOpen(world: World): Promise<void> {
+  const pages: SeenPage[] = [];
+  for (const mandate of [...Object.values(roleMandates), 'company-manager']) {
+    const who = await world.enter(`mandate/${mandate}`);
+    const home = await who.get(mandate.startsWith('company') ? '/mon-entreprise' : '/mon-espace');
+    pages.push(...(await openTasks(who, home)));
+  }
+  const inboxes = pages.filter((one) => one.path.includes('/a-traiter'));
+  assert.ok(inboxes.length > 0 && pages.length > inboxes.length);
+  for (const { root, path } of inboxes) assert.ok(root.querySelector('[data-inbox="verdict"]'), path);
+}
+
 async function assertPublicPages(world: World): Promise<void> {
   const visitor = world.visitor();
   const raising = await visitor.get('/en/acteurs?q=robotics&need=investors');
@@ -119,6 +134,7 @@ story(
     await assertFictitious(world, facts);
     await assertNoMail(world);
     await assertTeamsYear(world);
+    await assertTasksOpen(world);
     await assertPublicPages(world);
     assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
   },

@@ -4,6 +4,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { arrive, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { accepted, convenedSitting, laterOn, seatAssembly } from '../../../test/harness/own-council.ts';
 import { newCouncil } from '../../../test/harness/real-assembly.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { listDeliberations } from '../deliberations/queries.ts';
@@ -152,6 +153,8 @@ onPeople('the workspace says what waits before and after a sitting, and by when'
   ])
     assert.match(after.text, task);
   assert.doesNotMatch(after.text, /Tenir la séance/);
+  const sending = (await openTasks(clerk, after)).find((one) => one.path.includes('/echeances'));
+  assert.equal(sending?.root.querySelector('form[action$="/communications"]')?.closest('details'), null);
   for (const link of after.root.querySelectorAll('main a[href*="/conseil"]'))
     assert.equal((await clerk.get(link.getAttribute('href') ?? '')).status, 200, link.text);
 });

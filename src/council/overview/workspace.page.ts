@@ -196,19 +196,27 @@ async function onceClosed(ctx: Ctx, sitting: PendingSitting, profile: ProfileNam
   const all: Task[] = [];
   for (const { key, due, metOn } of after.deadlines) {
     if (key === 'minutes_online' && after.minutes !== 'published')
-      all.push({ path, label: about(w[after.minutes], sitting.title), due });
+      all.push({
+        path: after.minutes === 'settled' ? `${path}/approbation` : path,
+        label: about(w[after.minutes], sitting.title),
+        due,
+      });
     // Only an EPCI has member communes to inform (L5211-40-2 CGCT).
     const informs = key === 'list_to_communes' || key === 'minutes_to_communes';
     if (informs && due && !metOn && !profile.startsWith('commune'))
-      all.push({ path: '/conseil/echeances', label: about(w[key], sitting.title), due });
+      all.push({
+        path: `/conseil/echeances?seance=${sitting.slug}&envoi=${key}#s-${sitting.slug}`,
+        label: about(w[key], sitting.title),
+        due,
+      });
   }
   const acts = after.acts.filter(
     ({ publicity, isRejected }) => !publicity.publishedAt || !(isRejected || publicity.receivedOn),
   );
   return [
     ...all,
-    ...acts.map(({ slug, title, isRejected }) => ({
-      path: `/conseil/deliberations/${slug}/publicite`,
+    ...acts.map(({ slug, title, isRejected, publicity }) => ({
+      path: `/conseil/deliberations/${slug}/publicite${publicity.publishedAt ? '#transmission' : ''}`,
       label: about(isRejected ? deadlineWords.publish : w.publish, title),
       due: null,
     })),

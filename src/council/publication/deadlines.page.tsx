@@ -20,12 +20,15 @@ const address = '/conseil/echeances';
 
 const sendingForm = declareForm({
   load: async (visit) => (await keptSittingOf(visit, 'act.transmit')).slug,
-  form: ({ lang }, slug) => {
+  form: ({ lang, url: { searchParams } }, slug) => {
+    // A task names its meeting, and what there is to send.
+    const asked = searchParams.get('seance') === slug ? searchParams.get('envoi') : null;
     const w = inLang(deadlineWords, lang);
     const choices = (['examined_list', 'minutes'] as const).map((value) => ({ value, label: w[value] }));
     return {
       path: `/conseil/seances/${slug}/communications`,
-      folded: w.sendTitle,
+      ...(asked ? { intro: w.sendTitle } : { folded: w.sendTitle }),
+      values: { what: asked === 'minutes_to_communes' ? 'minutes' : 'examined_list' },
       questions: [
         { kind: 'choice', name: 'what', label: w.sendWhat, choices, prompt: false },
         { kind: 'day', name: 'sentOn', label: w.sentOn },

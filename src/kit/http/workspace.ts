@@ -56,6 +56,8 @@ export function shortcut(path: string, label: Said): Tool {
 /** Something that waits for a person. `due` is a day, YYYY-MM-DD; null when there is no deadline. */
 export interface Task extends Link {
   readonly due: string | null;
+  /** What to do or whom to ask, when its page cannot say. */
+  readonly detail?: Said;
   /** How many items it stands for, when it is a whole queue. */
   readonly count?: number;
   /** The title of its card on the first page, if it is not listed under « À faire ». */

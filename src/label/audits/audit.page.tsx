@@ -15,6 +15,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { StateBadge } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { type Audit, asReported, readAudit } from '../decisions/audit.queries.ts';
 import { deskTabs } from '../examination/desk.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -207,13 +208,7 @@ async function opened(visit: Visit, candidature: Candidature, audit: Audit) {
         {w.openedOn(formatDay(audit.at, lang))}{' '}
         {audit.endedAt !== null && w.endedOn(formatDay(audit.endedAt, lang))}
       </p>
-      {keeps && audit.reports.length === 0 && (
-        <p>
-          <a class="button" href="#rapport">
-            {w.goToReport}
-          </a>
-        </p>
-      )}
+      {keeps && audit.reports.length === 0 && <SectionButton to="rapport" label={w.goToReport} />}
       {audit.endedAt === null && <LabelTerm visit={visit} candidature={candidature} />}
       <AuditComparison
         visit={visit}

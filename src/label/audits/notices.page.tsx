@@ -10,7 +10,9 @@ import { ownDossier } from '../candidatures/access.page.ts';
 import { toAuthority } from '../candidatures/mailed.component.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
+import { sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { asReported, readAudit, readNotices } from '../decisions/audit.queries.ts';
 import { decisionPlace } from '../decisions/mail-link.page.ts';
 import { AuditComparison, Findings } from './audit.component.tsx';
@@ -68,6 +70,7 @@ export async function showNotices(visit: Visit): Promise<Response> {
     heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
+        {waits && leads && <SectionButton to="reponse" label={sectionButtonWords.reply[lang]} />}
         {notices.length === 0 && <EmptyState title={w.none} text={w.noneHint} />}
         {notices.length > 0 && (
           <section aria-labelledby="dit">
@@ -75,7 +78,14 @@ export async function showNotices(visit: Visit): Promise<Response> {
             <Notices visit={visit} notices={notices} today={today} isForTeam />
           </section>
         )}
-        {waits && (leads ? <reply.Form visit={visit} thing={candidature} /> : <p>{w.leadOnly}</p>)}
+        {waits &&
+          (leads ? (
+            <div id="reponse">
+              <reply.Form visit={visit} thing={candidature} />
+            </div>
+          ) : (
+            <p>{w.leadOnly}</p>
+          ))}
         {audit !== null && (
           <>
             <h2>{auditWords.findings[lang]}</h2>

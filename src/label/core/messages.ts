@@ -237,3 +237,8 @@ export const taskTones: Readonly<Record<TaskState, 'todo' | 'info' | 'success' |
   done: 'success',
   blank: 'blank',
 };
+
+export const sectionButtonWords = {
+  reply: { fr: 'Aller à la réponse', en: 'Go to the reply form' },
+  publish: { fr: 'Aller à la publication', en: 'Go to the publish button' },
+} as const;

@@ -4,6 +4,7 @@ import { mayWithAny, type Viewer } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { officePermissions } from '../core/office.permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { mandateFor } from '../model/approval-chain.rules.ts';
 import type { DecisionWaits } from './decision-signing.rules.ts';
 import { chainStepName } from './draft.page.tsx';
@@ -37,13 +38,7 @@ export function DecisionNextStep({
   return (
     <>
       {line.waits && <Awaited lang={lang} waits={line.waits} />}
-      {section && (
-        <p>
-          <a class="button" href={`#${section}`}>
-            {decisionWords.goTo[lang][section]}
-          </a>
-        </p>
-      )}
+      {section && <SectionButton to={section} label={decisionWords.goTo[lang][section]} />}
     </>
   );
 }

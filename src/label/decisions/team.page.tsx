@@ -16,8 +16,9 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
-import { eventNames } from '../core/messages.ts';
+import { eventNames, sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { atField } from '../jury/reason-form.page.ts';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import { replyPeriod, writtenMax } from '../model/reply-period.rules.ts';
@@ -121,6 +122,9 @@ export function TeamIntention({ visit, candidature, decision }: TeamIntentionPro
       >
         {period.kind === 'over' && <p>{w.stillOpen}</p>}
       </Notice>
+      {!reply && isLead(visit, candidature) && (
+        <SectionButton to="reponse" label={sectionButtonWords.reply[lang]} />
+      )}
       <DecisionSaid visit={visit} call={candidature.call.content} text={told} />
       {reply ? (
         <>
@@ -129,7 +133,9 @@ export function TeamIntention({ visit, candidature, decision }: TeamIntentionPro
           <TypedText text={reply.text} />
         </>
       ) : isLead(visit, candidature) ? (
-        <replyForm.Form visit={visit} thing={candidature} />
+        <div id="reponse">
+          <replyForm.Form visit={visit} thing={candidature} />
+        </div>
       ) : (
         <p>{w.leadOnly}</p>
       )}

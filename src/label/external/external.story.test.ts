@@ -8,6 +8,7 @@ import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
@@ -147,6 +148,7 @@ onEmpty(
     const home = await lead.get('/mon-espace');
     assert.match(home.text, /Engagement à tenir : Ouvrir le lieu/);
     assert.ok(home.text.includes(w.renew.fr));
+    await openTasks(lead, home);
     const progress = home.root.querySelector(`a[href^="${file}/suivi/"]`)?.getAttribute('href') ?? '';
     const kept = {
       what: 'kept',

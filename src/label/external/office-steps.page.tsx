@@ -71,7 +71,7 @@ async function renewalOffer(visit: Visit, { slug, organisationId }: Candidature)
   // A dossier that names no office may answer another organiser's call.
   const choices = label.office_url && calls.length > 0 ? calls : [...calls, { id: '', name: label.callName }];
   return (
-    <details>
+    <details id="renouveler" open={visit.url.searchParams.has('renouveler')}>
       <summary>{officeCallWords.renew[visit.lang]}</summary>
       <p>{officeCallWords.renewHint[visit.lang]}</p>
       {choices.map(({ id, name }) => (

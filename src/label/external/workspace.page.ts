@@ -56,7 +56,8 @@ export async function externalTasks(ctx: Ctx, organisationId: string): Promise<T
     if (until === null || until < today || until > addMonths(today, renewalNoticeMonths)) continue;
     const latest = latestDossier(one, all);
     if (awaitsAudit(one)) add(officeRecordWords.prepareAudit, one.title, 'suivi', until);
-    else if (latest.label_until === until) add(externalWords.renew, one.title, 'externe', until, latest.slug);
+    else if (latest.label_until === until)
+      add(externalWords.renew, one.title, 'externe?renouveler=1#renouveler', until, latest.slug);
   }
   return tasks;
 }

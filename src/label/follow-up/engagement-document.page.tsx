@@ -19,7 +19,9 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
 import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
+import { sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { publishEngagements } from './actions.ts';
 import { isFollowed } from './follow-up-form.rules.ts';
@@ -190,14 +192,20 @@ function Preview({
     </p>
   );
   if (waiting.length === 0) return isFollowed(withValidity(candidature, visit.ctx.now())) ? write : null;
+  const isLead = may(visit.viewer, labelPermissions, 'candidature.file', own);
   return (
     <section class="stack no-print">
       <h2 id="apercu">{w.preview}</h2>
       <p>{w.previewHint}</p>
+      {isLead && waiting.length > 1 && (
+        <SectionButton to="publication" label={sectionButtonWords.publish[visit.lang]} />
+      )}
       <EngagementTable visit={visit} commitments={waiting} caption={w.preview} />
       {write}
-      {may(visit.viewer, labelPermissions, 'candidature.file', own) ? (
-        <publication.Form visit={visit} thing={candidature.slug} />
+      {isLead ? (
+        <div id="publication">
+          <publication.Form visit={visit} thing={candidature.slug} />
+        </div>
       ) : (
         <p class="muted">{w.leadOnly}</p>
       )}

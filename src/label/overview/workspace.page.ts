@@ -1,5 +1,5 @@
 import { signUpWords } from '#intake/parts.tsx';
-import { pendingSignUps } from '#intake/public.ts';
+import { listRequests, pendingSignUps } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -38,8 +38,10 @@ import { type DecisionLine, listDecisionFiles } from '../decisions/record.querie
 import { outcomeNames } from '../decisions/team.messages.ts';
 import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
+import { sessionOfCandidature } from '../jury/sessions.queries.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
+import { labelRequests } from '../model/request-life.rules.ts';
 import { territoriesPath } from '../past/paths.rules.ts';
 import { labelsWithoutTerritory } from '../past/queries.ts';
 import { territoryLinkWords } from '../past/territories.messages.ts';
@@ -304,17 +306,29 @@ async function signUpTasks(ctx: Ctx): Promise<Task[]> {
 
 async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {
   const closes = file.state === 'draft' ? await filingDay(ctx, file) : null;
-  const tasks = file.expected.flatMap(({ act, due }) =>
-    actPages
-      .filter(([one, roles]) => one === act && roles.includes(role))
-      .map(([one, , path]) => task(workspaceWords[one], file, path, due ?? closes)),
-  );
+  const tasks: Task[] = [];
+  for (const { act, due } of file.expected)
+    for (const [one, roles, path] of actPages)
+      if (one === act && roles.includes(role))
+        tasks.push(
+          task(workspaceWords[one], file, (await recordPath(ctx, act, file)) ?? path, due ?? closes),
+        );
   const visits =
     file.state === 'co_construction' && role === 'territory_lead' ? await siteVisitsOf(ctx, file.id) : [];
   for (const { id, awaits } of visits)
     if (awaits)
       tasks.push(task(workspaceWords.visit, file, `/candidatures/:slug/dossier/visites/${id}`, awaits));
   return tasks;
+}
+
+/** The page of the request or the opinion that an act is about, rather than their list. */
+async function recordPath(ctx: Ctx, act: ExpectedAct, { id }: FileNow): Promise<string | undefined> {
+  if (act === 'read_answers') {
+    const request = (await listRequests(ctx, labelRequests, id)).find((one) => one.state === 'answered');
+    return request && `/instruction/:slug/demandes/${request.id}`;
+  }
+  const session = act === 'give_advice' && (await sessionOfCandidature(ctx, id));
+  return session ? `/jury/${session.slug}/avis/:slug` : undefined;
 }
 
 /** The last day to file a draft: an erratum may give more time, never less. */

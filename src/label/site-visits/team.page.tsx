@@ -14,8 +14,10 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { toContact } from '../candidatures/mailed.component.ts';
 import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { sectionButtonWords } from '../core/messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { SectionButton } from '../core/section-button.component.tsx';
 import { actionInput } from '../examination/access.page.ts';
 import { isEntrusted } from '../jury/conflicts.queries.ts';
 import { visitFormRefusals, visitRefusals, visitWords } from './messages.ts';
@@ -138,6 +140,9 @@ export async function showTeamVisit(visit: Visit): Promise<Response> {
               open[0] ? visitRefusals[open[0]][lang] : w.replyUntil(formatPartialDate(draft.replyUntil, lang))
             }
           />
+        )}
+        {draft && lead && open.length === 0 && reader === 'team' && (
+          <SectionButton to="reply" label={sectionButtonWords.reply[lang]} />
         )}
         <VisitPlanFacts
           visit={visit}

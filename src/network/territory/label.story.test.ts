@@ -19,6 +19,7 @@ import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { followOfficeAt, noteOutcome, shareProgress } from '../../../test/harness/own-site-steps.ts';
 import { draftReport } from '../../../test/harness/report-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import type { Receiver } from '../../../test/harness/webhook-receiver.ts';
@@ -86,6 +87,7 @@ story('each decision reaches the territory’s record and its public pages', (wo
     const choose = async (slug: string) =>
       lead.send((await lead.get(ownNetworkPath)).form(territoryWords.saveDossier), { dossier: slug });
     (await lead.get('/mon-espace')).shows(taskWords.chooseDossier);
+    await openTasks(lead, await lead.get('/mon-espace'));
     const slug = dossier.replace('/candidatures/', '');
     await choose(slug);
     await choose('');

@@ -24,5 +24,5 @@ export async function dossierTasks(ctx: Ctx, office: Office): Promise<Task[]> {
   if (labels.length === 0) return [];
   const dossiers = (await externalApplications(ctx, [office.territoryId])).filter((one) => !one.isDeleted);
   const isUnknown = dossiers.length > 0 && dossiers.every((one) => one.office_slug === null);
-  return isUnknown ? [{ path: ownNetworkPath, label: taskWords.chooseDossier, due: null }] : [];
+  return isUnknown ? [{ path: `${ownNetworkPath}#lien`, label: taskWords.chooseDossier, due: null }] : [];
 }

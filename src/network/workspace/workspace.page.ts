@@ -4,6 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { ownSites } from '#people/public.ts';
+import { memberPath } from '../members/list.page.tsx';
 import { memberWords } from '../members/messages.ts';
 import { listMembers } from '../members/queries.ts';
 import { statusOf } from '../members/status.rules.ts';
@@ -18,11 +19,15 @@ import { taskWords } from './messages.ts';
 import { dossierTasks, ownSiteLines } from './territory.page.ts';
 
 async function officeTasks(ctx: Ctx): Promise<Task[]> {
-  const statuses = (await listMembers(ctx)).map((one) => statusOf(one, civilDay(ctx.now())));
+  const byStatus = Map.groupBy(await listMembers(ctx), (one) => statusOf(one, civilDay(ctx.now())));
   return (['asked', 'key', 'stale'] as const).flatMap((status) => {
-    const count = statuses.filter((one) => one === status).length;
+    const members = byStatus.get(status) ?? [];
+    const [first] = members;
+    if (!first) return [];
+    const count = members.length;
     const label: Said = { fr: taskWords[status].fr(count), en: taskWords[status].en(count) };
-    return count === 0 ? [] : { path: `${membersPath}?etat=${status}`, label, count, due: null };
+    const path = count === 1 ? memberPath(first.id) : `${membersPath}?etat=${status}`;
+    return { path, label, count, due: null };
   });
 }
 
@@ -47,7 +52,8 @@ export const networkWorkspace: WorkspaceSource = {
       return [...(await officeTasks(ctx)), ...(await correctionTasks(ctx))];
     if (!may(viewer, networkPermissions, 'network.join')) return [];
     const office = await findOffice(ctx, viewer.acting?.organisationId);
-    if (office?.offeredKey) return [{ path: ownNetworkPath, label: taskWords.officeKey, due: null }];
+    if (office?.offeredKey)
+      return [{ path: `${ownNetworkPath}#lien`, label: taskWords.officeKey, due: null }];
     return office ? dossierTasks(ctx, office) : [];
   },
 };

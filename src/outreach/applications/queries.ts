@@ -30,7 +30,7 @@ export async function filesOf(ctx: Reader, { id }: Application): Promise<Piece[]
   return (await piecesOf(ctx, applicationSubject(id))).filter((one) => !one.withdrawal);
 }
 
-export interface OpenRequest {
+export interface OpenRequest extends Pick<Application, 'organisationId'> {
   readonly applicationId: string;
   readonly callId: string;
   readonly state: 'asked' | 'answered';
@@ -39,8 +39,8 @@ export interface OpenRequest {
 
 /** On the applications of these calls that are still in play. */
 export async function openRequests({ db }: Reader, callIds: readonly string[]): Promise<OpenRequest[]> {
-  const { rows } =
-    await sql<OpenRequest>`select a.id as "applicationId", a.call_id as "callId", r.state, r.due
+  const { rows } = await sql<OpenRequest>`select a.id as "applicationId", a.call_id as "callId",
+      a.organisation_id as "organisationId", r.state, r.due
     from ${requestRows(placeRequests)} as r join outreach.application as a on a.id = r.application_id
     where a.call_id = any(${callIds}::uuid[]) and r.state <> 'resolved' and r.reason <> 'message'
       and a.state in ('filed', 'chosen')

@@ -8,6 +8,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { applyFor, openPlaceCall } from '../../../test/harness/place-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { placeRequests } from '../applications/rules.ts';
 import { taskWords } from './messages.ts';
@@ -38,6 +39,11 @@ onEmpty(
     await ask(placeRequests.earlier ?? assert.fail(), 'Vos pays ?');
     await company.send((await company.get(page.path)).form(threadWords.answer), { said: 'Le Portugal.' });
     (await team.get('/mon-espace')).shows(taskWords.readAnswers);
+    assert.ok(
+      (await openTasks(team, await team.get('/mon-espace'))).some((one) =>
+        one.has('button', threadWords.close),
+      ),
+    );
     await team.send((await team.get(page.path)).form(threadWords.close));
     await ask(placeRequests, 'Votre effectif ?');
     await company.send((await company.get(page.path)).form(threadWords.answer), { said: 'Douze.' });

@@ -29,6 +29,10 @@ function task(call: PlaceCall, what: Said, path: string, more: Partial<Task> = {
   return { path, label, due: null, area: 'places', ...more };
 }
 
+function requestsPath(call: PlaceCall, applicationId: string): string {
+  return `${applicationPath(call, applicationId)}#demandes`;
+}
+
 function ownApplications(ctx: Ctx, viewer: Viewer): Promise<Application[]> | Application[] {
   const { acting } = viewer;
   return acting && may(viewer, outreachPermissions, 'call.apply')
@@ -83,7 +87,7 @@ async function messageTasks(ctx: Ctx, viewer: Viewer, calls: readonly PlaceCall[
       fr: `${messageWords.task.fr} (${writer.name})`,
       en: `${messageWords.task.en} (${writer.name})`,
     };
-    return task(call, what, applicationPath(call, writer.id));
+    return task(call, what, requestsPath(call, writer.id));
   });
 }
 
@@ -125,9 +129,13 @@ async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
         ? (await winnersOf(ctx, call)).filter((one) => !one.actor && !one.isOutside)
         : [];
     const answered = requests.filter((one) => one.callId === call.id && one.state === 'answered');
+    const only = answered.length === 1 && answered.find((one) => examines(viewer, call, one));
+    const answersPath = only
+      ? requestsPath(call, only.applicationId)
+      : `${applicationsPath(call)}?demandes-min=1`;
     const queues = [
       [taskWords.approve, callPath(call), signUps.filter((one) => one.call === callSubject(call)).length],
-      [taskWords.readAnswers, `${applicationsPath(call)}?demandes-min=1`, answered.length],
+      [taskWords.readAnswers, answersPath, answered.length],
       [taskWords.link, callPath(call), unseated.length],
     ] as const;
     tasks.push(
@@ -149,7 +157,7 @@ export async function applicantTasks(ctx: Ctx, own: readonly Application[]): Pro
   return own.flatMap(({ id, callId, state, organisationId }) => {
     const call = calls.find((one) => one.id === callId);
     const asked = requests.find((one) => one.applicationId === id && one.state === 'asked');
-    if (call && asked) return task(call, taskWords.answer, applicationPath(call, id), { due: asked.due });
+    if (call && asked) return task(call, taskWords.answer, requestsPath(call, id), { due: asked.due });
     if (!call || state !== 'draft' || phaseOf(call, ctx.now()) !== 'open') return [];
     return task(call, taskWords.finish, `${applyPath(call)}?pour=${organisationId}`, { due: call.closesOn });
   });

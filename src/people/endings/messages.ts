@@ -32,7 +32,7 @@ export const endingWords = {
   },
 } as const;
 
-const remedies = {
+export const remedies = {
   role: {
     fr: 'Une personne qui gère les rôles, comme l’administrateur du site, peut le prolonger ou inviter un successeur.',
     en: 'Somebody who manages roles, such as the site’s administrator, can extend it or invite a successor.',

@@ -1,6 +1,6 @@
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { giverOf } from '../core/permissions.ts';
-import { endingText } from './messages.ts';
+import { endingText, remedies } from './messages.ts';
 import { dueWarnings } from './queries.ts';
 
 export const endingsWorkspace: WorkspaceSource = {
@@ -16,6 +16,7 @@ export const endingsWorkspace: WorkspaceSource = {
       .map(({ ending, path }) => ({
         path,
         label: { fr: endingText(ending, 'fr'), en: endingText(ending, 'en') },
+        detail: remedies[ending.kind],
         due: ending.day,
       }));
   },

@@ -339,13 +339,14 @@ function TaskList({ visit, tasks, ...list }: TaskListProps): VNode {
   return (
     <>
       <ul class="workspace-tasks">
-        {rows.map(({ path, label, due, organisationName }) => (
+        {rows.map(({ path, label, detail, due, organisationName }) => (
           <li class="task" key={path + label.fr}>
             <span>
               <a class="task-name" href={visit.href(path)}>
                 {label[visit.lang]}
               </a>{' '}
               {several && <small class="muted">{organisationNameIn(organisationName, visit.lang)}</small>}
+              {detail && <small class="task-detail muted">{detail[visit.lang]}</small>}
             </span>
             {due !== null && (
               <span>

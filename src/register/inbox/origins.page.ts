@@ -6,7 +6,7 @@ import { access } from './access.page.ts';
 import { answers } from './answers.page.tsx';
 import { claimants } from './claimants.page.tsx';
 import { corrections } from './corrections.page.tsx';
-import { itemKey, type OriginId, originIds, originPath } from './decision.rules.ts';
+import { firstItem, itemKey, type OriginId, originIds, originPath } from './decision.rules.ts';
 import { duplicates } from './duplicates.page.tsx';
 import { figures } from './figures.page.ts';
 import { findings } from './findings.page.tsx';
@@ -64,7 +64,7 @@ export async function findEntry(ctx: Ctx, lang: Lang, key: string): Promise<Entr
   return (await readEntries(ctx, lang, ids)).find((one) => one.key === key) ?? null;
 }
 
-/** One task for each origin that has waiting items. */
+/** One task for each origin that has waiting items. It opens the first. */
 export async function inboxTasks(ctx: Ctx): Promise<Task[]> {
   const ids = inUse(ctx, originIds);
   const counts = await readCounts(
@@ -74,6 +74,6 @@ export async function inboxTasks(ctx: Ctx): Promise<Task[]> {
   return ids.flatMap((id, rank) => {
     const [count = 0, { fr, en }] = [counts[rank], originTasks[id]];
     const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
-    return count === 0 ? [] : [{ path: originPath(id), label, due: null, count }];
+    return count === 0 ? [] : [{ path: `${originPath(id)}&fiche=${firstItem}`, label, due: null, count }];
   });
 }

@@ -1,0 +1,24 @@
+// Checks that each task of a first page opens something to do.
+import assert from 'node:assert/strict';
+import type { SeenPage, Visitor } from './visitor.ts';
+
+const taskLinks = '.workspace-tasks a, .company-rows[data-kind="todo"] a[href^="/"]';
+
+/** A form, a button, the rows of a queue, or a live meeting that says what it waits for. */
+const actions =
+  'main form[method="post"] button, main a.button, main tbody a, main a.task-name, body[data-live]';
+
+/** Opens each task of this first page, and returns the pages. Each must have its anchor, and an action that is not folded. */
+export async function openTasks(who: Visitor, home: SeenPage): Promise<SeenPage[]> {
+  const pages: SeenPage[] = [];
+  for (const link of home.root.querySelectorAll(taskLinks)) {
+    const [address = '', anchor] = (link.getAttribute('href') ?? '').split('#');
+    const page = (await who.get(address)).withStatus(200);
+    const isShown = (selector: string): boolean =>
+      page.root.querySelectorAll(selector).some((one) => !one.closest('details:not([open])'));
+    if (anchor) assert.ok(isShown(`[id="${anchor}"]`), `${address} does not show #${anchor}`);
+    assert.ok(isShown(actions), `${link.text} opens ${address}, with nothing to do`);
+    pages.push(page);
+  }
+  return pages;
+}
