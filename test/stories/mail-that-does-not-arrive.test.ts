@@ -31,7 +31,7 @@ onPeople(
     for (const path of [
       '/territoire/adherents/nouvelle',
       '/mandats/nouveau',
-      `/mandats/${mandate['id']}`,
+      `/mandats/${exampleId('mandate/territory-editor')}`,
       `/territoire/evenements/${event}/inscrits/nouvelle`,
     ]) {
       const { text } = await team.get(path);

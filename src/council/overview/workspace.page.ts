@@ -185,7 +185,7 @@ function untilClosed(sitting: PendingSitting, role: Role, profile: ProfileName):
   if (role === 'council_secretariat') return task(w.hold, '/secretariat');
   if (role === 'council_president') return task(w.chair, '/bureau');
   return sitting.state === 'convened' && sitting.awaitsReply
-    ? task(w.reply, '/ma-convocation')
+    ? task(w.reply, '/ma-convocation#reading')
     : task(w.attend, '/ma-place');
 }
 

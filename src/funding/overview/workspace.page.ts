@@ -152,7 +152,14 @@ function holderTasks(application: Application): Task[] {
   if (recovery?.state === 'notified')
     tasks.push(stepTask(application, 'replyToRecovery', recovery.replyUntil));
   if (recovery?.claim)
-    tasks.push(task(applicationPath(application.id), taskWords.payClaim, application, recovery.claim.dueOn));
+    tasks.push(
+      task(
+        `${applicationPath(application.id)}#recouvrements`,
+        taskWords.payClaim,
+        application,
+        recovery.claim.dueOn,
+      ),
+    );
   return tasks;
 }
 
@@ -176,7 +183,10 @@ function followUpTasks(application: Application, today: string): Task[] {
     const isWaiting = debt.stage === 'notified' || debt.stage === 'claimed';
     tasks.push(task(target, debtTaskWords[debt.stage], application, isWaiting ? debt.until : null));
   }
-  if (deadlines) tasks.push(task(path, taskWords.declareClaim, application, deadlines.declareUntil));
+  if (deadlines) {
+    const target = isOpenTo(application, 'noteInsolvency') ? `${path}/${steps.noteInsolvency.noun}` : path;
+    tasks.push(task(target, taskWords.declareClaim, application, deadlines.declareUntil));
+  }
   return tasks;
 }
 

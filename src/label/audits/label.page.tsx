@@ -208,7 +208,9 @@ function RenewalNotice({ visit, end, lacksCall }: RenewalNoticeProps): VNode {
       {lacksCall && mayInstruct(visit.viewer) && (
         <Notice kind="warning" text={w.noCall}>
           <p>
-            <a href={visit.href('/appels/brouillons')}>{w.prepareCall}</a>
+            <a class="button" data-kind="secondary" href={visit.href('/appels/brouillons')}>
+              {w.prepareCall}
+            </a>
           </p>
         </Notice>
       )}
