@@ -22,7 +22,8 @@ export function externalTools(role: Role): Tool[] {
 }
 
 /** Drafts to finish; for a label that was won, its open commitments and its renewal. */
-export async function externalTasks(ctx: Ctx, organisationId: string): Promise<Task[]> {
+export async function externalTasks(ctx: Ctx, organisationId: string, role: Role): Promise<Task[]> {
+  const isLead = role === 'territory_lead';
   const today = civilDay(ctx.now());
   const tasks: Task[] = [];
   const all = await externalApplications(ctx, [organisationId]);
@@ -44,7 +45,7 @@ export async function externalTasks(ctx: Ctx, organisationId: string): Promise<T
       add(externalWords.finish, one.title, 'dossier', one.closes);
     if (one.decision !== 'awarded' || endAtOffice(one)) continue;
     const followed = await readFollowUp(ctx, one.candidature_id, true);
-    if (one.office_record && one.shared_commitments === null && followed.length > 0)
+    if (isLead && one.office_record && one.shared_commitments === null && followed.length > 0)
       add(sharingWords.task, one.title, 'suivi#transmis', null);
     for (const { commitment, standing } of followed) {
       const { id, wording, now } = commitment;
@@ -56,7 +57,7 @@ export async function externalTasks(ctx: Ctx, organisationId: string): Promise<T
     if (until === null || until < today || until > addMonths(today, renewalNoticeMonths)) continue;
     const latest = latestDossier(one, all);
     if (awaitsAudit(one)) add(officeRecordWords.prepareAudit, one.title, 'suivi', until);
-    else if (latest.label_until === until)
+    else if (isLead && latest.label_until === until)
       add(externalWords.renew, one.title, 'externe?renouveler=1#renouveler', until, latest.slug);
   }
   return tasks;

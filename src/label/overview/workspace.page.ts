@@ -218,7 +218,7 @@ export const workspace: WorkspaceSource = {
     const slugs = new Set(files.map((one) => one.slug));
     const tasks = await callTasks(ctx, role, files);
     if (role === 'programme_office') tasks.push(...(await signUpTasks(ctx)), ...(await territoryTasks(ctx)));
-    if (inTeam) tasks.push(...(await externalTasks(ctx, acting.organisationId)));
+    if (inTeam) tasks.push(...(await externalTasks(ctx, acting.organisationId, role)));
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))
       if (slugs.has(line.candidature.slug)) tasks.push(...decisionTasks(viewer, line));
@@ -316,7 +316,7 @@ async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {
   const visits =
     file.state === 'co_construction' && role === 'territory_lead' ? await siteVisitsOf(ctx, file.id) : [];
   for (const { id, awaits } of visits)
-    if (awaits)
+    if (awaits && awaits >= civilDay(ctx.now()))
       tasks.push(task(workspaceWords.visit, file, `/candidatures/:slug/dossier/visites/${id}`, awaits));
   return tasks;
 }

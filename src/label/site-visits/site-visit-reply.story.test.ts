@@ -5,6 +5,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { siteVisits, withDraft, withVisit } from '../../../test/harness/site-visit-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { workspaceWords } from '../overview/workspace.page.ts';
 
 const candidature = exampleId('candidature/digital-grenoble-repetition');
 
@@ -28,7 +29,9 @@ story(
     office = await world.enter('mandate/programme-office');
     lead = await world.enter('mandate/territory-lead');
     assert.match((await close('a-minute-early')).text, /le délai de réponse n’est pas écoulé/);
+    (await lead.get('/mon-espace')).shows(workspaceWords.visit);
     world.at('2026-12-18T23:00:00Z');
+    (await lead.get('/mon-espace')).lacks(workspaceWords.visit);
     const late = await lead.submit(form, 'Envoyer la réponse', { 'Réponse générale': 'Trop tard' });
     assert.match(late.text, /Le délai de réponse est passé.*pas été enregistré.*Trop tard/);
     assert.match((await office.get(page.path)).text, /Le délai a pris fin le 18 décembre 2026, sans réponse/);

@@ -218,7 +218,11 @@ story(
       failed.shows(failureTexts.HTTP_ERROR);
       failed.lacks(frameWords.recorded);
 
-      const tasks = await externalTasks({ ...home.ctx, now: () => new Date('2027-10-01') }, territoryId);
+      const tasks = await externalTasks(
+        { ...home.ctx, now: () => new Date('2027-10-01') },
+        territoryId,
+        'territory_lead',
+      );
       assert.deepEqual(
         tasks.map((one) => one.label.en),
         [`${officeRecordWords.prepareAudit.en}: Armor`],

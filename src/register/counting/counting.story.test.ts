@@ -49,6 +49,9 @@ onPeople('the team settles a large employer and an unknown town, and corrects it
   const task = await lead.get(doubtsPath);
   task.shows('Hexomond', 'Belcadre');
   task.lacks('Arvelune', 'Trois Cimes');
+  const single = await lead.follow(task, `${countingWords.edit.fr}, Hexomond`);
+  single.form(countingWords.save);
+  single.lacks('Belcadre');
   await change(lead, 'Hexomond', {});
   assert.deepEqual(await totals(world), [3, 32, 2], 'the form sent as proposed changes nothing');
 

@@ -88,6 +88,16 @@ export async function countingList(visit: Visit): Promise<List<CountingRow>> {
       { id: 'commune', head: w.town, type: 'text', value: ({ actor }) => placeText(actor, lang) },
       jobsColumn('effectif', w.headcount, 'headcount', lang),
       jobsColumn('emplois', territoryWords.localJobs[lang], 'localJobs', lang),
+      {
+        type: 'links',
+        head: w.actions,
+        cell: ({ actor }) => (
+          <a href={href(`${countingFormPath}?selection=lignes&ligne=${actor.rank}`)}>
+            {w.edit}
+            <span class="visually-hidden">, {actor.name}</span>
+          </a>
+        ),
+      },
     ],
     empty: { title: w.empty, text: w.emptyHint },
     actions: [{ path: countingFormPath, label: w.edit }],

@@ -28,6 +28,7 @@ export const countingWords = {
     en: 'Given to those that do not have one yet.',
   },
   headcount: { fr: 'Effectif total', en: 'Total headcount' },
+  actions: { fr: 'Actions', en: 'Actions' },
   edit: { fr: 'Modifier', en: 'Edit' },
   editTitle: { fr: 'Modifier ce qui est compté', en: 'Change what is counted' },
   keep: { fr: 'Ne pas changer', en: 'Do not change' },

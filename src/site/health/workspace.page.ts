@@ -28,7 +28,9 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   if (!hosting) return [];
   if (!administers(viewer)) {
     const isHeld = may(viewer, sitePermissions, 'page.edit') && !(await siteMay(ctx, 'send'));
-    return isHeld ? [{ path: ownMailPath, label: restoreWords.mailHeld, due: null }] : [];
+    return isHeld
+      ? [{ path: ownMailPath, label: restoreWords.mailHeld, detail: restoreWords.mailHeldDetail, due: null }]
+      : [];
   }
   const status = await readBackupStatus(ctx);
   const problems = [
