@@ -29,9 +29,6 @@ export function originPath(origin: OriginId, id?: string): string {
   return `${inboxPath}?origine=${origin}${id ? `&fiche=${encodeURIComponent(itemKey(origin, id))}` : ''}`;
 }
 
-/** In an address, stands for the key of the list's first item. */
-export const firstItem = 'premiere';
-
 export interface Decision {
   readonly id: string;
   readonly rank: number;

@@ -1,17 +1,15 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
-import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { toFirstRow } from '#kit/lists/first-row.ts';
 import { listView } from '#kit/lists/list-view.tsx';
-import { readQuery } from '#kit/lists/query.ts';
-import { orderedKeys } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
-import { firstItem, inboxPath, originIds } from './decision.rules.ts';
-import { amendForm, inboxAddress, placeOf, undoForm, verdictForm } from './forms.page.tsx';
+import { inboxPath, originIds } from './decision.rules.ts';
+import { amendForm, placeOf, undoForm, verdictForm } from './forms.page.tsx';
 import { decidedText, decisionList, entryList, type View, viewOf, views } from './lists.page.tsx';
 import { inboxWords, originNames, verdictNames } from './messages.ts';
 import { type Entry, origins } from './origins.page.ts';
@@ -91,10 +89,8 @@ export function showInbox(online: OnlineRegister | null): Screen {
     const w = inLang(inboxWords, lang);
     const view = viewOf(visit);
     const entries = view === 'handled' ? null : await entryList(visit);
-    if (entries && visit.request.method !== 'POST' && url.searchParams.get('fiche') === firstItem) {
-      const [first = null] = await orderedKeys(entries, readQuery(entries, url.searchParams, lang), lang);
-      return redirect(visit, inboxAddress(placeOf(url.search), ['fiche', first]));
-    }
+    const opened = entries && (await toFirstRow(visit, entries));
+    if (opened) return opened;
     const chosen = originIds.filter((id) => url.searchParams.getAll('origine').includes(id));
     const origin = chosen.length === 1 && chosen[0] ? origins[chosen[0]] : null;
     const decisions = async (): Promise<VNode | null> => {

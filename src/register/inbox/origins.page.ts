@@ -2,11 +2,12 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Task } from '#kit/http/workspace.ts';
+import { firstRow } from '#kit/lists/first-row.ts';
 import { access } from './access.page.ts';
 import { answers } from './answers.page.tsx';
 import { claimants } from './claimants.page.tsx';
 import { corrections } from './corrections.page.tsx';
-import { firstItem, itemKey, type OriginId, originIds, originPath } from './decision.rules.ts';
+import { itemKey, type OriginId, originIds, originPath } from './decision.rules.ts';
 import { duplicates } from './duplicates.page.tsx';
 import { figures } from './figures.page.ts';
 import { findings } from './findings.page.tsx';
@@ -74,6 +75,6 @@ export async function inboxTasks(ctx: Ctx): Promise<Task[]> {
   return ids.flatMap((id, rank) => {
     const [count = 0, { fr, en }] = [counts[rank], originTasks[id]];
     const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
-    return count === 0 ? [] : [{ path: `${originPath(id)}&fiche=${firstItem}`, label, due: null, count }];
+    return count === 0 ? [] : [{ path: `${originPath(id)}&fiche=${firstRow}`, label, due: null, count }];
   });
 }

@@ -5,6 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { toFirstRow } from '#kit/lists/first-row.ts';
 import type { BulkAction, DataColumn, List, Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { stateChoices } from '#kit/lists/states.ts';
@@ -252,6 +253,8 @@ export function showIntroductions(findMissions: FindMissions): Screen {
     const w = inLang(teamWords, lang);
     actingOf(visit);
     const list = await introductionList(visit, await findMissions(ctx));
+    const opened = await toFirstRow(visit, list);
+    if (opened) return opened;
     const years = await funnelByYear(ctx);
     const isWaiting = list.rows.some((row) => stageOf(row) === 'team');
     return page(visit, {

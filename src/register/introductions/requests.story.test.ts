@@ -218,6 +218,7 @@ onPeople(
     const team = await world.enter('mandate/territory-lead');
     const home = await team.get('/mon-espace');
     for (const task of [teamWords.chaseTask, teamWords.outcomeTask]) assert.ok(home.text.includes(task.fr));
+    (await team.follow(home, `${teamWords.chaseTask.fr} (1)`)).link(teamWords.recordAnswer);
     const counted = async (expected) =>
       assert.partialDeepStrictEqual(await funnelByYear(world.ctx), [expected]);
     await counted({ year: 2026, requested: 2, accepted: 1, answered: 0, nothing: 0, unknown: 1 });

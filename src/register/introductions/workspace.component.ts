@@ -2,13 +2,14 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { KeyFigure, Task } from '#kit/http/workspace.ts';
+import { firstRow } from '#kit/lists/first-row.ts';
 import { followUpCounts, funnelByYear } from './funnel.queries.ts';
 import { queuePath } from './rules.ts';
 import { teamWords } from './team.messages.ts';
 
 function task(query: string, count: number, { fr, en }: Said): Task[] {
   const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
-  return count === 0 ? [] : [{ path: `${queuePath}?${query}`, label, due: null, count }];
+  return count === 0 ? [] : [{ path: `${queuePath}?${query}&fiche=${firstRow}`, label, due: null, count }];
 }
 
 /** Those that wait for the team's approval are a task of the inbox. */
