@@ -274,7 +274,7 @@ export async function loadFundingExample(ctx: Ctx): Promise<number> {
   await stage.step(valueHolding, manager, exampleId('application/equity'), {
     amount: '275 000',
     day,
-    method: 'Prix du dernier tour (fictif)',
+    method: 'Prix du dernier tour / Price of the last round (fictif)',
   });
   await rehearseInKind(stage);
   await settleDues(manager);
@@ -308,7 +308,7 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
   ];
   const call = present(await findCall(stage.ctx, project.call), 'the call is published');
   const asked = tranches.reduce((sum, one) => sum + one);
-  const text = 'Texte de répétition.';
+  const text = 'Texte de répétition. / Rehearsal text.';
   const fields: Fields = {
     ...{ title, instrument, description: text, answer0: text, answer1: text, reasons: text, said: text },
     ...{ beneficiary: applicant.viewer.acting?.organisationName ?? '', siret: rehearsalSirets[by] },
@@ -322,7 +322,9 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
         [`tranche-${index + 1}-day`, stage.day(days + 20 + index * 180)],
         [
           `tranche-${index + 1}-condition`,
-          index === 0 ? 'Lancement du projet' : 'Bilan des six derniers mois',
+          index === 0
+            ? 'Lancement du projet / Project launch'
+            : 'Bilan des six derniers mois / Six-month report',
         ],
       ]),
     ),
