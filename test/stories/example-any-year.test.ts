@@ -1,14 +1,16 @@
-// The whole example, as a first start loads it, on three dates a year apart.
+// The whole example, as a first start loads it, on three dates of different years.
 import assert from 'node:assert/strict';
 import { loadExample } from '#app/example.ts';
 import { loadExampleYear } from '#app/example-year/example.ts';
 import { isFictitiousName, listCohorts } from '#champions/public.ts';
 import { readShowcase } from '#champions/showcase/queries.ts';
 import { verifyAll } from '#journal/public.ts';
-import { readNetwork } from '#network/public.ts';
+import { grantedLabels, labelsOn, publicCommitments } from '#label/public.ts';
+import { networkProgress, readNetwork } from '#network/public.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { readEditions } from '#reports/core/queries.ts';
 import { championsOf, entriesOf } from '#reports/core/rules.ts';
+import { type FileFigure, programmeFileShape } from '#results/core/file.rules.ts';
 import { sqlOn } from '../harness/other-file.ts';
 import { onEmpty, type World } from '../harness/world.ts';
 
@@ -58,9 +60,46 @@ async function assertNetwork(world: World, lastYear: number): Promise<void> {
   });
 }
 
-for (const year of [2027, 2028, 2029])
-  onEmpty(`loaded on 2 January ${year}, the example agrees with itself`, async (world) => {
-    const day = `${year}-01-02`;
+function valueIn(figures: readonly FileFigure[], key: string): number {
+  return figures.find((one) => one.key === key)?.value ?? 0;
+}
+
+async function assertResults(world: World, year: number): Promise<void> {
+  const answer = await world.visitor().raw(`/programme.json?annee=${year}`);
+  const { axes, territories, elsewhere, total } = programmeFileShape.parse(await answer.json());
+  const rows = [...territories.map((one) => one.figures), elsewhere];
+  for (const key of ['jobsBaseline', 'jobsChange', 'jobsCounted', 'commitmentsKept', 'paid'])
+    assert.equal(
+      rows.reduce((sum, row) => sum + valueIn(row, key), 0),
+      valueIn(total, key),
+      `${key} in ${year}`,
+    );
+  assert.ok(valueIn(total, 'jobsChange') > 0);
+  assert.equal(valueIn(elsewhere, 'committed'), 0);
+  const real = (figures: readonly FileFigure[] = []) =>
+    Object.fromEntries(
+      figures.filter((one) => !one.fictitious && one.value !== null).map((one) => [one.key, one.value]),
+    );
+  assert.deepEqual(real(axes[0]?.figures), { labelsGiven: 18, commitmentsKept: 1 });
+  assert.deepEqual(real([...rows.flat(), ...total]), { commitmentsKept: 1 });
+}
+
+async function assertLabels(world: World, day: string, year: number): Promise<void> {
+  const { territories } = await networkProgress(world.ctx, year);
+  const commitments = await publicCommitments(world.ctx, day);
+  const outcomes = [...territories].flatMap(([slug, { jobs }]) => {
+    const target = commitments.get(slug)?.find((one) => one.kind === 'result');
+    return target ? `${target.standing} ${jobs.isReached}` : [];
+  });
+  assert.equal(outcomes.length, 6);
+  assert.deepEqual(new Set(outcomes), new Set(['kept true', 'late false', 'announced false']));
+  const facts = [...(await labelsOn(world.ctx, day)), ...(await grantedLabels(world.ctx))];
+  assert.ok(!facts.some((one) => territories.has(one.slug)));
+}
+
+for (const day of ['2027-01-01', '2028-01-02', '2029-12-31'])
+  onEmpty(`loaded on ${day}, the example agrees with itself`, async (world) => {
+    const year = Number(day.slice(0, 4));
     world.at(`${day}T09:00:00Z`);
     const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
     await loadExample(ctx, () => {});
@@ -68,5 +107,7 @@ for (const year of [2027, 2028, 2029])
     await assertFacts(world, day);
     await assertChampions(world, day, year - 1);
     await assertNetwork(world, year - 1);
+    await assertLabels(world, day, year);
+    for (const shown of [year - 3, year - 1, year]) await assertResults(world, shown);
     assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
   });

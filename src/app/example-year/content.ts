@@ -72,6 +72,18 @@ export interface Note {
   readonly due?: number;
 }
 
+export interface Label {
+  /** Its name in `example/network.json`. */
+  readonly territory: string;
+  /** How many years before last year it was given. */
+  readonly yearsBefore: number;
+  readonly pledgedEuros: number;
+  /** Due at the end of a year, counted from the label's. */
+  readonly jobsTarget: { readonly value: number; readonly afterYears: number; readonly isKept: boolean };
+  /** Keys of projects in `example/funding-rehearsal.json`. */
+  readonly awards: readonly string[];
+}
+
 export interface YearContent {
   readonly companies: readonly FictitiousActor[];
   readonly contacts: readonly Contact[];
@@ -88,6 +100,7 @@ export interface YearContent {
   readonly introductions: readonly Introduction[];
   readonly needs: readonly Need[];
   readonly notes: readonly Note[];
+  readonly labels: readonly Label[];
   readonly report: Settings;
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { verifyAll } from '#journal/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { publishYear } from '#network/members/years.actions.ts';
 import { readNetwork } from '#network/public.ts';
 import { readWhatIsDue } from '#network/territory/nightly.actions.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -13,6 +14,7 @@ import { announceMemberships } from '#register/memberships/announcements.actions
 import { askAboutNeeds } from '#register/needs/link.actions.ts';
 import { registerYear } from '#register/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { order } from '../../../test/harness/network-site.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { roleMandates } from '../../../test/harness/role-mandates.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -81,10 +83,10 @@ async function assertTeamsYear(world: World): Promise<void> {
   (await lead.get('/mon-espace')).shows(
     'Cryptorelle (fictive)',
     'Galerobo (fictive)',
-    'Soirée robotique (fictive)',
+    'Robotics evening (fictive)',
   );
   const company = await world.enter('mandate/company-manager');
-  (await company.get('/mon-entreprise')).shows('Enquête annuelle 2026 (fictive)');
+  (await company.get('/mon-entreprise')).shows('Annual survey 2026 (fictive)');
 }
 
 async function assertTasksOpen(world: World): Promise<void> {
@@ -116,6 +118,19 @@ async function assertPublicPages(world: World): Promise<void> {
   assert.equal((await pdf.text()).slice(0, 5), '%PDF-');
 }
 
+/** Once a real territory joins, no year's results have a fictitious one. */
+async function assertLabelsLeave(world: World): Promise<void> {
+  const paths = ['/programme', '/programme?annee=2026', '/reseau'];
+  const name = 'Volcan Tech (fictif)';
+  for (const path of paths) (await world.visitor().get(path)).shows(name);
+  assert.equal(
+    (await publishYear(world.ctx, { year: 2026, reason: '', leftOut: [] }, crypto.randomUUID())).ok,
+    false,
+  );
+  await order(world, 'add', world.parts.publicUrl);
+  for (const path of paths) (await world.visitor().get(path)).lacks(name);
+}
+
 story(
   'on 2 January, an interrupted load gives the team a whole fictitious year, once, and no mail',
   async (world) => {
@@ -136,6 +151,7 @@ story(
     await assertTeamsYear(world);
     await assertTasksOpen(world);
     await assertPublicPages(world);
+    await assertLabelsLeave(world);
     assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
   },
 );

@@ -12,6 +12,7 @@ import { readContent, type YearContent } from './content.ts';
 import { addDelegation, addPressContact } from './delegation.example.ts';
 import { addEvents } from './events.example.ts';
 import { addIntroductions } from './introductions.example.ts';
+import { addLabels } from './labels.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
 import { addReport } from './report.example.ts';
 import { addSurvey } from './survey.example.ts';
@@ -52,6 +53,7 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
     added += await loadOnce(ctx, `register/example-year/${name}`, (joined) => add({ ...year, ctx: joined }));
   added += await loadOnce(loader, 'network/example', addOwnTerritory);
   if (!(await isUnused(loader))) return added;
+  added += await loadOnce(loader, 'network/example/labels', (joined) => addLabels({ ...year, ctx: joined }));
   added += await addPaymentOrder(loader);
   return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }

@@ -13,6 +13,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { isExampleLabel } from '../candidatures/example-label.queries.ts';
 import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
 import { countOf } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
@@ -98,7 +99,7 @@ async function readRows(ctx: Pick<Ctx, 'db'>, targeted: readonly string[]): Prom
           and m.seq = (select max(seq) from label.audit_measure where audit_id = a.id and indicator = m.indicator)) as declared
     from label.candidature as c join label.corrected_transition as t on t.candidature_id = c.id
       and (t.event = 'labelled' or t.event = 'closed' and ${isGrantedRenewal('c')})
-    where c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')}
+    where (c.standing <> 'rehearsal' or ${isExampleLabel('c')}) and not ${isWithdrawn('label/candidature', 'c.id')}
     order by c.id, t.number`.execute(ctx.db);
   return rows;
 }

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import type { TermParameters } from '../model/label-on.rules.ts';
+import { isExampleLabel } from './example-label.queries.ts';
 import { completenessClock, type Expectation, expectedNow } from './expected-now.rules.ts';
 import { labelFactsOf, type StoredLabelFacts, selectLabelFacts } from './label-facts.queries.ts';
 import { type LabelFacts, standingOn } from './shown-state.rules.ts';
@@ -52,6 +53,7 @@ interface Row {
 
 /** Somebody of the office may look at it: it was filed here. Facts of the past are read, not examined. */
 export const isFiled = sql`c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('summary_received', 'invited', 'draft')
+  and not ${isExampleLabel('c')}
   and (c.state not in ('abandoned', 'closed') or exists (select from label.deposit as d where d.candidature_id = c.id))`;
 
 /** To materialize before a join: a call's content is long, and would be decompressed again for each candidature. */
@@ -114,7 +116,7 @@ export async function filesInProgress(
 ): Promise<FileNow[]> {
   const whose =
     organisationId === null
-      ? sql`c.state not in ('invited', 'draft')`
+      ? sql`c.state not in ('invited', 'draft') and not ${isExampleLabel('c')}`
       : sql`c.organisation_id = ${organisationId}`;
   const { rows } = await sql<Row>`${withEditions} select ${filesNow}
     where c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('abandoned', 'closed') and ${whose} order by c.slug`.execute(

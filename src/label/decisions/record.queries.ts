@@ -1,7 +1,9 @@
+import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Call, editionAt } from '../calls/queries.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
+import { isExampleLabel } from '../candidatures/example-label.queries.ts';
 import { candidatureHistory, type RecordedStep } from '../candidatures/history.queries.ts';
 import { type Candidature, candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
@@ -111,6 +113,7 @@ export async function listDecisionFiles(
   const rows = await selectCandidatures(ctx)
     .$if(onlySlug !== '', (query) => query.where('candidature.slug', '=', onlySlug))
     .where('candidature.standing', '<>', 'historical')
+    .where(sql<boolean>`not ${isExampleLabel('candidature')}`)
     .where('candidature.state', 'in', [
       ...decidedStates,
       'refused',

@@ -4,6 +4,7 @@ import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { departmentOf } from '#register/public.ts';
+import { isExampleLabel } from '../candidatures/example-label.queries.ts';
 import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent, SourceRef } from '../model/call-content.rules.ts';
@@ -32,6 +33,8 @@ export interface LabelRow {
   readonly ended: EndedPeriod | null;
   /** Recorded from sources: what followed its term may not be known. */
   readonly historical: boolean;
+  /** Of one of the example's fictitious territories. */
+  readonly isFictitious?: true;
   /** For a renewal request: the slug of its label, and whether it was granted by that day. */
   readonly renewal: { readonly of: string; readonly granted: boolean } | null;
   /** Given outside the call (LBL-12): out of the statistics of selection. */
@@ -52,6 +55,7 @@ interface Row {
   readonly name_fr: string;
   readonly name_en: string;
   readonly historical: boolean;
+  readonly fictitious: boolean;
   readonly renews: string | null;
   readonly granted: boolean;
   readonly abroad: PlaceAbroad | null;
@@ -67,8 +71,12 @@ interface Row {
  * Every candidature that is a fact (no rehearsal) as it stood on a day, by title. Public: it names nobody. What its call
  * declares « not a label » is left out (LBL-18); without a variant, where the call gives no label at all.
  */
-export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<readonly LabelRow[]> {
-  const rows = await readCandidatures(ctx);
+export async function labelsOn(
+  ctx: Pick<Ctx, 'db'>,
+  day: string,
+  { withFictitious = false } = {},
+): Promise<readonly LabelRow[]> {
+  const rows = await readCandidatures(ctx, { withFictitious });
   return rows.map((row) => {
     const standing = labelOn(row.dated, day, row.parameters);
     const told = row.steps.findLast((step) => step.to === standing.state);
@@ -79,6 +87,7 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
       standing,
       ended: endedPeriod(row.dated, day, row.parameters),
       historical: row.historical,
+      ...(row.fictitious && { isFictitious: true }),
       renewal:
         row.renews === null ? null : { of: row.renews, granted: row.granted && standing.state === 'closed' },
       outsideCall: row.steps.some((step) => step.details.outsideCall === true),
@@ -89,20 +98,22 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
   });
 }
 
-/** The same, shared by the cached reads that one page makes. */
-export const cachedLabelsOn: typeof labelsOn = cached({
+/** The same with the example's fictitious labels, for the network and its results. Shared by the cached reads that one page makes. */
+export const cachedLabelsOn: (ctx: Pick<Ctx, 'db'>, day: string) => Promise<readonly LabelRow[]> = cached({
   dependsOn: ['label', 'evidence'],
   ignoredEvents: commitmentOnlyEvents,
-  load: labelsOn,
+  load: (ctx, day) => labelsOn(ctx, day, { withFictitious: true }),
 });
 
 export async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,
+  { withFictitious = false } = {},
 ): Promise<(Row & { readonly dated: readonly DatedStep[] })[]> {
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries})
     select c.id, c.organisation_id, c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
       c.standing = 'historical' as historical, c.state = 'closed' and ${isGrantedRenewal('c')} as granted,
+      c.standing = 'rehearsal' as fictitious,
       (select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
         where renewal.candidature_id = c.id) as renews,
       case when c.city is not null then jsonb_build_object('city', c.city, 'country', c.country) end as abroad,
@@ -110,7 +121,8 @@ export async function readCandidatures(
         'details', t.details, 'sources', t.sources) order by t.number)
         from label.corrected_transition as t where t.candidature_id = c.id), '[]') as steps
     from label.candidature as c join e on e.id = c.edition_id
-    where c.standing <> 'rehearsal' and c.known_from <> 'never' and not ${isWithdrawn('label/candidature', 'c.id')}
+    where (c.standing <> 'rehearsal' or ${withFictitious} and ${isExampleLabel('c')})
+      and c.known_from <> 'never' and not ${isWithdrawn('label/candidature', 'c.id')}
       and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.variants) as v
         where c.variant is null or v ->> 'key' = c.variant) is not false
       and (c.known_from = 'opening' or exists (select from label.deposit as d where d.candidature_id = c.id)) order by c.title_fr, c.slug`.execute(

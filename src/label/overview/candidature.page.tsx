@@ -204,6 +204,7 @@ export function LifeLinks({
   if (!lasts && standing !== 'historical') return null;
   const ours = may(viewer, labelPermissions, 'candidature.edit', organisationId);
   const recordsPast = standing === 'historical' && mayInstruct(viewer);
+  const isExample = standing === 'rehearsal' && candidature.call.slug === noCallSlug;
   const links = [
     { path: `/candidatures/${slug}/engagements`, said: inLang(engagementWords, lang).title },
     { path: `/candidatures/${slug}/suivi`, said: inLang(followUpWords, lang).title },
@@ -219,7 +220,7 @@ export function LifeLinks({
     ...(ours && mayAskRenewal(candidature)
       ? [{ path: `/candidatures/${slug}/renouvellement`, said: inLang(renewalWords, lang).title }]
       : []),
-    ...(may(viewer, lifePermissions, 'label.act') && lasts
+    ...(may(viewer, lifePermissions, 'label.act') && lasts && !isExample
       ? [
           { path: `/instruction/${slug}/audit`, said: inLang(auditWords, lang).title },
           { path: `/decisions/${slug}`, said: inLang(decisionWords, lang).title },

@@ -37,6 +37,8 @@ export interface PastCandidature
   extends Pick<Candidature, 'id' | 'slug' | 'organisationId' | 'carrier' | 'title' | 'about'> {
   readonly editionId: string;
   readonly departments: readonly string[];
+  /** Only for the example's fictitious labels. */
+  readonly standing?: 'rehearsal';
 }
 
 /** Adds a candidature of the past. The steps stored next give it its state. */
@@ -55,7 +57,7 @@ export async function storePastCandidature(tx: Tx, at: Date, past: PastCandidatu
       title_en: title.en,
       about_fr: about.fr,
       about_en: about.en,
-      standing: 'historical',
+      standing: past.standing ?? 'historical',
       state: 'draft',
       version: 0,
       added_at: at,

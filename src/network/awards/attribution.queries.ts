@@ -47,7 +47,7 @@ const labelledTerritories = cached({
       ctx,
       labels.map((one) => one.slug),
     );
-    return labels.map(({ slug, title, standing, ended, thematic }) => {
+    return labels.map(({ slug, title, standing, ended, thematic, isFictitious = false }) => {
       const { organisationId, codes = [], departments = [] } = places.get(slug) ?? {};
       const until = standing.kind === 'past_term' ? standing.until : ended?.until;
       return {
@@ -56,6 +56,7 @@ const labelledTerritories = cached({
         teamId: organisationId ?? slug,
         lacksTerritory: !organisationId,
         lastDay: until ? lastDay(until) : null,
+        isFictitious,
         isThematic: thematic,
         departments: codes.length === 0 ? departments : [],
         communes: new Set(codes.flatMap((code) => findTerritory(code)?.communes ?? [])),
@@ -64,18 +65,23 @@ const labelledTerritories = cached({
   },
 });
 
-/** A label that names no place takes the departments of its territory's spreadsheet or site. */
+/**
+ * A label that names no place takes the departments of its territory's spreadsheet or site.
+ * A fictitious one takes none, so that it is proposed for no real award, and it leaves with its territory.
+ */
 async function placedTerritories(ctx: Reader): Promise<LabelledTerritory[]> {
   const labels = await labelledTerritories(ctx);
   const teams = new Map(labels.map((one) => [one.slug, one.teamId]));
   const departments = new Map(
     (await cachedMembers(ctx)).map((one) => [teams.get(one.labelSlug ?? ''), one.content?.departments]),
   );
-  return labels.map((one) =>
-    one.communes.size > 0 || one.departments?.length
-      ? one
-      : { ...one, departments: departments.get(one.teamId) },
-  );
+  return labels
+    .filter((one) => !one.isFictitious || departments.has(one.teamId))
+    .map((one) =>
+      one.isFictitious || one.communes.size > 0 || one.departments?.length
+        ? one
+        : { ...one, departments: departments.get(one.teamId) },
+    );
 }
 
 /** By SIREN, the teams that list it. */

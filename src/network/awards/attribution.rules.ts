@@ -13,6 +13,7 @@ export interface LabelledTerritory {
   readonly lacksTerritory?: boolean;
   /** Null until the label has ended. */
   readonly lastDay: string | null;
+  readonly isFictitious?: boolean;
   readonly isThematic: boolean;
   readonly communes: ReadonlySet<string>;
   /** For a label that names no communes. */

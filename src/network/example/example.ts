@@ -43,6 +43,30 @@ function jobsUpTo(year: number, jobs: number, growth: number): Entry['jobs'] {
   );
 }
 
+/** With the dates that a baseline is worked out from, and no figure from before its founding. */
+function foundedIn(year: number, entry: Entry): Entry {
+  const jobs = Object.entries(entry.jobs).filter(([measured]) => Number(measured) >= year);
+  return {
+    ...entry,
+    jobs: Object.fromEntries(jobs),
+    details: {
+      kind: 'startup',
+      communeCode: null,
+      foundedOn: `${year}-04-01`,
+      closedOn: null,
+      listedOn: `${year}-06-01`,
+      turnover: {},
+      jobsEnteredOn: Object.fromEntries(jobs.map(([measured]) => [measured, `${measured}-12-31`])),
+    },
+  };
+}
+
+/** The smallest companies were founded last year. */
+function withDates(entry: Entry, lastYear: number): Entry {
+  const isNew = (entry.jobs[lastYear] ?? 0) <= 5;
+  return foundedIn(isNew ? lastYear : lastYear - yearsOfResults, entry);
+}
+
 function readingOf(
   { name, departments, town, others, growth, champions }: Fictitious,
   today: string,
@@ -95,7 +119,7 @@ function readingOf(
           rank % 5 === 0 ? { [year - (rank % 2)]: 90_000_000 } : {},
         ),
       ),
-    ],
+    ].map((one) => withDates(one, year)),
     publicKey: null,
     issuer: null,
     version: null,

@@ -17,7 +17,7 @@ export async function membersOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<Memb
   return withLabelsOfDay(await cachedMembers(ctx), await labelStarts(ctx), given);
 }
 
-/** The labels held on this day, the ended ones whose territory is still followed, and the real members without a label. */
+/** The labels held on this day, the ended ones whose territory is still followed, and the members without a label. */
 export async function subjectsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<ResultSubject[]> {
   const [members, starts] = [await membersOn(ctx, day), await labelStarts(ctx)];
   const byLabel = new Map(members.map((one) => [one.labelSlug, one]));
@@ -25,11 +25,13 @@ export async function subjectsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<Res
     (await cachedLabelsOn(ctx, day))
       .filter(
         (one) =>
-          isMember(one.standing) ||
+          (isMember(one.standing) && !one.isFictitious) ||
           (byLabel.has(one.slug) && (one.standing.kind !== 'without' || hasEnded(one))),
       )
       .map((one) => one.slug),
   );
+  // Fictitious territories are counted once one of them has a label. They are never listed with real ones.
+  const hasLabelled = members.some((one) => counted.has(one.labelSlug ?? ''));
   return [
     ...starts
       .filter((one) => counted.has(one.slug))
@@ -41,7 +43,7 @@ export async function subjectsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<Res
         member: byLabel.get(slug),
       })),
     ...members
-      .filter((one) => one.kind !== 'example' && isListedWithoutLabel(one, day))
+      .filter((one) => (one.kind !== 'example' || hasLabelled) && isListedWithoutLabel(one, day))
       .map((member) => ({
         label: { slug: member.id, since: null, targets: [] },
         isLabelled: false,

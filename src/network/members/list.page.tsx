@@ -153,7 +153,8 @@ export const showMembers: Screen = async (visit) => {
   const w = inLang(memberWords, lang);
   const members = await activeMembers(ctx);
   const awaited = (await givenLabels(ctx)).filter(
-    ({ slug, standing }) => isMember(standing) && !members.some((one) => one.labelSlug === slug),
+    ({ slug, standing, isFictitious }) =>
+      !isFictitious && isMember(standing) && !members.some((one) => one.labelSlug === slug),
   );
   return page(visit, {
     title: w.title,

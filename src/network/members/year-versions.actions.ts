@@ -60,6 +60,8 @@ async function keepSubject(
 ): Promise<string | null> {
   const reader = { db: readOnly(tx) };
   const { member, kept, ...labelled } = one;
+  // A stored year would later add fictitious figures to real ones.
+  if (member?.kind === 'example') return null;
   const directory = await keptDirectory(reader, kept, await memberDirectory(reader, member), reading);
   if (!directory) return null;
   const subject: YearRow['subject'] = {

@@ -202,6 +202,7 @@ function pairsOf(
   const byLabel = new Map(members.map((one) => [one.labelSlug, one]));
   const labelled = labels
     .map((label) => ({ label, member: byLabel.get(label.slug) ?? null }))
+    .filter(({ label, member }) => !label.isFictitious || (member !== null && scope !== 'labels'))
     .filter(
       ({ label: { standing }, member }) =>
         scope === 'labels' ||

@@ -40,7 +40,8 @@ export async function completeThread(
     commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
     awards: awards.filter((one) => {
       const { labelSlug = null, basis } = awardLabels?.get(one.id) ?? {};
-      const isUnplaced = standing === 'rehearsal' || (labelSlug === null && basis !== 'office');
+      const isUnplaced =
+        (standing === 'rehearsal' && labelSlug !== slug) || (labelSlug === null && basis !== 'office');
       return isUnplaced ? one.organisationId === organisationId : labelSlug === (renews ?? slug);
     }),
   };

@@ -175,6 +175,7 @@ export function SplitFigures({ visit, figures }: Props): VNode | null {
   return (
     <section aria-labelledby="evolution">
       <h2 id="evolution">{w.split[visit.lang]}</h2>
+      {knownFigure(figures, 'jobsChange')?.isFictitious && <p class="muted">{w.rehearsal[visit.lang]}</p>}
       {knownFigure(figures, 'jobsDeclared') && <p class="muted">{w.onlyDirectories[visit.lang]}</p>}
       <ul class="result-split">
         {shownFigures(figures)

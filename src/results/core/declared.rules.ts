@@ -16,6 +16,12 @@ function yearsOf(all: readonly TerritoryProgress[], side: 'baseline' | 'present'
   return [...new Set([years[0], years.at(-1)])].join('–');
 }
 
+/** From the earliest baseline to the latest figure. */
+export function changeYears(all: readonly TerritoryProgress[]): string {
+  const measured = all.filter(({ jobs }) => jobs.change !== null);
+  return yearsBetween(yearsOf(measured, 'baseline').slice(0, 4), yearsOf(measured, 'present').slice(-4));
+}
+
 /** None unless a spreadsheet gives a change. `counted` is that of the directories. */
 export function totalChange(
   all: readonly TerritoryProgress[],
@@ -25,10 +31,7 @@ export function totalChange(
   const measured = all.filter(({ jobs }) => jobs.change !== null);
   if (!measured.some(isDeclared)) return [];
   const declared = measured.filter(isDeclared).reduce((sum, { jobs }) => sum + (jobs.change ?? 0), 0);
-  const years = yearsBetween(
-    yearsOf(measured, 'baseline').slice(0, 4),
-    yearsOf(measured, 'present').slice(-4),
-  );
+  const years = changeYears(measured);
   return [{ key: 'jobsTotalChange', value: declared + (counted ?? 0), declared, years, href }];
 }
 

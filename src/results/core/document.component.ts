@@ -5,7 +5,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
 import { yearStatusText } from '#network/parts.tsx';
-import { type Card, type Figure, lacksSpending, shownFigures } from './figure.rules.ts';
+import { type Card, type Figure, knownFigure, lacksSpending, shownFigures } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
 import type { Period } from './period.rules.ts';
 import {
@@ -47,7 +47,8 @@ export function tableBlocks(title: string, head: readonly string[], rows: readon
 }
 
 export function splitBlocks(figures: readonly Figure[], lang: Lang): Block[] {
-  return tableBlocks(resultWords.split[lang], resultWords.splitHead[lang], splitRows(figures, lang));
+  const mark = knownFigure(figures, 'jobsChange')?.isFictitious ? ` (${resultWords.fictitious[lang]})` : '';
+  return tableBlocks(resultWords.split[lang] + mark, resultWords.splitHead[lang], splitRows(figures, lang));
 }
 
 function panelOf(card: Card, lang: Lang, numberOf: (figure: Figure) => number): Panel {

@@ -120,3 +120,7 @@ export function amountFigures(
 ): Figure[] {
   return amountKeys.map((key) => ({ ...about, key, value: amounts && Number(amounts[key]) }));
 }
+
+export function fictitiousIf(isFictitious: boolean | undefined, figures: Figure[]): Figure[] {
+  return isFictitious ? figures.map((one) => ({ ...one, isFictitious })) : figures;
+}

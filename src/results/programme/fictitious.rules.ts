@@ -1,4 +1,4 @@
-// A fictitious territory has no label, since labels are facts. Its row shows what its directory says instead.
+// Where no fictitious territory has a label, their rows show what their directories say.
 import type { Network } from '#network/public.ts';
 import type { Figure } from '../core/figure.rules.ts';
 

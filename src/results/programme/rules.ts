@@ -8,12 +8,13 @@ import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/publi
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
 import { isInForce, labelStatus } from '../core/label.rules.ts';
 import { firstYearOf, inPeriod, type Period, programmePath } from '../core/period.rules.ts';
-import { changeHeadlines } from '../core/progress.rules.ts';
+import { changeHeadlines, keptFigure } from '../core/progress.rules.ts';
 import type { GovernanceStep } from './governance.rules.ts';
 import { missionFigures } from './missions.rules.ts';
 import { axisMoney, ledgerFigures } from './money.rules.ts';
 import {
   elsewhereFigures,
+  fictitiousLabels,
   rowsByTerritory,
   type TerritoryRecords,
   type TerritoryRow,
@@ -50,7 +51,7 @@ export interface ProgrammeResults {
 
 /** Where only past labels are recorded, some may have outlived their term: the number in force is a minimum, or unknown. */
 function labelFigures({ labels, period, starts }: Records): Figure[] {
-  const given = labels.filter(labelStatus);
+  const given = labels.filter((one) => !one.isFictitious && labelStatus(one));
   const href = `/labels?au=${period.day}`;
   const holders = new Set(
     given
@@ -96,8 +97,33 @@ function networkFigures({ network, period, progress }: Records): Figure[] {
   if (territories.every((one) => one.label)) return [champions];
   return [
     { ...about, key: 'members', value: territories.length },
-    { ...about, key: 'listedCompanies', value: totals.companies.value, isOnlyInFiles: !about.isFictitious },
+    {
+      ...about,
+      key: 'listedCompanies',
+      value: totals.companies.value,
+      isOnlyInFiles: !about.isFictitious || progress.counted.companies !== null,
+    },
     champions,
+  ];
+}
+
+/** With fictitious labels, the real commitments are counted on their own. */
+function withFictitiousApart(records: Records, results: Figure[]): Figure[] {
+  const fictitious = fictitiousLabels(records);
+  if (fictitious.length === 0) return results;
+  const { labels, commitments, period } = records;
+  const href = `${inPeriod(programmePath, period)}#territoires`;
+  const keptOf = (own: Records['labels']): Figure =>
+    keptFigure(
+      own.flatMap(({ slug }) => commitments.get(slug) ?? []),
+      href,
+    );
+  const held = fictitious.filter((one) => isInForce(labelStatus(one)));
+  return [
+    keptOf(labels.filter((one) => !one.isFictitious && labelStatus(one))),
+    { key: 'labelled', value: held.length, href, isFictitious: true },
+    ...results.filter((one) => one.key !== 'commitmentsKept'),
+    { ...keptOf(fictitious), isFictitious: true },
   ];
 }
 
@@ -118,7 +144,11 @@ function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figu
   const results = keys
     .flatMap((key) => total.filter((one) => one.key === key))
     .map((one) => ({ ...one, isOnlyInFiles: one.key.endsWith('Present') }));
-  return [...labelFigures(records).toSpliced(1, 0, ...results), ...networkFigures(records), ...money];
+  const figures = labelFigures(records).toSpliced(1, 0, ...withFictitiousApart(records, results));
+  const { real = [], fictitious = [] } = Object.groupBy(figures, (one) =>
+    one.isFictitious ? 'fictitious' : 'real',
+  );
+  return [...real, ...fictitious, ...networkFigures(records), ...money];
 }
 
 export function programmeResults(records: Records): ProgrammeResults {

@@ -4,8 +4,8 @@ import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, LabelStart, PublicCommitment } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
-import { contributedFigures, nationalFigures } from '../core/declared.rules.ts';
-import { amountFigures, type Figure, knownFigure } from '../core/figure.rules.ts';
+import { changeYears, contributedFigures, nationalFigures } from '../core/declared.rules.ts';
+import { amountFigures, type Figure, fictitiousIf, knownFigure } from '../core/figure.rules.ts';
 import { isInForce, type LabelStatus, labelStatus, mayPredateLedger } from '../core/label.rules.ts';
 import { awardsPath, inPeriod, labelResultsPath, type Period, programmePath } from '../core/period.rules.ts';
 import {
@@ -80,7 +80,7 @@ function labelRow(
     name: progress?.name ? { fr: progress.name, en: progress.name } : (territory?.name ?? label.title),
     label: status && { ...status, since: records.starts.get(slug)?.since ?? status.since },
     href,
-    figures: [
+    figures: fictitiousIf(label.isFictitious, [
       ...(progress || isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(progress?.champions, progress?.url ?? null, period.day),
@@ -90,7 +90,7 @@ function labelRow(
         { label: slug },
       ),
       ...contributedFigures(progress, `${href}#indicateurs`),
-    ],
+    ]),
   };
 }
 
@@ -111,7 +111,7 @@ function memberRow({ period, progress, network }: TerritoryRecords, key: string)
       href,
     },
     championsFigure(own ? own.champions : champions, url, period.day),
-    ...(territory ? fictitiousFigures(territory, href) : []),
+    ...(territory && !own ? fictitiousFigures(territory, href) : []),
     ...contributedFigures(own, href),
   ];
   const isFictitious = member?.kind === 'example';
@@ -135,7 +135,7 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
     territories.has(label.slug) ||
     records.progress.territories.has(label.slug) ||
     ledger.byLabel.has(label.slug) ||
-    (labelStatus(label) !== null && Boolean(commitments.get(label.slug)?.length));
+    (!label.isFictitious && labelStatus(label) !== null && Boolean(commitments.get(label.slug)?.length));
   const labelled = records.labels
     .filter(isShown)
     .map((label) => labelRow(records, label, territories.get(label.slug)))
@@ -146,7 +146,9 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
   const slugs = new Set(labelled.map((one) => one.key));
   const others = [
     ...network.territories
-      .filter((one) => !one.label && one.member?.kind === 'example')
+      .filter(
+        (one) => !one.label && one.member?.kind === 'example' && !records.progress.territories.has(one.key),
+      )
       .map((one) => one.key),
     ...[...records.progress.territories.keys()].filter((key) => !slugs.has(key)),
   ];
@@ -193,27 +195,38 @@ export function elsewhereFigures(records: TerritoryRecords): Figure[] {
   return moneyOf(records, records.ledger.byLabel.get(null) ?? [], { ailleurs: 'oui' });
 }
 
+/** Those that the results count on that day. No real directory is counted beside them. */
+export function fictitiousLabels({ labels, progress }: TerritoryRecords): LabelRow[] {
+  return labels.filter((one) => one.isFictitious && progress.territories.has(one.slug));
+}
+
 export function totalFigures(records: TerritoryRecords, rows: readonly TerritoryRow[]): Figure[] {
   const { period, ledger, commitments } = records;
   const { jobs, companies } = records.progress;
   const href = `${inPeriod(programmePath, period)}#territoires`;
-  return [
+  const isFictitious = fictitiousLabels(records).length > 0;
+  const years = changeYears([...records.progress.territories.values()].filter((one) => one.jobs.split));
+  const measured = [
     {
       ...levelFigure('jobsBaseline', jobs.before, href),
       isRestated: rows.some((row) => knownFigure(row.figures, 'jobsBaseline')?.isRestated),
     },
     levelFigure('jobsPresent', jobs.isMeasured ? jobs.after : null, href),
-    ...splitFigures(jobs, () => href),
+    ...splitFigures(jobs, () => href).map((one) => (one.years ? { ...one, years } : one)),
     levelFigure('companiesPresent', companies.after, href),
     keptFigure(
       rows.flatMap((row) => commitments.get(row.key) ?? []),
       href,
     ),
+  ];
+  const national = nationalFigures(
+    records.progress,
+    rows.flatMap(({ key, label }) => (label?.state === 'ended' ? key : [])),
+    href,
+  );
+  return [
+    ...fictitiousIf(isFictitious, measured),
     ...moneyOf(records, ledger.awards, {}),
-    ...nationalFigures(
-      records.progress,
-      rows.flatMap(({ key, label }) => (label?.state === 'ended' ? key : [])),
-      href,
-    ),
+    ...fictitiousIf(isFictitious, national),
   ];
 }

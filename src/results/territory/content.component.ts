@@ -20,14 +20,14 @@ const cardFigures = [
   ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
 ] as const;
 
-/** A fictitious amount never leads a card. Without a known change, the present jobs do. */
-export function cardsOf({ figures }: LabelResults): Card[] {
+/** A fictitious amount never leads a real territory's card. Without a known change, the present jobs do. */
+export function cardsOf({ figures, isFictitious }: LabelResults): Card[] {
   const find = (key: FigureKey): Figure =>
     figures.find((one) => one.key === key) ?? { key, value: null, href: null };
   return cardFigures.map(([key, own]) => {
     const keys = key === 'jobs' ? [...changeHeadlines(figures), ...own] : own;
     const [first, jobs] = [find(keys[0] ?? own[0]), find('jobsPresent')];
-    const real = first.isFictitious ? { key: first.key, value: null, href: null } : first;
+    const real = first.isFictitious && !isFictitious ? { key: first.key, value: null, href: null } : first;
     const lead = key === 'jobs' && first.value === null && jobs.value !== null ? jobs : real;
     return {
       key,

@@ -44,7 +44,7 @@ async function recordsHere(
     (row &&
       !mayPredateLedger(row) &&
       !ledger.awaiting?.has(slug) &&
-      ledger.envelopes.some((one) => one.standing === 'real'));
+      ledger.envelopes.some((one) => one.standing === (row.isFictitious ? 'rehearsal' : 'real')));
   return {
     label: status && { ...status, since: progress?.since ?? status.since },
     office: null,
@@ -95,6 +95,7 @@ export async function readLabelResults(
     slug,
     path: labelResultsPath(slug),
     name: territory?.name ?? row.title,
+    isFictitious: row.isFictitious ?? false,
     progress,
   });
 }

@@ -6,7 +6,7 @@ import type { PublicCommitment } from '#label/public.ts';
 import type { TerritoryProgress } from '#network/public.ts';
 import { type AwardLine, standingLines, totalAmounts } from '../core/awards.rules.ts';
 import { totalChange } from '../core/declared.rules.ts';
-import { amountFigures, type Figure } from '../core/figure.rules.ts';
+import { amountFigures, type Figure, fictitiousIf } from '../core/figure.rules.ts';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { inPeriod, type Period } from '../core/period.rules.ts';
 import { championsFigure, indicatorFigures, keptFigure, splitFigures } from '../core/progress.rules.ts';
@@ -26,6 +26,8 @@ export interface LabelRecords {
   /** Null when they are not known. */
   readonly awards: readonly AwardLine[] | null;
   readonly isRehearsal: boolean;
+  /** The territory itself, and so all its figures. */
+  readonly isFictitious?: boolean;
 }
 
 export interface LabelResults extends LabelRecords {
@@ -78,7 +80,7 @@ export function labelResults(records: LabelRecords): LabelResults {
     commitments: records.commitments.toSorted(
       (a, b) => Number(isPledgeOfMeans(b)) - Number(isPledgeOfMeans(a)),
     ),
-    figures: [
+    figures: fictitiousIf(records.isFictitious, [
       ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
       ...splitFigures(
         progress?.jobs.split,
@@ -91,6 +93,6 @@ export function labelResults(records: LabelRecords): LabelResults {
       ...amountFigures(awards && totalAmounts(awards), money),
       { ...money, key: 'awards', value: awards?.length ?? null },
       ...totalChange(progress ? [progress] : [], null, `${href}#indicateurs`),
-    ],
+    ]),
   };
 }
