@@ -1,6 +1,6 @@
 /** Texts of the forms for a register's perimeter, description and contours. */
 export const settingsWords = {
-  editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the scope' },
+  editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the area' },
   perimeterLead: {
     fr: 'Les lieux que couvre le territoire. Ils figurent sur ses pages et délimitent sa carte. Une organisation située ailleurs reste dans l’annuaire.',
     en: 'The places that the territory covers. They are shown on its pages and define the area shown on its map. Organisations located elsewhere are still listed.',

@@ -64,7 +64,7 @@ export const memberWords = {
   },
   otherDues: { fr: 'Remplace le montant choisi ci-dessus.', en: 'Replaces the amount chosen above.' },
   join: { fr: 'Devenir adhérent', en: 'Become a member' },
-  online: { fr: 'Tarifs et adhésion en ligne', en: 'Rates and joining online' },
+  online: { fr: 'Cotisations et adhésion en ligne', en: 'Dues and online membership' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
   renew: { fr: 'Renouveler', en: 'Renew' },
   delete: { fr: 'Supprimer', en: 'Delete' },
