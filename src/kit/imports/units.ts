@@ -50,6 +50,8 @@ function unitsOfTitle(title: string): StatedUnit[] {
   const bare = title.replace(/\b(?:19|20)\d\d\b/g, '#').replace(amountInText, ' ');
   return bare.split(/[,;] | et | and |\n/).map((part) => {
     const unit = statedUnit(part.trim());
+    // A sheet named « M » may hold members as well as millions: ask.
+    if (unit.power && /^[a-z]{1,2}$/i.test(part.trim())) return { power: null };
     const isAnnounced =
       /(?:\b[ei]n |[([:] ?)(?:milli|thousand|billion|centaine|x ?1 ?000|'?000|[km]\b)/i.test(part);
     return unit.currency !== undefined || isAnnounced || isUnit(part) ? unit : {};
