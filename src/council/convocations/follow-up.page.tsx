@@ -61,7 +61,7 @@ export function ExpectedPresence({
     <Panel id="expected" title={w.expectedTitle}>
       <p>
         <strong>{w.expected(found.expected, found.inOffice)}.</strong> {w.expectedQuorum(found.required)}{' '}
-        {found.quorum === 'expected' ? w.expectedYes : w.expectedNo}
+        {found.silent < found.inOffice && (found.quorum === 'expected' ? w.expectedYes : w.expectedNo)}
       </p>
       <ul class="row">
         {(['present', 'late', 'absent', 'represented'] as const).map((answer) => (

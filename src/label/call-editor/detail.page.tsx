@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { callFrame, DifferenceTable } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { formatPartialDate, isPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
@@ -9,7 +10,7 @@ import { questionnaireDifferences } from '#kit/questionnaire/summary.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { callFields } from '../calls/call-fields.rules.ts';
+import { callFields, dateLabels } from '../calls/call-fields.rules.ts';
 import { checkCallFile, type PublishFault } from '../calls/call-file.queries.ts';
 import { callFileOf } from '../calls/call-file.rules.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
@@ -217,11 +218,17 @@ function NextStep({ visit, draft, faults }: Props): VNode {
         </Fold>
       </section>
     );
+  const closes = textUnder(draft.file, 'closes');
   return (
     <Notice kind="success">
       <h2 id="fine" class="notice-title">
         {w.fine}
       </h2>
+      {isPartialDate(closes) && (
+        <p>
+          {dateLabels.closes[visit.lang]} {formatPartialDate(closes, visit.lang)}.
+        </p>
+      )}
       {publishing}
     </Notice>
   );

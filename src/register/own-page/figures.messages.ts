@@ -18,6 +18,10 @@ export const ownFigureWords = {
     fr: 'Votre entreprise garde ces chiffres confidentiels : celui-ci ne sera pas publié. Un responsable peut changer ce choix dans « Notre page ».',
     en: 'Your company keeps these figures confidential, so this one will not be published. A manager can change that under “Our page”.',
   },
+  chooseVisibility: {
+    fr: 'Masquer ou publier nos chiffres, sans attendre l’équipe',
+    en: 'Hide or publish our figures, without waiting for the team',
+  },
   details: { fr: 'Ajouter des précisions', en: 'Add details' },
   send: { fr: 'Envoyer à l’équipe', en: 'Send to the team' },
   cancel: { fr: 'Annuler la demande', en: 'Cancel the request' },

@@ -26,7 +26,7 @@ import { claimWords } from '../updates/claims.messages.ts';
 import { cancelOwnFigure, proposeOwnFigure } from './figures.actions.ts';
 import { ownFigureRefusals, ownFigureWords as w } from './figures.messages.ts';
 import { readableFacts } from './figures.queries.ts';
-import { ownFiguresTab } from './rules.ts';
+import { ownFiguresTab, ownPageTab } from './rules.ts';
 import { type SentFigure, sentFigures } from './sent-figures.component.ts';
 
 const usualTypes = ['round', 'headcount', 'turnover'] as const;
@@ -188,6 +188,13 @@ export function ownFigureScreens(frame: CompanyFrame): ActScreens {
       title: w.title[visit.lang],
       body: (
         <>
+          {visit.company.reader.isManager && (
+            <p>
+              <a href={`${visit.href(companyPath(visit.company, ownPageTab))}#own-figures`}>
+                {w.chooseVisibility[visit.lang]}
+              </a>
+            </p>
+          )}
           {sent.length > 0 && <Requests visit={visit} sent={sent} />}
           <Proposal page={page} />
           {!disputed && facts.length > 0 && <Recorded page={page} />}

@@ -32,6 +32,15 @@ const reportsSection: MenuEntry = {
   parent: '/territoire',
 };
 
+const pressSection: MenuEntry = {
+  path: '/territoire/presse',
+  label: { fr: 'Presse', en: 'Press' },
+  about: {
+    fr: 'Chiffres clés, logos et contact pour les journalistes.',
+    en: 'Key figures, logos and a contact for journalists.',
+  },
+};
+
 const agendaSection: MenuEntry = {
   path: '/agenda',
   label: { fr: 'Agenda', en: 'Events' },
@@ -145,7 +154,7 @@ export function sectionsOf(
       label: { fr: 'Actualités', en: 'News' },
       about: { fr: 'Les annonces de l’équipe.', en: 'News from the team.' },
     },
-    territory && { path: '/territoire/presse', label: { fr: 'Presse', en: 'Press' } },
+    territory && pressSection,
     listsTerritories && {
       path: '/territoires',
       label: { fr: 'Les territoires', en: 'Territories' },

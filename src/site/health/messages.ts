@@ -19,6 +19,10 @@ export const healthWords = {
   },
   alerts: { fr: 'Alertes aux administrateurs', en: 'Alerts to administrators' },
   on: { fr: 'Activées', en: 'On' },
+  alertsNeedMail: {
+    fr: 'Demandées, mais il manque un serveur d’envoi',
+    en: 'Requested, but there is no mail server',
+  },
   off: { fr: 'Désactivées', en: 'Off' },
   noMail: {
     fr: 'Ni lien de connexion ni alerte ne part. Demandez à votre hébergeur de renseigner SMTP_URL et MAIL_FROM.',

@@ -137,7 +137,9 @@ function Mail({ visit, health: { mail, status } }: Props): VNode {
           {formatNumber(mail.failed, lang)}{' '}
           {mail.failed > 0 && <a href={visit.href('/courriels')}>{w.seeUnsent}</a>}
         </Fact>
-        <Fact term={w.alerts}>{site.mail === 'smtp' && status.settings?.sendsAlerts ? w.on : w.off}</Fact>
+        <Fact term={w.alerts}>
+          {status.settings?.sendsAlerts ? (site.mail === 'smtp' ? w.on : w.alertsNeedMail) : w.off}
+        </Fact>
       </dl>
       {site.mail !== 'none' && <testMailForm.Form visit={visit} thing={null} />}
     </Section>

@@ -21,8 +21,9 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/donnees-personnelles': 'rgpd supprimer oubli anonymiser personne person',
   '/expertise': 'noter candidature conflit conflict',
   '/financements': 'enveloppe argent reste disponible solde left remaining available balance',
-  '/financements/aides': 'convention rembourser bénéficiaire beneficiary',
-  '/financements/dossiers': 'attribuer refuser instruire candidature',
+  '/financements/aides':
+    'convention rembourser bénéficiaire rapport annuel accélérateur beneficiary yearly accelerator',
+  '/financements/dossiers': 'attribuer refuser instruire candidature rapport accélérateur accelerator',
   '/financements/paiements': 'aide tranche sepa banque solde',
   '/instruction': 'candidature recevabilité complet eligibility',
   '/international': 'mission',
@@ -31,6 +32,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/labels/echeances': 'renouveler expirer renew expire',
   '/mandats': 'droit équipe team supprimer départ salarié administrateur admin',
   '/mandats/nouveau': 'ajouter collègue accès compte account équipe team',
+  '/nouvel-appel': 'label candidature échéance aide',
   '/site/etat': 'sauvegarde version disque serveur smtp disk server',
   '/site/reglages': 'désactiver module fonctionnalité feature menu heure',
   '/reglages/webhooks': 'zapier n8n slack automatiser connecter automate connect',
@@ -69,8 +71,19 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
   '/territoire/acteurs': [
     {
       path: '/territoire/acteurs.xlsx',
-      label: { fr: 'Exporter les organisations (Excel)', en: 'Export the organisations (Excel)' },
-      words: 'annuaire liste',
+      label: {
+        fr: 'Exporter le tableau, colonnes privées comprises (Excel)',
+        en: 'Export the table, with private columns (Excel)',
+      },
+      words: 'organisation annuaire liste',
+    },
+    {
+      path: '/acteurs.csv',
+      label: {
+        fr: 'Exporter l’annuaire public (CSV)',
+        en: 'Export the public directory (CSV)',
+      },
+      words: 'organisation liste partager',
     },
     {
       path: '/territoire/acteurs',
@@ -210,6 +223,11 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       path: '/mon-entreprise/chiffres',
       label: { fr: 'Déclarer une levée de fonds ou un chiffre', en: 'Report a funding round or a figure' },
       words: 'emploi affaires turnover revenue',
+    },
+    {
+      path: '/mon-entreprise/page',
+      label: { fr: 'Masquer ou publier nos chiffres', en: 'Hide or publish our figures' },
+      words: 'confidentiel affaires turnover revenue',
     },
     {
       path: '/mon-entreprise/besoins',

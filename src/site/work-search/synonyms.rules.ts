@@ -34,6 +34,7 @@ inscrit inscription participant billet présence émargement pointer présent ve
 enquête sondage questionnaire formulaire baromètre survey poll form
 actualité actu article blog communiqué news post announcement
 couleur thème apparence charte design marque colour color appearance branding brand
+logo logotype emblème blason icône emblem icon
 image photo illustration bannière visuel picture banner
 statistique stats chiffre indicateur kpi statistics figure indicator metric number
 graphique diagramme courbe chart graph
@@ -45,7 +46,8 @@ secteur domaine filière catégorie thématique étiquette tag sector category i
 colonne champ attribut column field attribute
 commune ville agglomération town city municipality
 carte cartographie géolocaliser map geocode
-appel concours aap ami trophée call competition contest challenge
+label labellisation labelliser labellisé labelling
+appel vague concours aap ami trophée call competition contest challenge
 candidature dossier candidat candidater postuler application applicant apply submission
 jury juré expert évaluateur juror judge reviewer evaluator
 noter évaluer évaluation notation score assess evaluate grade
@@ -60,6 +62,7 @@ sauvegarde sauvegarder backup
 restaurer rétablir restore recover undo
 historique journal trace history log audit
 rgpd gdpr cnil confidentialité privacy
+confidentiel privé secret confidential private
 réglage paramètre configuration préférence option setting
 désactiver masquer cacher activer disable hide enable
 séance réunion session meeting sitting

@@ -16,6 +16,7 @@ onPeople('the team’s own words lead to the page, among the first three', async
   const team = await world.enter('mandate/territory-lead');
   const wishes = {
     logo: '/territoire/identite',
+    'mettre notre emblème': '/territoire/identite',
     exporter: '/territoire/acteurs.xlsx',
     'cotisations impayées': '/territoire/adherents',
     Adhérents: '/territoire/adherents',
@@ -52,6 +53,9 @@ onPeople('a person is offered only pages that they can open', async (world) => {
   const { manager, team, slug } = await companyWithManager(world);
   assert.deepEqual(await suggested(world.visitor(), 'logo'), []);
   assert.equal((await suggested(manager, 'logo'))[0], '/mon-entreprise/page');
+  assert.equal((await suggested(manager, 'keep revenue private'))[0], '/mon-entreprise/page');
+  const office = await world.enter('mandate/programme-office');
+  assert.equal((await suggested(office, 'lancer vague labellisation'))[0], '/nouvel-appel');
   assert.deepEqual(await suggested(team, 'brassik'), [`/acteurs/${slug}`]);
   for (const who of [manager, team, await world.enter('mandate/expert')]) {
     const paths = new Set<string>();
