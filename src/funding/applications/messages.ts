@@ -482,6 +482,7 @@ export const stepWords = {
   conclude: { fr: 'Enregistrer la décision', en: 'Save the decision' },
   sale: { fr: 'Cession', en: 'Sale' },
   leftToRecover: { fr: 'Reste à recouvrer : {amount}.', en: 'Left to recover: {amount}.' },
+  goToForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
   reportWhenPaid: {
     fr: 'L’aide est entièrement versée. Les chiffres du rapport seront publiés, mais pas son texte ni ses justificatifs.',
     en: 'The award has been paid in full. The report’s figures will be published, but not its text or receipts.',

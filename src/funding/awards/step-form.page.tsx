@@ -8,6 +8,7 @@ import { documentTypes } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
+import { SectionButton } from '#kit/forms/section-button.tsx';
 import { fileFields } from '#kit/questionnaire/files.ts';
 import { stopUnlessRecentSignIn } from '#people/public.ts';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
@@ -148,6 +149,8 @@ export function stepForm(
       const shown =
         isAward(application) || reader === 'overseer' ? application : { ...application, proposal: null };
       const content = own({ ...reading, application: shown }, wordsIn(lang));
+      // These forms follow what there is to read: the terms, the report or the signed copy.
+      const isFarDown = ['agree', 'review', 'reviewCopy'].includes(step) && isOpenTo(application, step);
       return {
         title: stepTitle(application, step)[lang],
         lead: (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[
@@ -164,6 +167,7 @@ export function stepForm(
           content.button && { button: withNextButton(visit, content.button, reading.nextPath) }),
         before: (
           <>
+            {isFarDown && <SectionButton to="formulaire" label={stepWords.goToForm[lang]} />}
             {reading.exclusions?.notice}
             {reading.notice}
             {reading.partiesNotice}
@@ -173,6 +177,7 @@ export function stepForm(
             )}
             {mailingSteps.includes(step) && <MissingMail visit={visit} />}
             {content.before}
+            {isFarDown && <div id="formulaire" />}
           </>
         ),
       };

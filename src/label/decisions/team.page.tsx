@@ -4,6 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { SectionButton } from '#kit/forms/section-button.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -18,7 +19,6 @@ import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/a
 import { AreaLink } from '../core/area-link.component.tsx';
 import { eventNames, sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { SectionButton } from '../core/section-button.component.tsx';
 import { atField } from '../jury/reason-form.page.ts';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import { replyPeriod, writtenMax } from '../model/reply-period.rules.ts';
