@@ -190,7 +190,10 @@ const cards: Readonly<Record<Role, Card>> = {
     events: [],
     async play(who) {
       await who.follows(demoWords.begin);
-      await who.reads(/Décision de répétition/, /piece-fictive/);
+      await follow(who, 'onglet=decision');
+      await who.reads(/Décision de répétition/);
+      await follow(who, 'onglet=rapports');
+      await who.reads(/piece-fictive/);
     },
   },
   administrator: {
