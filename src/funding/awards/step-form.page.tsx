@@ -95,6 +95,13 @@ async function noticeOf(reading: Reading, step: Step): Promise<ComponentChildren
   return awardingSteps.includes(step) && deMinimisNotices(reading);
 }
 
+/** Their forms follow what there is to read: the terms, the report or the signed copy. */
+const stepsAfterReading: readonly Step[] = ['agree', 'review', 'reviewCopy', 'sendCopy'];
+
+function leadOf(step: Step, application: Application, lang: Lang): string {
+  return (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[lang];
+}
+
 /** The form of one step: its rights, files, title and notices, around the questions that `own` gives. */
 export function stepForm(
   step: Step,
@@ -149,13 +156,10 @@ export function stepForm(
       const shown =
         isAward(application) || reader === 'overseer' ? application : { ...application, proposal: null };
       const content = own({ ...reading, application: shown }, wordsIn(lang));
-      // These forms follow what there is to read: the terms, the report or the signed copy.
-      const isFarDown = ['agree', 'review', 'reviewCopy'].includes(step) && isOpenTo(application, step);
+      const isFarDown = stepsAfterReading.includes(step) && isOpenTo(application, step);
       return {
         title: stepTitle(application, step)[lang],
-        lead: (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[
-          lang
-        ],
+        lead: leadOf(step, application, lang),
         crumbs: [
           ...callCrumbs(lang, application.call),
           { path: applicationPath(application.id), label: application.title },
