@@ -1,4 +1,4 @@
-import { inLang, languages } from '#kit/base/i18n.ts';
+import { inLang, type Lang, languages } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { isRoleOffered } from '#kit/context/areas.ts';
 import { eachMandate, mayWithAny, type Role, roleNames, roles } from '#kit/context/viewer.ts';
@@ -161,7 +161,7 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
   const positions: Question[] = hasBoxes(visit, choices)
     ? [
         positionBoxes(visit, choices.organisations),
-        { kind: 'group', name: 'unlisted', label: w.unlisted, questions: lists },
+        { kind: 'group', name: 'unlisted', label: w.unlisted, folded: true, questions: lists },
       ]
     : lists;
   return {
@@ -177,8 +177,22 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
       ),
     values: { starts: civilDay(visit.ctx.now()) },
     questions: [
-      { kind: 'email', name: 'email', label: w.email, hint: w.emailHint },
+      { kind: 'email', name: 'email', label: w.email },
       { kind: 'text', name: 'name', label: w.name, hint: w.nameHint },
+      ...positions,
+      rareOptions(lang),
+    ],
+  };
+}
+
+function rareOptions(lang: Lang): Question {
+  const w = inLang(mandateWords, lang);
+  return {
+    kind: 'group',
+    name: 'options',
+    label: w.rareOptions,
+    folded: 'always',
+    questions: [
       {
         kind: 'choice',
         name: 'mailLang',
@@ -190,7 +204,6 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
           { value: 'en', label: peopleWords.english[lang] },
         ],
       },
-      ...positions,
       { kind: 'day', name: 'starts', label: w.starts },
       { kind: 'day', name: 'ends', label: w.ends, hint: w.endsHint, optional: true },
     ],

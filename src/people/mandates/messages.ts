@@ -21,6 +21,7 @@ export const mandateWords = {
   positionsHint: { fr: 'Vous pouvez cocher plusieurs rôles.', en: 'Tick as many as needed.' },
   noneTicked: { fr: 'Cochez au moins un rôle à attribuer', en: 'Tick at least one role to assign' },
   unlisted: { fr: 'Attribuer un autre rôle', en: 'Assign another role' },
+  rareOptions: { fr: 'Langue et durée de l’accès', en: 'Language and access dates' },
   otherMandates: { fr: 'Ses autres rôles', en: 'Their other roles' },
   lastAdministrator: {
     fr: 'Nommez un autre administrateur avant de mettre fin à ce rôle.',
@@ -95,10 +96,6 @@ export const mandateWords = {
   none: { fr: 'Aucun utilisateur', en: 'No users' },
   noneHint: { fr: 'Invitez une première personne.', en: 'Invite the first person.' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
-  emailHint: {
-    fr: 'La personne utilisera cette adresse pour se connecter.',
-    en: 'They will use this address to sign in.',
-  },
   name: { fr: 'Prénom et nom', en: 'First and last name' },
   nameHint: {
     fr: 'Si cette adresse a déjà un compte, son nom ne change pas.',
