@@ -4,6 +4,7 @@ import { globSync } from 'tinyglobby';
 import { journalHead } from '#journal/public.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { taskStates } from '#journal/scheduler/queries.ts';
+import { taskLabel } from '#site/health/messages.ts';
 import { askLink } from '../../test/harness/claim-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { runTask } from '../../test/harness/scheduler.ts';
@@ -54,6 +55,7 @@ onEmpty(
       assert.deepEqual(done.map((one) => one.name).sort(), tasks.map((one) => one.name).sort());
     }
     assert.deepEqual([await journalHead(world.ctx), await outbox(world)], [head, []]);
+    for (const { name } of tasks) assert.notEqual(taskLabel(name).en, name, 'the status page names it');
     const withoutMail = recurringTasks({ ...world.parts, demo: false }).map((one) => one.name);
     for (const name of ['outbox.mail', 'follow-ups', 'followed-searches'])
       assert.ok(!withoutMail.includes(name), name);

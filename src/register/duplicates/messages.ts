@@ -8,10 +8,8 @@ export const mergeWords = {
   why: { fr: 'Pourquoi', en: 'Why' },
   whyNot: { fr: 'Indice contraire', en: 'Evidence against' },
   emptyWhy: {
-    fr: (count: string) =>
-      `Organisations comparées (SIREN, sites, noms) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
-    en: (count: string) =>
-      `Organisations compared (SIREN, websites, names): ${count}. No new duplicate was found.`,
+    fr: (count: string) => `Organisations comparées (SIREN, sites, noms) : ${count}.`,
+    en: (count: string) => `Organisations compared (SIREN, websites, names): ${count}.`,
   },
   tooMany: {
     fr: (count: string, most: string) =>

@@ -35,6 +35,7 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
       .map((one) => ({ value: one, label: one }));
     return {
       title: w.import,
+      lead: w.importLead,
       crumbs: [{ path: yearPath(suggested), label: w.title }],
       questions: [
         {

@@ -154,6 +154,8 @@ const taskLabels: Readonly<Record<string, Said>> = {
   'follow-ups': { fr: 'Relances', en: 'Follow-ups' },
   needs: { fr: 'Besoins des entreprises', en: 'Company needs' },
   'followed-searches': { fr: 'Recherches suivies', en: 'Followed searches' },
+  'page-views': { fr: 'Comptage des pages vues', en: 'Counting page views' },
+  obligations: { fr: 'Sauvegarde des effacements et des refus', en: 'Backing up erasures and refusals' },
   credentials: { fr: 'Attestations', en: 'Credentials' },
   timestamps: { fr: 'Horodatage', en: 'Timestamps' },
   'award-territories': { fr: 'Territoires des aides', en: 'Territories of awards' },

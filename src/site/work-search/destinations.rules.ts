@@ -22,7 +22,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/expertise': 'noter candidature conflit conflict',
   '/financements': 'enveloppe argent reste disponible solde left remaining available balance',
   '/financements/aides':
-    'convention rembourser bénéficiaire rapport annuel accélérateur beneficiary yearly accelerator',
+    'convention rembourser bénéficiaire rapport annuel échéance accélérateur beneficiary yearly accelerator',
   '/financements/dossiers': 'attribuer refuser instruire candidature rapport accélérateur accelerator',
   '/financements/paiements': 'aide tranche sepa banque solde',
   '/instruction': 'candidature recevabilité complet eligibility',

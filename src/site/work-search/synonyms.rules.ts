@@ -40,7 +40,7 @@ statistique stats chiffre indicateur kpi statistics figure indicator metric numb
 graphique diagramme courbe chart graph
 emploi effectif salarié employé job headcount employee workforce
 levée levé investissement fundraising raised round investment
-rapport bilan report
+rapport bilan report reporting
 doublon double twice identique fusionner dédoublonner duplicate merge deduplicate
 secteur domaine filière catégorie thématique étiquette tag sector category industry
 colonne champ attribut column field attribute
