@@ -65,8 +65,8 @@ export const memberWords = {
   otherDues: { fr: 'Remplace le montant choisi ci-dessus.', en: 'Replaces the amount chosen above.' },
   join: { fr: 'Devenir adhérent', en: 'Become a member' },
   importLead: {
-    fr: 'Cet import enregistre les adhésions, sans créer de fiche. Pour ajouter ces organisations à l’annuaire, importez aussi le fichier dans « Organisations », en ignorant les colonnes de cotisation.',
-    en: 'This import records memberships, and creates no profile. To add these organisations to the directory, also import the file under “Organisations”, ignoring its columns about dues.',
+    fr: 'Cet import n’enregistre que les adhésions. Pour ajouter ces organisations à l’annuaire, importez aussi le fichier dans « Organisations », en ignorant les colonnes de cotisation.',
+    en: 'This import records memberships only. To add these organisations to the directory, also import the file under “Organisations”, ignoring its columns about dues.',
   },
   online: { fr: 'Cotisations et adhésion en ligne', en: 'Dues and online membership' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
