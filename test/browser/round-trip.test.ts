@@ -156,14 +156,14 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await page.keyboard.press('Control+z');
   await says(tableWords.undone.fr);
   assert.deepEqual(await table(), imported);
-  // Fictitious headcounts: 7001 to 7030, which add up to 210,465.
-  await paste(4, (rank) => String(7001 + rank), 30);
+  // Fictitious headcounts, below those of large employers: 401 to 430, which add up to 12,465.
+  await paste(4, (rank) => String(401 + rank), 30);
 
   const before = await table();
   const [first, second] = before;
   const workbook = await editInLibreOffice(await download(listWords.exportXlsx.fr), (xml) =>
     xml
-      .replace('office:value="7001"', 'office:value="7101"')
+      .replace('office:value="401"', 'office:value="451"')
       .replace(`<text:p>${second?.['Nom']}<`, `<text:p>${second?.['Nom']} Groupe<`)
       .replace(`<text:p>${first?.['Domaines']?.replaceAll('&', '&amp;')}<`, '<text:p>Énergie<'),
   );
@@ -175,14 +175,15 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await confirm();
   await anna.goTo('Organisations', 'Tableau');
   const expected = [
-    { ...first, [headcount]: '7101', Domaines: 'Énergie' },
+    { ...first, [headcount]: '451', Domaines: 'Énergie' },
     { ...second, Nom: `${second?.['Nom']} Groupe` },
     ...before.slice(2),
   ];
-  const withoutVersion = (all: object[]) => all.map((row) => Object.values(row).slice(0, -1));
+  const withoutVersion = (all: object[]) =>
+    all.map((row) => Object.entries(row).filter(([head]) => !head.startsWith('Version')));
   assert.deepEqual(withoutVersion(await table()), withoutVersion(expected));
 
-  const jobs = '210 565';
+  const jobs = '12 515';
   // The selection, the call and the application are prepared outside the browser, which is faster.
   const userOf = async (name: string) => {
     const visitor = visitorAt(app.url);
