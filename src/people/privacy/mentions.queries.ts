@@ -57,8 +57,7 @@ export async function countMentions(ctx: Reader, subject: Subject): Promise<Ment
 
 /** The ids that a row holds, its own first. None for a jury's rows: an administrator must not learn which application they are about. */
 function idsIn(table: DeclaredTable): RawBuilder<string[]> {
-  if (referencesIn(table).some((one) => one.kind === 'jury' || one.exported === 'withheld'))
-    return sql`'{}'::text[]`;
+  if (referencesIn(table).some((one) => one.kind === 'jury')) return sql`'{}'::text[]`;
   return sql`array(select value from jsonb_each_text(to_jsonb(record))
     where value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' order by key <> 'id', key)`;
 }

@@ -79,8 +79,8 @@ export const privacyWords = {
     en: 'Their name or address also appears in records that erasure does not change',
   },
   mentionsHint: {
-    fr: 'Il peut s’agir d’un homonyme. Corrigez-les si possible, ou transmettez les liens aux équipes qui y ont accès.',
-    en: 'This may be someone else with the same name. Correct them where possible, or pass the links to the teams that can open them.',
+    fr: 'Il peut s’agir d’un homonyme. Corrigez-les si possible, ou transmettez les liens aux équipes qui y ont accès. Les avis d’un jury sont confidentiels et n’ont pas de lien : adressez-vous à l’organisateur de l’appel.',
+    en: 'This may be someone else with the same name. Correct them where possible, or pass the links to the teams that can open them. A jury’s reviews are confidential and have no link: ask the call’s organiser.',
   },
   mentionCount: {
     fr: (module: string, count: number) => `${module} : ${count}`,

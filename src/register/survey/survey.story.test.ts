@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { type Mail, MailError } from '#kit/context/mail.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { unsubscribeWords } from '#people/outbox/mailing.messages.ts';
+import { countMentions } from '#people/privacy/mentions.queries.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companies, emailOf } from '../../../test/harness/company-names.ts';
 import { importFacts } from '../../../test/harness/fact-steps.ts';
@@ -337,6 +338,18 @@ onPeople('the addressee of a link need not type their address, which the page ne
   const link = linkIn((await deliver(world))[0]);
   assert.equal((await answerSurvey(company, link, { author: 'Léo (fictif)', email: '' })).status, 422);
   await answerSurvey(company, link, { author: contact.name, email: '' });
-  await storedRow(world, 'register.survey_answer', contact);
+  const { id } = await storedRow(world, 'register.survey_answer', contact);
   assert.ok(!(await company.get(link)).body.includes(contact.email));
+  const elsewhere = {
+    id: String(id),
+    personId: null,
+    name: contact.name,
+    email: 'ana@home.invalid',
+    erasedAt: null,
+  };
+  const mentions = (await countMentions(world.ctx, elsewhere)).flatMap((one) => one.paths);
+  assert.ok(
+    mentions.some((path) => path.endsWith(`/reponses/detail/${id}`)),
+    'an erasure links the answer',
+  );
 });
