@@ -4,6 +4,8 @@ import { claimWords } from '#register/updates/claims.messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { correct, linkWith } from '../../test/harness/corrections.ts';
 import { fills } from '../../test/harness/funding-steps.ts';
+import { sirenOf } from '../../test/harness/grant-jury-steps.ts';
+import { decideAll, decide as decideItem, openItem } from '../../test/harness/inbox-steps.ts';
 import { pdfText } from '../../test/harness/pdf-text.ts';
 import {
   announceMission,
@@ -32,26 +34,29 @@ const survey = `${mission}/resultats?saisie=entreprises`;
 const slugOf = (number: number): string => `societe-0${number}-fictive`;
 const meeting = `/territoire/mise-en-relation?mission=salon-de-lisbonne&company=${slugOf(1)}`;
 
+async function apply(world: World, path: string, number: number): Promise<Visitor> {
+  const { visitor, page } = await signUpFor(world, path, number);
+  await visitor.send(page.form(applicationWords.submit), {
+    reply1: 'Des capteurs pour la vigne.',
+    reply2: 'Dix clients',
+    reply3: 'Exporter',
+    reply4: `https://societe-${number}.example`,
+    reply6: '437',
+    reply8:
+      number === 4
+        ? 'Write to sales@vine.example for the sensors.'
+        : `Sensors for the vineyard, model ${number}.`,
+  });
+  return visitor;
+}
+
 /** Answers the call's path. */
 async function chooseWinners(world: World, team: Visitor, numbers: readonly number[]): Promise<string> {
   await announceMission(team, '/territoire/missions');
   const form = (await team.get('/places/nouveau/edition?modele=1')).form(callWords.saveDraft);
   const draft = await team.send(form, { ...callDetails, prize: 'mission:salon-de-lisbonne', places: '4' });
   const { path } = await team.send(draft.form(winnerWords.publishCall));
-  for (const number of numbers) {
-    const { visitor, page } = await signUpFor(world, path, number);
-    await visitor.send(page.form(applicationWords.submit), {
-      reply1: 'Des capteurs pour la vigne.',
-      reply2: 'Dix clients',
-      reply3: 'Exporter',
-      reply4: `https://societe-${number}.example`,
-      reply6: '437',
-      reply8:
-        number === 4
-          ? 'Write to sales@vine.example for the sensors.'
-          : `Sensors for the vineyard, model ${number}.`,
-    });
-  }
+  for (const number of numbers) await apply(world, path, number);
   const rows = await storedRows(world, 'outreach.application');
   await decide(team, path, Object.fromEntries(rows.map((row) => [row['id'], 'chosen'])));
   return path;
@@ -198,6 +203,43 @@ onPeople(
     });
   },
 );
+
+onPeople('a winner of the programme’s call sends its own answers to its profile', async (world) => {
+  const [team, office] = [
+    await world.enter('mandate/territory-lead'),
+    await world.enter('mandate/programme-office'),
+  ];
+  const summary_fr = 'Écrit par l’équipe.';
+  await saveForm(team, '/acteurs/nouveau', {
+    name: nameOf(1),
+    kind: 'startup',
+    siren: sirenOf(1),
+    summary_fr,
+  });
+  await office.post('/international/nouvelle-mission', { ...missionPlan, tie: 'real' });
+  const form = (await office.get('/places/nouveau/edition?modele=1')).form(callWords.saveDraft);
+  const draft = await office.send(form, { ...callDetails, prize: 'mission:salon-de-lisbonne', places: '1' });
+  const call = (await office.send(draft.form(winnerWords.publishCall))).path;
+  const winner = await apply(world, call, 1);
+  const { id } = await storedRow(world, 'outreach.application', {});
+  const application = `${call}/dossiers/${id}`;
+  await decide(office, call, { [String(id)]: 'chosen' });
+  (await winner.get(application)).lacks(profileWords.ownSave);
+
+  await decideItem(team, await openItem(team, 'acces'), 'accept', { invites: true });
+  (await office.get(application)).lacks(profileWords.ownSave);
+  const offered = (await winner.get(application)).form(profileWords.ownSave);
+  const sent = await winner.send(offered, { [`website-${id}`]: false });
+  assert.equal(sent.shows(profileWords.ownSent).root.querySelectorAll('main input[checked]').length, 1);
+  await decideAll(team, '', 'accept');
+  assert.partialDeepStrictEqual(await storedRow(world, 'register.actor', { slug: slugOf(1) }), {
+    website: null,
+    summary_fr,
+    summary_en: 'Sensors for the vineyard, model 1.',
+  });
+  await storedRow(world, 'register.company_fact', { confidential: true });
+  (await world.visitor().get(`/acteurs/${slugOf(1)}`)).lacks('437');
+});
 
 story(
   'the programme’s missions reach its third axis, less what their award already counts',

@@ -209,7 +209,7 @@ export {
 export { publicPurchases } from './need-data/purchase.queries.ts';
 export { type Purchase, purchaseText } from './need-data/purchase.rules.ts';
 export { publicNeeds } from './need-data/queries.ts';
-export { changedAnswers, companyTexts } from './own-page/answers.queries.ts';
+export { changedAnswers, companyTexts, missingAnswers } from './own-page/answers.queries.ts';
 export {
   type LinkedApplication,
   type ProfileOffer,

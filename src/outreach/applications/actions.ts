@@ -19,6 +19,8 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import type { OwnCorrection } from '#register/public.ts';
+import { proposeOwnCorrection } from '#register/writes.ts';
 import type { Done } from '../calls/actions.ts';
 import { type Application, isUndecided } from '../calls/application.rules.ts';
 import {
@@ -73,6 +75,18 @@ export function changeApplication(
       }),
     events: (events) => events,
   });
+}
+
+/** Sends these answers to the inbox of the company's territory, as filing from the company's account does. */
+export function proposeAnswers(
+  hand: ActionContext,
+  seen: Held,
+  answers: OwnCorrection | null,
+  key: string,
+): Done {
+  return changeApplication(hand, 'author', seen, key, async (tx) =>
+    ok(await proposeOwnCorrection(tx, answers, hand.ctx.now())),
+  );
 }
 
 /** Gives an application that comes into play its jurors, if the call has a jury. */

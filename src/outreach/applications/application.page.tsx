@@ -26,6 +26,7 @@ import { type Application, isUndecided, presentName, shownActor } from '../calls
 import { applicationPath, applicationsPath, applyPath } from '../calls/call.rules.ts';
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
 import { ProfilesNotice } from '../winners/profiles.component.tsx';
+import { profileWords } from '../winners/profiles.messages.ts';
 import { profilesPath } from '../winners/profiles.queries.ts';
 import { type Reading, readApplication } from './access.page.ts';
 import { filedAnswers, lastCorrection, notedOf } from './answers.component.tsx';
@@ -43,6 +44,7 @@ import {
   withCandidates,
 } from './forms.page.ts';
 import { applicationWords, threadWording } from './messages.ts';
+import { ownProfileForm, withOwnOffer } from './own-profile.page.ts';
 import { positionsFor, requestsOf } from './queries.ts';
 import { filesPath, stateOnLeaving, takesMessages, takesRequests, whyNotFiled } from './rules.ts';
 
@@ -155,6 +157,8 @@ export async function drawApplication(
   const isByTeam = application.organisationId === null;
   const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, visit.ctx.now());
   const form = { visit, thing: reading };
+  const offering = await withOwnOffer(visit, reading);
+  const done = visit.url.searchParams.get('fait');
   return page(visit, {
     title: presentName(application),
     heading: {
@@ -175,7 +179,10 @@ export async function drawApplication(
       mayFile && { path: filesPath(call, id), label: w.files },
       { path: `${applicationPath(call, id)}?recepisse=pdf`, label: w.receiptPdf },
     ],
-    notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.received },
+    notice: done !== null && {
+      kind: 'success',
+      text: done === 'fiche' ? profileWords.ownSent[lang] : w.received,
+    },
     body: (
       <>
         <dl class="facts">
@@ -187,6 +194,7 @@ export async function drawApplication(
             </Fact>
           )}
         </dl>
+        {offering.offer && <ownProfileForm.Form visit={visit} thing={offering} />}
         {isTeam && (await teamPart(visit, reading, link))}
         <Requests visit={visit} reading={reading} requests={requests} />
         <h2>{w.answers}</h2>

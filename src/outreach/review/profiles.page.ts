@@ -2,8 +2,6 @@
 import { nameWithAddress } from '#kit/base/email.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -11,13 +9,12 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
-import { companyFieldNames } from '#kit/questionnaire/messages.ts';
 import { profileFaultText } from '#register/parts.tsx';
-import { factTypes } from '#register/public.ts';
 import { inState } from '../calls/application.rules.ts';
 import { callPath, editPath, type PlaceCall } from '../calls/call.rules.ts';
 import { type Candidate, doubtsAbout } from '../winners/links.rules.ts';
 import { winnerRefusals } from '../winners/messages.ts';
+import { answerLabel, figureBoxes, offerHash, textBoxes } from '../winners/offer-fields.component.ts';
 import { type Completion, completeProfiles, type FillProfile } from '../winners/profiles.actions.ts';
 import { profileRefusals, profileWords } from '../winners/profiles.messages.ts';
 import { type WinnerOffer, winnerOffers } from '../winners/profiles.queries.ts';
@@ -49,9 +46,7 @@ async function load(visit: Visit): Promise<Selection> {
     .map((one) => ({ ...one, candidates: doubtsAbout(match, one) }))
     .filter((one) => one.candidates.length > 0);
   const offers = await winnerOffers(visit, call, winners);
-  const shown = sha256(
-    JSON.stringify(offers, (_, value) => (typeof value === 'bigint' ? String(value) : value)),
-  );
+  const shown = offerHash(offers);
   return { call, doubts, offers, shown };
 }
 
@@ -67,35 +62,20 @@ function linkField({ id, name, candidates }: Doubt, lang: Lang): FormField<Compl
 function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
   const w = inLang(profileWords, lang);
   const { id, offer } = winner;
-  const names: Partial<Record<string, Said>> = companyFieldNames;
-  const box = (name: string, label: string, hint: string): FormField<boolean> =>
-    ask.tick(label, { hint }).named(`${name}-${id}`);
   const boxes = {
-    changes: ask.ticked(offer.changes, ({ field, after }) =>
-      box(
-        field,
-        names[field]?.[lang] ?? field,
-        typeof after === 'string' ? after : 'name' in after ? after.name : '',
-      ),
-    ),
+    changes: textBoxes(id, offer.changes, lang),
     notes: ask.each(offer.refused, ({ field, code, text }) =>
       ask
-        .note(`${w.refused(names[field]?.[lang] ?? field, text)} ${profileFaultText(code, lang)}`)
+        .note(`${w.refused(answerLabel(field, lang), text)} ${profileFaultText(code, lang)}`)
         .named(`refused-${field}-${id}`),
     ),
-    figures: ask.ticked(offer.figures, ({ type, date, number, euroCents }) =>
-      box(
-        `${type}-${date}`,
-        `${factTypes[type][lang]} ${date} (${w.confidential})`,
-        number === null ? formatAmount(euroCents, lang) : formatNumber(number, lang),
-      ),
-    ),
+    figures: figureBoxes(id, offer.figures, lang),
     newcomers: ask.ticked(offer.newcomers, ({ name, email }) =>
-      box(
-        `access-${sha256(email).slice(0, 12)}`,
-        w.access(nameWithAddress({ name, email })),
-        offer.hasManager ? w.hasManager : w.asManager,
-      ),
+      ask
+        .tick(w.access(nameWithAddress({ name, email })), {
+          hint: offer.hasManager ? w.hasManager : w.asManager,
+        })
+        .named(`access-${sha256(email).slice(0, 12)}-${id}`),
     ),
   };
   return ask.group(boxes).map<WinnerOffer>(

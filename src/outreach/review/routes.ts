@@ -18,6 +18,7 @@ import {
   messageReplyForm,
   reopenForm,
 } from '../applications/forms.page.ts';
+import { ownProfileForm } from '../applications/own-profile.page.ts';
 import { callsPath, newCallSlug } from '../calls/call.rules.ts';
 import { editCallForm, newCallForm, questionnaireScreens } from '../calls/forms.page.tsx';
 import { outreachPermissions } from '../core/access.rules.ts';
@@ -63,6 +64,7 @@ function applicationRoutes(addActor: AddActor): Route[] {
     write: messageForm,
     reply: messageReplyForm,
     delete: deleteForm,
+    profile: ownProfileForm,
     link,
   };
   const posts = Object.fromEntries(Object.entries(forms).map(([act, one]) => [act, one.postOn(draw)]));

@@ -35,9 +35,19 @@ export const profileWords = {
   },
   mailed: { fr: 'chaque personne cochée', en: 'each person ticked' },
   save: { fr: 'Compléter les fiches', en: 'Complete the profiles' },
+  ownLead: {
+    fr: 'Ces réponses manquent à votre fiche dans l’annuaire. L’équipe du territoire relit celles que vous cochez, puis publie les textes. Les chiffres restent confidentiels.',
+    en: 'Your profile in the directory lacks these answers. The territory’s team reviews those that you tick, then publishes the texts. Figures stay confidential.',
+  },
+  ownSave: { fr: 'Compléter ma fiche', en: 'Complete my profile' },
+  ownSent: {
+    fr: 'Vos réponses sont envoyées à l’équipe du territoire.',
+    en: 'Your answers were sent to the territory’s team.',
+  },
 } as const;
 
 export const profileRefusals = {
+  NOTHING_TICKED: { fr: 'Cochez au moins une réponse.', en: 'Tick at least one answer.' },
   OFFER_CHANGED: {
     fr: 'Une candidature ou une fiche a changé. Relisez cette page, puis renvoyez-la.',
     en: 'An application or a profile has changed. Read this page again, then send it.',

@@ -1,8 +1,9 @@
 // A company's page, as its survey and the tied questions of an application read and correct it.
 
+import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { CompanyTexts } from '#kit/questionnaire/company-fields.ts';
+import { type CompanyTexts, withDatedHeadcount } from '#kit/questionnaire/company-fields.ts';
 import { companyFields } from '#kit/questionnaire/definition.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
@@ -75,5 +76,24 @@ export async function changedAnswers(
     ({ field, after }) => !waiting.some((one) => one.field === field && sameContent(one.after, after)),
   );
   const figures = await changedFigures(visit, held, answers);
+  return changes.length + figures.length > 0 ? { visit, changes, figures } : null;
+}
+
+/** The answers of an earlier application that the page lacks. Only a manager is offered the figures, which stay confidential. */
+export async function missingAnswers(
+  visit: CompanyVisit,
+  { siret, filedAt }: { readonly siret: string | null; readonly filedAt: Date },
+  answers: CompanyTexts,
+): Promise<OwnCorrection | null> {
+  const held = await companyTexts(visit);
+  const year = Number(civilDay(filedAt).slice(0, 4));
+  const given = Object.entries(withDatedHeadcount(withPitchInItsLanguage(answers, {}), {}, year));
+  const lacking = given.filter(([key]) => key !== 'current_headcount' && !(key in held));
+  const changed = await changedAnswers(visit, siret, Object.fromEntries(lacking));
+  if (!changed) return null;
+  const changes = changed.changes.filter(({ field }) => !(field in held));
+  const figures = visit.company.reader.isManager
+    ? changed.figures.map((one) => ({ ...one, confidential: true }))
+    : [];
   return changes.length + figures.length > 0 ? { visit, changes, figures } : null;
 }
