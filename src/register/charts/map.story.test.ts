@@ -260,7 +260,7 @@ onPeople('a company abroad is imported, typed, mapped, exported and corrected', 
   listed.shows('Brume', 'Corail');
   listed.lacks('Dunea');
   const exported = (await lead.get('/acteurs.csv')).body;
-  assert.match(exported, /,row_version,city_abroad,country\r?\n/);
+  assert.match(exported, /,row_version,other_links,city_abroad,country\r?\n/);
   await importOwn(lead, exported.replace('Vienne,AT', 'Lugano,CH'), 'acteurs.csv');
   const table = (await lead.get('/territoire/acteurs.csv')).body;
   await importOwn(lead, table.replace('Londres', 'Leeds'), 'organisations.csv');

@@ -70,7 +70,10 @@ onPeople('a column is added, filled, published, filtered, retyped, removed and r
   shows(await visitor.get('/acteurs/alpha'), 'Collège Platine <b>');
   shows(await visitor.get('/acteurs?col_2=choice_1'), 'Platine <b> 1 Argent 1');
   assert.deepEqual(await listedNames(visitor, '/acteurs.json?col_2=choice_2'), ['Beta']);
-  assert.match((await visitor.get('/acteurs.csv')).body, /,profile,col_2\r?\n.*alpha,Platine <b>\r?\n/);
+  assert.match(
+    (await visitor.get('/acteurs.csv')).body,
+    /,profile,col_2,other_links,city_abroad,country\r?\n.*alpha,Platine <b>,,,\r?\n/,
+  );
   await lead.post('/vues/nouvelle', {
     nameFr: 'Platine',
     picture: 'list',

@@ -105,8 +105,6 @@ export const actorFileColumns: readonly Column<Actor>[] = [
 /** What a territory has added: they follow the released columns, which keep their places. */
 export interface OwnFileColumns {
   readonly hasKinds: boolean;
-  /** Whether one of its actors shows links besides its website. */
-  readonly hasLinks: boolean;
   /** Its public columns. */
   readonly columns: readonly { readonly key: string; readonly label: Said; readonly many: boolean }[];
 }
@@ -119,8 +117,9 @@ const linksColumn = listColumn<Actor>(
   (a) => (a.otherLinks ?? []).map((link) => link.replaceAll('|', '%7C')),
 );
 
-/** The last columns of a territory that lists an actor abroad. */
-export const abroadColumns: readonly Column<Actor>[] = [
+/** Every file ends with these, even when no actor has such a value. */
+export const lastActorColumns: readonly Column<Actor>[] = [
+  linksColumn,
   column('city_abroad', 'Ville, hors de France', 'City, outside France', (a) => a.city ?? null),
   column(
     'country',
@@ -130,7 +129,7 @@ export const abroadColumns: readonly Column<Actor>[] = [
   ),
 ];
 
-export function actorColumnsWith({ hasKinds, hasLinks, columns }: OwnFileColumns): readonly Column<Actor>[] {
+export function actorColumnsWith({ hasKinds, columns }: OwnFileColumns): readonly Column<Actor>[] {
   const kindColumns = [
     column<Actor>(
       'own_kind',
@@ -152,7 +151,7 @@ export function actorColumnsWith({ hasKinds, hasLinks, columns }: OwnFileColumns
       ? listColumn(key, label.fr, label.en, values)
       : column<Actor>(key, label.fr, label.en, (actor) => several(values(actor)));
   });
-  return [...actorFileColumns, ...(hasKinds ? kindColumns : []), ...own, ...(hasLinks ? [linksColumn] : [])];
+  return [...actorFileColumns, ...(hasKinds ? kindColumns : []), ...own, ...lastActorColumns];
 }
 
 /** The columns of /relations.csv, in order. */

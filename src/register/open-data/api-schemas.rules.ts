@@ -10,7 +10,7 @@ import {
   relationTypes,
 } from '../core/vocabulary.rules.ts';
 import { figureShape, indicatorShape } from '../figures/export.rules.ts';
-import { actorFileColumns } from '../model/export-columns.rules.ts';
+import { actorColumnsWith } from '../model/export-columns.rules.ts';
 import { filtersShape } from '../model/filters.rules.ts';
 import { matchStates } from '../model/match-state.rules.ts';
 import { totalsShape } from './totals.rules.ts';
@@ -165,7 +165,10 @@ export const actorsShape = z.object({
 /** A feature has the columns of the CSV, in its order. */
 const properties = z.object(
   Object.fromEntries(
-    actorFileColumns.map(({ name, list }) => [name, list ? z.array(z.string()) : z.string().nullable()]),
+    actorColumnsWith({ hasKinds: false, columns: [] }).map(({ name, list }) => [
+      name,
+      list ? z.array(z.string()) : z.string().nullable(),
+    ]),
   ),
 );
 

@@ -10,7 +10,6 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inStep } from '#kit/jobs/export-progress.ts';
 import { attributionsOf } from '../actors/json.rules.ts';
 import type { Actor, FactSource } from '../core/actor.rules.ts';
-import { abroadKeys } from '../core/country.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
@@ -21,9 +20,8 @@ import { rowVersion } from '../fields/version.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
 import { type FileFigure, figureFileColumns, figureSchema } from '../figures/export.rules.ts';
 import { figureBatches } from '../figures/figures.queries.ts';
-import { abroadColumns, type Column, relationFileColumns } from '../model/export-columns.rules.ts';
+import { type Column, lastActorColumns, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
-import { actorsAbroad } from '../places/abroad.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import { aboutInFiles } from './about.page.ts';
 import {
@@ -49,7 +47,7 @@ import {
 /** The team's copy has one more column, so that it can be edited and imported again without undoing later changes. */
 async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> {
   if (!ctx.territory || !may(viewer, importPermissions, 'import.keep', ctx.territory.id)) return null;
-  const absent = ['position', declaredStageKey, ...((await actorsAbroad(ctx)).length > 0 ? [] : abroadKeys)];
+  const absent = ['position', declaredStageKey];
   return (await actorFields(ctx)).filter((field) => field.public && !absent.includes(field.key));
 }
 
@@ -77,8 +75,8 @@ export const showActorsCsv: Screen = async (visit) => {
     await askedActors(visit),
   ];
   if (!fields) return tableFile(visit, 'acteurs.csv', columns, actorBatches(ctx, chosen));
-  // The version was the last column before those for abroad existed, and keeps its place.
-  const versionAt = columns.filter((one) => !abroadColumns.includes(one)).length;
+  // The version was the last column before those for links and abroad existed, and keeps its place.
+  const versionAt = columns.length - lastActorColumns.length;
   const [heads, url] = [
     columns.map((one) => one.name).toSpliced(versionAt, 0, 'row_version'),
     territoryUrl(visit),

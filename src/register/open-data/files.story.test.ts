@@ -5,7 +5,7 @@ import { unguarded } from '#kit/formats/csv.ts';
 import { type TableSchema, tableFaults } from '../../../test/harness/table-schema.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
 import type { Actor, ActorRelation, FactSource } from '../core/actor.rules.ts';
-import { actorFileColumns, relationFileColumns } from '../model/export-columns.rules.ts';
+import { actorColumnsWith, relationFileColumns } from '../model/export-columns.rules.ts';
 
 // Each format is read back and compared with the rows of the API: one rule feeds all of them.
 
@@ -43,6 +43,8 @@ interface Api {
     readonly sirenSource: string | null;
   })[];
 }
+
+const actorFileColumns = actorColumnsWith({ hasKinds: false, columns: [] });
 
 /** The rows of the API, as the columns of the files read them. */
 async function actorRows(world: World, query = ''): Promise<Cells[]> {

@@ -1,20 +1,16 @@
 import { type RawBuilder, sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
-import { actorsWithLinks } from '../actors/links.queries.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
-import { abroadColumns, actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
-import { actorsAbroad } from '../places/abroad.queries.ts';
+import { actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
 import { type PublishedVersion, versionSubject } from './versions.rules.ts';
 
 /** The columns of the territory's public files. */
 export async function actorColumnsOf(ctx: Reader): Promise<readonly Column<Actor>[]> {
   const columns = (await ownFields(ctx)).filter((field) => field.public);
-  const hasLinks = (await actorsWithLinks(ctx)).length > 0;
-  const usual = actorColumnsWith({ hasKinds: (await ownKinds(ctx)).length > 0, hasLinks, columns });
-  return (await actorsAbroad(ctx)).length > 0 ? [...usual, ...abroadColumns] : usual;
+  return actorColumnsWith({ hasKinds: (await ownKinds(ctx)).length > 0, columns });
 }
 
 /** The version published last; null before the first. */

@@ -164,7 +164,7 @@ onPeople('accepted links are in the files, the API and the webhooks’ versions'
     JSON.parse(await read('/acteurs.json')).actors[0].otherLinks,
     JSON.parse(await read('/acteurs.geojson')).features[0].properties.other_links,
   ];
-  const none = [[], undefined, undefined, undefined];
+  const none = [[], undefined, undefined, []];
   const territory = {
     id: String((await storedRow(world, 'register.actor', { id }))['territory_id']),
     slug: '',
@@ -180,8 +180,8 @@ onPeople('accepted links are in the files, the API and the webhooks’ versions'
   assert.deepEqual(await answers(), [links, links, links, links]);
   const [head, row] = csvBefore.split(/\r?\n/);
   assert.deepEqual((await read('/acteurs.csv')).split(/\r?\n/).slice(0, 2), [
-    `${head},other_links`,
-    `${row},${links.join(' | ')}`,
+    head,
+    `${row?.slice(0, -2)}${links.join(' | ')},,`,
   ]);
   assert.notEqual(await version(), versionBefore);
 
