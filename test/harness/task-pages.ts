@@ -1,5 +1,6 @@
 // Checks that each task of a first page opens something to do.
 import assert from 'node:assert/strict';
+import type { Said } from '#kit/base/i18n.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
 const taskLinks = '.workspace-tasks a, .company-rows[data-kind="todo"] a[href^="/"]';
@@ -21,4 +22,15 @@ export async function openTasks(who: Visitor, home: SeenPage): Promise<SeenPage[
     pages.push(page);
   }
   return pages;
+}
+
+/** Where the buttons lead on the page of this task. Links in a menu or a fold are left out. */
+export async function taskButtons(who: Visitor, task: Said): Promise<string[]> {
+  const links = (await who.get('/mon-espace')).root.querySelectorAll(taskLinks);
+  const address = links.find((one) => one.text.startsWith(task.fr))?.getAttribute('href');
+  assert.ok(address, `no task « ${task.fr} »`);
+  return (await who.get(address)).root
+    .querySelectorAll('main a.button')
+    .filter((one) => !one.closest('details:not([open])'))
+    .map((one) => one.getAttribute('href') ?? '');
 }

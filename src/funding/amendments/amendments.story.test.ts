@@ -5,6 +5,7 @@ import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { committeeVotes, constituteCommittee } from '../../../test/harness/investment-committee.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { taskButtons } from '../../../test/harness/task-pages.ts';
 import { story } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { agreementWords } from '../agreements/messages.ts';
@@ -14,6 +15,7 @@ import { fileReport } from '../awards/reports.actions.ts';
 import { rehearsalIbans, rehearsalSirets, rehearsePayment, Stage } from '../example/example.ts';
 import { isAward } from '../model/application.rules.ts';
 import { awardAsOf } from '../model/position.rules.ts';
+import { taskWords } from '../overview/workspace.messages.ts';
 
 const id = exampleId('application/another');
 const reasons = 'Erreur de saisie.';
@@ -169,10 +171,13 @@ story('where the call has a committee, it votes on the amendment too', async (wo
   await constituteCommittee(world, slug);
   await committeeVotes(world, slug, 'for');
   assert.deepEqual(await award(world), []);
-  const refused = await amends(await world.enter('mandate/fund-manager'), file, {
+  const manager = await world.enter('mandate/fund-manager');
+  const refused = await amends(manager, file, {
     'tranche-1-amount': '200 000',
   });
   says(refused, 422, 'n’a pas approuvé');
+  assert.match((await taskButtons(manager, taskWords.voteAmendment))[0] ?? '', /\/comite$/);
   const { clerk } = await committeeVotes(world, slug, 'for');
+  assert.equal((await taskButtons(clerk, taskWords.voteAmendment))[0], `${file}/approbation-avenant`);
   says(await fills(clerk, `${file}/approbation-avenant`, { act: 'Décision 12' }), 200, 'Engagé 200 000 €');
 });

@@ -22,7 +22,7 @@ import { awardCosts } from '../model/costs.rules.ts';
 import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { awaitedColumn, awardActions } from './award-steps.component.ts';
+import { awaitedColumn, awardActions, stepLinkColumn } from './award-steps.component.tsx';
 import { costNames } from './costs.messages.ts';
 import { grantDesk } from './desk.component.tsx';
 import { applicationExportNames } from './export-names.rules.ts';
@@ -90,7 +90,12 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: [...columnsOf(visit, rows, 'awards'), awaitedColumn(visit), ...repaymentColumns(visit.lang)],
+    columns: [
+      ...columnsOf(visit, rows, 'awards'),
+      awaitedColumn(visit),
+      ...repaymentColumns(visit.lang),
+      stepLinkColumn(visit),
+    ],
     actions: awardActions(visit, rows),
     empty: {
       title: w.noAward,

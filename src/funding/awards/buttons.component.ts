@@ -9,6 +9,7 @@ import { exchangeActions } from '../applications/filing.component.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { openSteps, stepTitle } from '../applications/section.component.tsx';
+import { awaitsCommittee } from '../committee/queries.ts';
 import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import {
@@ -139,7 +140,9 @@ export async function applicationActions(
       }));
   const awaited = awaitedSteps(application, today);
   const { payable, paid } = awardTotals(application);
-  const awaitsVote = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
+  const awaitsVote = reader === 'overseer' && (await awaitsCommittee(visit.ctx, application));
+  const hasCommittee = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
+  const committee = { path: `${envelopePath(call.envelope)}/comite`, label: w.committee };
   const [urgent, others] = exchangeActions(reading);
   const needsContact =
     isImported(application) &&
@@ -154,9 +157,7 @@ export async function applicationActions(
   const next = [
     ...urgent,
     ...(needsContact ? [{ path: `${applicationPath(id)}/invitation`, label: w.inviteHolder }] : []),
-    ...(reader === 'overseer' && awaitsVote
-      ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
-      : []),
+    ...(awaitsVote ? [committee] : []),
     ...(await orderLinks(reading)),
     ...approvalLinks(reading, orders),
     ...reminderLinks(reading),
@@ -169,6 +170,7 @@ export async function applicationActions(
   return [
     ...next.map((one, rank) => ({ ...one, main: rank === 0 })),
     ...(awaitsApproval ? payments : []),
+    ...(reader === 'overseer' && hasCommittee && !awaitsVote ? [committee] : []),
     ...links(rest),
     ...others,
   ];

@@ -29,7 +29,7 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepDone } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
-import { downloadNamed } from '../applications/section.component.tsx';
+import { downloadNamed, StepLinks } from '../applications/section.component.tsx';
 import { CompanyNotice } from '../beneficiaries/beneficiary.component.tsx';
 import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -53,6 +53,7 @@ import {
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { sirenOf } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
+import { closureToReview } from '../model/closure.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import {
   type DocumentFormat,
@@ -363,6 +364,9 @@ export const showApplication: Screen = async (visit) => {
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         <CompanyNotice visit={visit} application={application} isOverseer={reader === 'overseer'} />
+        {reader === 'overseer' && closureToReview(application, hand.today) && (
+          <StepLinks {...reading} among={['decommit', 'amend', 'notifyRecovery', 'noteInsolvency']} />
+        )}
         {await deMinimisNotices(reading)}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
         {await sectionsOf(reading, accounts, parties.link)}

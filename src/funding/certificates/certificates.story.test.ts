@@ -5,6 +5,7 @@ import { linkTo, payableLoans, press } from '../../../test/harness/bank-steps.ts
 import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { documentNames } from '../agreements/documents.messages.ts';
 import { agreementWords } from '../agreements/messages.ts';
@@ -52,6 +53,7 @@ onPeople(
     assert.equal((await (await world.enter('mandate/beneficiary-1')).raw(zipPath)).status, 403);
 
     says(await fills(manager, all('mandat'), { number: 'N° 41', day }), 200, 'Mandat n° 41');
+    assert.notEqual((await openTasks(manager, await manager.get('/mon-espace'))).length, 0);
     const payment = await manager.get(await follow(w.recordPayment.fr));
     assert.equal(payment.root.querySelector('h1')?.text, w.recordPayment.fr);
     says(await press(manager, w.void.fr, { Motif: 'Erreur' }), 422, bankRefusals.MAY_BE_PAID.fr);

@@ -3,8 +3,10 @@ import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { award, id, path, propose, slug } from '../../../test/harness/committee-file.ts';
 import { committeeVotes, constituteCommittee } from '../../../test/harness/investment-committee.ts';
+import { taskButtons } from '../../../test/harness/task-pages.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { type Fields, Stage } from '../example/example.ts';
+import { taskWords } from '../overview/workspace.messages.ts';
 import { committeeOf, lastVote } from './queries.ts';
 
 async function constitution(world: World) {
@@ -21,6 +23,8 @@ story(
     await constituteCommittee(world, slug);
     await committeeVotes(world, slug, 'against');
     assert.deepEqual(await award(world), ['NO_VOTE']);
+    const [first] = await taskButtons(await world.enter('mandate/fund-manager'), taskWords.revise);
+    assert.equal(first, `/financements/dossiers/${id}/proposition`);
     await propose(world, '200 000');
     const { clerk } = await committeeVotes(world, slug, 'for');
     assert.match((await clerk.get(path)).text, /Vote favorable/);

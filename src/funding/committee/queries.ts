@@ -21,6 +21,7 @@ import { invitedTeam, teamBetween } from '#people/public.ts';
 import { applicationsById, ownApplications } from '../applications/queries.ts';
 import { awaitingDecision, partiesOf } from '../model/amendment.rules.ts';
 import type { Application, CitedVote, Proposal } from '../model/application.rules.ts';
+import { isOpenTo, stateOf } from '../model/application-state.rules.ts';
 import { minutesPath, proposalSubject, unnamedCapacity, voidVotes } from '../model/committee.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
 import { type Ballots, type Naming, namedAt, recount } from '../model/recount.rules.ts';
@@ -207,6 +208,17 @@ export async function ownPendingApplication(
       !awaitingDecision(one).decision &&
       isInterested(hand, one),
   );
+}
+
+/** Whether the committee comes next. A rejected application goes back to its manager; a draft amendment waits until it is approved. */
+export async function awaitsCommittee(ctx: Db, application: Application): Promise<boolean> {
+  const { call } = application;
+  const isAmended = isOpenTo(application, 'approveAmendment');
+  if (!call.rules.demands.includes('committee')) return false;
+  if (!isAmended && stateOf(application) !== 'proposed') return false;
+  const committee = await committeeOf(ctx, call.envelope);
+  const vote = committee && (await lastVote(ctx, committee, awaitingDecision(application)));
+  return isAmended ? vote?.outcome !== 'approved' : !vote || vote.outcome === 'void';
 }
 
 /** The vote by which the envelope's committee approved the terms now proposed; without one, `read` is told why. */

@@ -7,12 +7,14 @@ import { anotherFile, fills } from '../../../test/harness/funding-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { taskButtons } from '../../../test/harness/task-pages.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { publishCall } from '../calls/actions.ts';
 import { selectionWords } from '../core/messages.ts';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
+import { steps } from '../model/application-state.rules.ts';
 import { deMinimisPath } from '../model/paths.rules.ts';
 import { taskWords } from '../overview/workspace.messages.ts';
 import { aidStateNames, countWords, deMinimisRefusals, registerWords } from './messages.ts';
@@ -155,7 +157,9 @@ onPeople(
       applicationWords.filedAs,
       award.beneficiary,
     );
-    (await manager.get('/mon-espace')).shows(taskWords.companyClosed);
+    assert.ok(
+      (await taskButtons(manager, taskWords.companyClosed)).includes(`${path}/${steps.decommit.noun}`),
+    );
 
     await saveForm(lead, '/acteurs/beta/modifier', { visibility: 'team' });
     (await world.visitor().get(path)).lacks('Orvanne', closureWords.closed);

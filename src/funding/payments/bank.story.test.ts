@@ -11,6 +11,7 @@ import { reverseEntry } from '../envelopes/entries.actions.ts';
 import { closePeriod, entrustEnvelope } from '../envelopes/envelope.actions.ts';
 import { played, rehearsalIbans } from '../example/example.ts';
 import { paymentsPath, statementsPath } from '../model/paths.rules.ts';
+import { statementWords } from './messages.ts';
 import { approveOrder } from './orders.actions.ts';
 
 const [prepare, approve, cancel] = ['Préparer l’ordre', 'Approuver l’ordre', 'Annuler l’ordre'];
@@ -45,12 +46,14 @@ onPeople('orders leave in one file, and the bank’s statement pays each of them
   const back = { day: bank.day, act: 'Échéance', bankReference: 'retour-1' };
   for (const [kind, amount] of Object.entries({ repayment: '1000', interest: '100' }))
     await stage.step(recordReturn, await stage.hand('fund-manager'), award.id, { ...back, kind, amount });
+  const auditor = await world.enter('mandate/auditor');
+  (await auditor.get(statementsPath)).shows(statementWords.awaitsExplanation);
   const line = linkTo(await operator.get(statementsPath), 'Expliquer');
   const list = await operator.post(line, { said: 'Frais' });
   assert.match(list.text, /Aucune ligne à expliquer.*3 \/ 4/);
   assert.match((await operator.post(line, { said: 'Autre' })).text, /déjà rapprochée ou expliquée/);
 
-  const [auditor, page] = [await world.enter('mandate/auditor'), linkTo(list, bank.id)];
+  const page = linkTo(list, bank.id);
   assert.match((await auditor.get(page)).text, /Expliquée : Frais/);
   assert.equal((await auditor.get(`${page}/original`)).body, camt053(statement));
   assert.equal((await upload(auditor, camt053(statement))).status, 403);

@@ -185,16 +185,12 @@ export function BankLines({ visit, caption, lines }: Props) {
       links.push({ path: `${statementsPath}/${line.repeats.statementId}`, label: w.countedIn });
     const path = `${statementsPath}/lignes/${line.id}`;
     const isOwn = line.order !== null && isInterested(actionContextOf(visit), line.order.award);
-    if (
-      isUnexplained(line) &&
-      !isOwn &&
-      withAnyMandate(actionContextOf(visit), keepsBooks) &&
-      path !== visit.path
-    )
-      links.push({ path, label: w.explain });
+    const mayExplain = !isOwn && withAnyMandate(actionContextOf(visit), keepsBooks);
+    if (isUnexplained(line) && mayExplain && path !== visit.path) links.push({ path, label: w.explain });
     return (
       <div class="stack" data-gap="small">
         <p>{line.repeats ? w.repeated : findingWords[line.finding][lang]}</p>
+        {isUnexplained(line) && !mayExplain && <p>{w.awaitsExplanation}</p>}
         {line.explanation && <p>{worded(statementWords.explained, { text: line.explanation }, lang)}</p>}
         <Links visit={visit} links={links} />
       </div>

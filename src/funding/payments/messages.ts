@@ -351,6 +351,10 @@ export const statementWords = {
     en: 'The explanation is final and does not change the accounts. Auditors can see it.',
   },
   explanation: { fr: 'Explication', en: 'Explanation' },
+  awaitsExplanation: {
+    fr: 'En attente d’une explication de l’opérateur.',
+    en: 'Waiting for the operator’s explanation.',
+  },
   explained: { fr: 'Expliquée : {text}', en: 'Explained: {text}' },
 } as const;
 

@@ -50,6 +50,7 @@ export const recoveryWords = {
     fr: 'Un remboursement de {amount} est envisagé. Date limite de réponse : {day}.',
     en: 'A repayment of {amount} is being considered. Deadline for a reply: {day}.',
   },
+  howToPay: { fr: 'Voir comment payer (PDF)', en: 'See how to pay (PDF)' },
   owed: {
     fr: 'Il reste {amount} à rembourser, au plus tard le {day}.',
     en: '{amount} is still to be repaid, by {day}.',

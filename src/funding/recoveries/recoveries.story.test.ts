@@ -3,10 +3,12 @@ import { exampleId } from '#kit/base/ids.ts';
 import { claimFields, claims } from '../../../test/harness/follow-up-steps.ts';
 import { anotherFile, fileOf, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { taskButtons } from '../../../test/harness/task-pages.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { Stage } from '../example/example.ts';
+import { taskWords } from '../overview/workspace.messages.ts';
 
 async function assertMarked(who: Visitor, path: string, fileName: string, title: RegExp): Promise<void> {
   const answer = await who.raw(path);
@@ -42,6 +44,9 @@ story('a recovery goes from its notice to receipts, a reversal and a write-off',
   );
   says(await claim({ amount: '5 001' }), 422, 'annonçait 5 000 €');
   says(await claim({ amount: '4 000' }), 200, 'Reste à recouvrer 4 000 €', 'tribunal administratif');
+  assert.ok(
+    (await taskButtons(holder, taskWords.payClaim)).includes(`${file}/recouvrements/decision-1-1.pdf`),
+  );
   for (const name of ['courrier-1.pdf', 'decision-1-1.pdf', 'decision-1-1.docx']) {
     assert.equal((await holder.raw(`${file}/recouvrements/${name}`)).status, 200);
     assert.equal(

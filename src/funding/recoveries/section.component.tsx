@@ -114,6 +114,13 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
           {recoveryStateNames[state][lang]}
         </span>
       </div>
+      {claim && reading.reader === 'applicant' && openRecovery(application)?.id === recovery.id && (
+        <p class="no-print">
+          <a class="button" href={visit.href(`${folder}/${claimFileName(recovery, claim)}.pdf`)}>
+            {w.howToPay}
+          </a>
+        </p>
+      )}
       <dl class="facts">
         <Fact term={w.notice}>
           {worded(recoveryWords.amountOn, { amount: recovery.cents, day: recovery.day }, lang)}

@@ -6,9 +6,11 @@ import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
 import { anotherFile, fileOf, fills } from '../../../test/harness/funding-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { stepTitles } from '../applications/messages.ts';
 import { changeAccount } from '../awards/award.actions.ts';
 import { actsDone, actTitles, selectionWords } from '../core/messages.ts';
 import { reverseEntry } from '../envelopes/entries.actions.ts';
@@ -45,6 +47,7 @@ onPeople('a selection is ordered, approved and paid row by row, never blindly', 
     (await manager.send(ordering.form(actTitles.ordre))).notice('success').is(actsDone.ordre);
   assert.equal((await storedRows(world, 'funding.entry', { kind: 'order' })).length, 4);
 
+  assert.notEqual((await openTasks(operator, await operator.get('/mon-espace'))).length, 0);
   const approving = await selectAll(operator, 'approbation');
   const form = approving.form(actTitles.approbation);
   (await manager.post(form.action, form.fields)).shows(
@@ -87,6 +90,7 @@ onPeople('a selection accepts a final report, and releases what stays committed 
   const manager = await world.enter('mandate/fund-manager');
   const report = { kind: 'final', said: 'Fait.', spent: '10 000' };
   await fills(await world.enter('mandate/beneficiary-1'), `${file}/rapport`, report, 'factures.pdf');
+  assert.equal((await manager.get(`${awardsPath}?etape=rapport`)).link(stepTitles.review), `${file}/examen`);
   const reports = await selectAll(manager, 'rapport', `${awardsPath}?etape=rapport`);
   assert.equal((await manager.get(reports.link('factures.pdf'))).status, 200);
   await manager.send(reports.form(actTitles.rapport), { reasons: 'Vu.' });

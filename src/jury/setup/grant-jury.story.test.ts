@@ -22,6 +22,7 @@ import {
 import { exported } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
@@ -69,6 +70,7 @@ onEmpty('a jury is set up in one submission, scores, is ranked, closed and corre
   made.shows(filled(juryWords.invited, { text: '2' }), filled(juryWords.duplicates, { text: ana }));
   assert.partialDeepStrictEqual(await lastEntry(world), { event: 'jury.set_up', role: 'fund_manager' });
 
+  assert.notEqual((await openTasks(manager, await manager.get('/mon-espace'))).length, 0);
   const [a, b] = [await promised(world, ana), await promised(world, bob)];
   (await a.score(one, { 'score-C1': '4' })).shows(filled(scoringWords.missing, { text: 'Équipe' }));
   assert.deepEqual(await ranking(manager), ['Projet 1 - - 0 -', 'Projet 2 - - 0 -']);

@@ -8,9 +8,12 @@ import type { BulkAction, ListColumn } from '#kit/lists/list.ts';
 import { stateChoices } from '#kit/lists/states.ts';
 import { actTitles, awaitedNames, selectionWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
-import { fundingPermissions } from '../model/rights.rules.ts';
+import { steps } from '../model/application-state.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { fundingPermissions, mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { type ActName, awardActs, selectionPath, waitsFor } from '../model/selection.rules.ts';
 import { lateReport } from './deadlines.rules.ts';
+import { stepTitles } from './messages.ts';
 
 /** A filter, which is neither shown nor exported unless the reader chooses it. */
 export function awaitedColumn({ lang }: Visit): ListColumn<Application> {
@@ -28,6 +31,29 @@ export function awaitedColumn({ lang }: Visit): ListColumn<Application> {
     exportOnly: true,
     pageOnly: true,
     searchable: false,
+  };
+}
+
+const stepOfAct = { convention: 'reviewCopy', rapport: 'review', cloture: 'decommit' } as const;
+
+/** In a list that is filtered by step, each row links to that step's form. */
+export function stepLinkColumn(visit: Visit): ListColumn<Application> {
+  const context = actionContextOf(visit);
+  const filtered = awardActs.filter((act) => visit.url.searchParams.getAll('etape').includes(act));
+  return {
+    type: 'links',
+    head: selectionWords.awaited[visit.lang],
+    wraps: true,
+    cell: (award) => {
+      const act = filtered.find((one) => waitsFor(award, one));
+      const step = act && stepOfAct[act];
+      if (!step || !withAnyMandate(context, (one) => mayTake(one, award, step))) return null;
+      return (
+        <a href={visit.href(`${applicationPath(award.id)}/${steps[step].noun}`)}>
+          {stepTitles[step][visit.lang]}
+        </a>
+      );
+    },
   };
 }
 
