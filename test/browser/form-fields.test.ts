@@ -65,7 +65,7 @@ test('a picked colour that is too light keeps the logo, and is saved in its dark
   await save.click();
   await page.locator('#f-shade').waitFor();
   await page.locator('[data-choose-again]').waitFor({ state: 'detached' });
-  assert.match(await page.locator('#f-files').inputValue(), /logo\.svg$/);
+  assert.ok(await page.getByRole('checkbox', { name: logo.name }).isChecked());
   assert.deepEqual(await axeViolations(page), []);
   await save.click();
   await page.locator('.brand-logo').first().waitFor();

@@ -105,16 +105,24 @@ type FileProps = BoxProps & {
   readonly multiple: boolean;
   /** Shown after a refusal, which empties the field. */
   readonly chooseAgain: string;
+  readonly keptLabel: (fileName: string) => string;
 };
 
 export function FileField(props: FileProps): VNode {
   const { id, label, optional, state, accept, multiple } = props;
+  const kept = state.pictures?.find((one) => one.field === props.name);
   return (
     <div class="field" data-state={faultOf(props) && 'error'}>
       <label for={id}>
         {label} {optional && <span class="field-optional">{optional}</span>}
       </label>
-      <About {...props} note={state.faults.length > 0 ? props.chooseAgain : undefined} />
+      <About {...props} note={state.faults.length > 0 && !kept ? props.chooseAgain : undefined} />
+      {kept && (
+        <div class="choice">
+          <input type="checkbox" id={`${id}-kept`} name={kept.box} value={kept.secret} checked />
+          <label for={`${id}-kept`}>{props.keptLabel(kept.fileName)}</label>
+        </div>
+      )}
       <input {...controlOf(props)} type="file" accept={accept} multiple={multiple} />
     </div>
   );

@@ -5,6 +5,7 @@ import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import { type FileFields, isMultipart, readUpload } from '../files/multipart.ts';
 import { json, redirect } from '../http/answers.ts';
+import { sameProcessCookie } from '../http/expired-sign-in.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
 import { retrySentence, secondsUntil } from '../http/retry.ts';
@@ -21,6 +22,7 @@ import { conflictOf, versionField, versionOf } from './form-version.ts';
 import { FormView } from './form-view.tsx';
 import { hasUnreportedChange, isConflictCode } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
+import { type FilesByField, keepPictures, keptPicture, takeSecret } from './kept-pictures.ts';
 import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
@@ -133,7 +135,6 @@ function postHandler<Thing, Done>(
   page: Draw<Thing>,
   limits: FileFields[string] | undefined,
 ): Screen {
-  const { fileField = 'files' } = declaration;
   return async (visit) => {
     const files = declaration.takesPlainPost && !isMultipart(visit.request) ? undefined : limits;
     if (files) uploadedForms.set(visit.request, null);
@@ -142,19 +143,44 @@ function postHandler<Thing, Done>(
     const revision = !files && declaration.revise?.(thing);
     if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
     if (!files) return answer({ ...submission, posted: await visit.form() }, []);
-    const texts = new URLSearchParams();
-    const others = declaration.otherFileFields?.(thing, visit) ?? [];
-    const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
-    const read = await readUpload(visit.request, fields, texts);
-    const posted = formOf(texts, visit.lang);
-    if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
-    const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
-    const sent = read.value.files(fileField);
-    const bytes = sent.reduce((sum, file) => sum + file.size, 0);
-    return uploadArrived(visit.ctx, posted, bytes)
-      .then(() => answerUpload({ ...submission, posted, otherFiles }, sent))
-      .finally(read.value.discard);
+    return receiveUpload(submission, files);
   };
+}
+
+/** A file field that is left empty takes the picture that was kept for it, if its box is ticked. */
+async function receiveUpload<Thing, Done>(
+  submission: Omit<Submission<Thing, Done>, 'posted'>,
+  files: FileFields[string],
+): Promise<Response> {
+  const { declaration, visit, thing } = submission;
+  const { fileField = 'files' } = declaration;
+  const texts = new URLSearchParams();
+  const others = declaration.otherFileFields?.(thing, visit) ?? [];
+  const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
+  const read = await readUpload(visit.request, fields, texts);
+  const secrets = new Map(Object.keys(fields).map((name) => [name, takeSecret(texts, name)]));
+  const posted = formOf(texts, visit.lang);
+  if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
+  const uploads = new Map(Object.keys(fields).map((name) => [name, read.value.files(name)]));
+  try {
+    const gone: FormRefusal<string>[] = [];
+    for (const [field, secret] of secrets) {
+      if (!secret || read.value.files(field).length > 0 || isAutosave(posted)) continue;
+      const picture = await keptPicture(visit, secret, files);
+      if (picture) uploads.set(field, [picture]);
+      else gone.push({ field, code: 'PICTURE_GONE', sentence: formWords.pictureGone[visit.lang] });
+    }
+    const otherFiles = new Map(others.map((name) => [name, uploads.get(name) ?? []]));
+    const singleFiles = (files.maxCount ?? 1) === 1 ? uploads : undefined;
+    const received = { ...submission, posted, otherFiles, singleFiles };
+    if (gone.length > 0) return await refuse(received, gone, posted);
+    const sent = uploads.get(fileField) ?? [];
+    const bytes = sent.reduce((sum, file) => sum + file.size, 0);
+    await uploadArrived(visit.ctx, posted, bytes);
+    return await answerUpload(received, sent);
+  } finally {
+    await Promise.all([...uploads.values()].flat().map((file) => file.discard()));
+  }
 }
 
 export function acceptsJson({ request }: Visit): boolean {
@@ -182,6 +208,8 @@ interface Submission<Thing, Done> {
   readonly thing: Thing;
   readonly posted: Form;
   readonly otherFiles?: Sent['otherFiles'];
+  /** What was sent, if each field takes one file. */
+  readonly singleFiles?: FilesByField | undefined;
 }
 
 async function answerUpload<Thing, Done>(
@@ -330,7 +358,7 @@ async function askToWait<Thing, Done>(
 }
 
 async function drawAgain<Thing, Done>(
-  { declaration, page, visit, thing, posted }: Submission<Thing, Done>,
+  { declaration, page, visit, thing, posted, singleFiles }: Submission<Thing, Done>,
   spec: FormSpec,
   state: FormState,
   status: number,
@@ -344,6 +372,19 @@ async function drawAgain<Thing, Done>(
     refused.state = { ...state, faults: [warning, ...state.faults] };
     refused.codes = ['CHANGED_MEANWHILE', ...codes];
   }
+  const pictures = singleFiles
+    ? await keepPictures(visit, acceptedFileFields(spec, state, visit.lang), singleFiles)
+    : [];
+  refused.state = { ...refused.state, pictures };
   const drawn = await withRefusedForm(visit, refused, () => page(visit, thing));
-  return drawn.status === 200 ? new Response(drawn.body, { status, headers: drawn.headers }) : drawn;
+  if (drawn.status !== 200) return drawn;
+  const response = new Response(drawn.body, { status, headers: drawn.headers });
+  if (pictures.length > 0) response.headers.append('set-cookie', sameProcessCookie(visit));
+  return response;
+}
+
+function acceptedFileFields({ questions }: FormSpec, { faults }: FormState, lang: Lang): string[] {
+  return fieldsOf(questions, lang)
+    .filter(({ kind, name }) => kind === 'files' && !faults.some((one) => one.field === name))
+    .map(({ name }) => name);
 }

@@ -1,4 +1,5 @@
-// A refused form is drawn again, which empties its file fields. This puts back each file that was not itself refused.
+// A refused form is drawn again, which empties its file fields. This puts back each file that was not itself refused,
+// unless the server kept it, as it does a picture.
 
 let sent: { readonly action: string | null; readonly files: ReadonlyMap<string, readonly File[]> } | null =
   null;

@@ -68,6 +68,14 @@ export const formWords = {
   },
   saveDraft: { fr: 'Enregistrer le brouillon', en: 'Save as a draft' },
   publish: { fr: 'Publier', en: 'Publish' },
+  pictureKept: {
+    fr: (name: string) => `Garder « ${name} », sauf si je choisis un autre fichier`,
+    en: (name: string) => `Keep “${name}”, unless I choose another file`,
+  },
+  pictureGone: {
+    fr: 'L’image envoyée n’est plus disponible. Sélectionnez-la de nouveau.',
+    en: 'The picture you sent is no longer available. Select it again.',
+  },
   filesAgain: {
     fr: 'Si vous aviez choisi des fichiers, sélectionnez-les de nouveau : le navigateur ne les a pas conservés.',
     en: 'If you had chosen files, select them again: the browser did not keep them.',

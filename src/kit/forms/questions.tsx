@@ -221,7 +221,15 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
     }
     case 'files': {
       const { accept, multiple = !accept } = question;
-      return <FileField {...field} accept={accept} multiple={multiple} chooseAgain={w.filesAgain} />;
+      return (
+        <FileField
+          {...field}
+          accept={accept}
+          multiple={multiple}
+          chooseAgain={w.filesAgain}
+          keptLabel={w.pictureKept}
+        />
+      );
     }
     default:
       return <TextField {...field} data={question.data} />;
@@ -240,9 +248,12 @@ function isDayOrBlank(text = ''): boolean {
   return /^(\d{4}-\d\d-\d\d)?$/.test(text);
 }
 
-function isAnswered(question: Question, { values, faults }: FormState, lang: Lang): boolean {
+function isAnswered(question: Question, { values, faults, pictures = [] }: FormState, lang: Lang): boolean {
   return fieldsOf([question], lang).some(
-    ({ name }) => (question.folded !== 'always' && values[name]) || faults.some((one) => one.field === name),
+    ({ name }) =>
+      (question.folded !== 'always' && values[name]) ||
+      faults.some((one) => one.field === name) ||
+      pictures.some((one) => one.field === name),
   );
 }
 

@@ -59,9 +59,18 @@ export async function keepTypedForm(
   });
   dropOldest(now);
   // With several tabs, the last form sent is the one that comes back.
+  return { back, cookie: cookieOf(visit, token) };
+}
+
+function cookieOf(visit: Visit, token: string): string {
   const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  const cookie = `${cookieName}=${token}; Max-Age=${keptSeconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
-  return { back, cookie };
+  return `${cookieName}=${token}; Max-Age=${keptSeconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
+}
+
+/** Makes a proxy send this browser back to this process. A form that is already kept stays so. */
+export function sameProcessCookie(visit: Visit): string {
+  const token = visit.cookie(cookieName) ?? '';
+  return cookieOf(visit, kept.has(token) ? token : newSecret());
 }
 
 /** The form that this browser sent while signed out. */

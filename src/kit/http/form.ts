@@ -15,10 +15,19 @@ export interface Form {
   readonly values: Readonly<Record<string, string>>;
 }
 
+/** A picture that the server kept for a file field. The check box named `box` sends its secret back. */
+export interface KeptPicture {
+  readonly field: string;
+  readonly fileName: string;
+  readonly box: string;
+  readonly secret: string;
+}
+
 /** A form as a page redraws it: what was typed, and every fault at once. */
 export interface FormState {
   readonly values: Readonly<Record<string, string>>;
   readonly faults: readonly Fault[];
+  readonly pictures?: readonly KeptPicture[];
 }
 
 export const untouched: FormState = { values: {}, faults: [] };
