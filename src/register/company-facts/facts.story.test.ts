@@ -13,6 +13,7 @@ import { factTypes } from '../figure-data/fact.rules.ts';
 import { originTasks } from '../inbox/messages.ts';
 import { eraseClaimContacts } from '../updates/claims.actions.ts';
 import { companiesWithConfidentialFacts } from './facts.queries.ts';
+import { overviewWords } from './messages.ts';
 
 const overview = '/acteurs/faits-entreprises';
 
@@ -35,6 +36,10 @@ function href(page: SeenPage, part: string): string {
 
 onPeople('the team enters a round, corrects it, makes it confidential and withdraws it', async (world) => {
   const lead = await leadWithCompanies(world);
+  const choice = await lead.follow(await lead.get(overview), overviewWords.addRound);
+  const matches = await lead.send(choice.form(overviewWords.find), { ajouter: 'GOUTTÉ' });
+  assert.equal(matches.rows(overviewWords.chooseCompany).length, 1);
+  assert.equal((await lead.follow(matches, 'Gouttelette')).form('Enregistrer').fields['type'], 'round');
   const refused = await addFact(lead, 'alpha', 'round', { date: '2030', value: '2,5', parties: 'Fonds Un' });
   assert.equal(refused.status, 422);
   assert.match(refused.text, /dans le futur.*inférieur à 1 000/);

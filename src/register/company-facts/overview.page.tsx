@@ -8,6 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { type Company, factTypes, isYearTotal, measures, reportsOf } from '../figure-data/fact.rules.ts';
+import { showCompanyChoice } from './add-round.page.tsx';
 import { factText, typeText } from './display.rules.ts';
 import { FactValue, Total } from './facts.component.tsx';
 import { factWords, overviewWords } from './messages.ts';
@@ -70,6 +71,7 @@ function Requests({ visit, requests }: { visit: Visit; requests: readonly FactRe
 
 /** GET /acteurs/faits-entreprises: requests and duplicates first, then totals and every entry. */
 export const showOverview: Screen = async (visit) => {
+  if (visit.url.searchParams.has('ajouter')) return showCompanyChoice(visit);
   const { lang } = visit;
   const w = inLang(overviewWords, lang);
   const f = inLang(factWords, lang);
@@ -81,6 +83,7 @@ export const showOverview: Screen = async (visit) => {
     crumbs: directoryCrumbs(visit.lang),
     actions: [
       { path: '/acteurs/imports/nouveau?contenu=facts', label: w.importFacts, main: true },
+      hasCompanies && { path: '/acteurs/faits-entreprises?ajouter=', label: w.addRound },
       hasCompanies && { path: '/territoire/acteurs?q=', label: f.inTable },
       !hasCompanies && { path: '/acteurs/imports/nouveau', label: w.importActors },
       { path: '/acteurs/faits-entreprises.csv', label: f.download },
