@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { story } from '../../../test/harness/world.ts';
+import { labelWords } from '../core/messages.ts';
+import { callWords } from './messages.ts';
 
 story(
   'four editions side by side, what is not known said so, nothing taken for zero',
@@ -22,6 +24,7 @@ story(
   'the edition of 2019: rules with their sources, both values of a conflict, worked cases',
   async ({ visitor }) => {
     const { text } = await visitor().get('/appels/french-tech-2019');
+    assert.ok(text.includes(callWords.opening.fr) && !text.includes(labelWords.opensOn.fr));
     assert.match(text, /au moins 75 %/);
     assert.match(text, /Autre valeur citée par une source \(non appliquée\) : au moins 25/);
     assert.match(text, /Autre valeur citée par une source \(non appliquée\) : au moins 3 ETP/);

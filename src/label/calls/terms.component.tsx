@@ -41,7 +41,9 @@ export function CallTerms({ visit, call }: Props) {
       {call.opens !== null && call.closes !== null && <p>{w.dated(day(call.opens), day(call.closes))}</p>}
       {call.content.parameters.outsideAdvice && <p>{outsideAdviceWords.allowed[lang]}</p>}
       <dl class="facts">
-        <Fact term={w.opensOn}>{call.opens === null ? <Unknown text={day(null)} /> : day(call.opens)}</Fact>
+        <Fact term={call.opens === null ? callWords.opening[lang] : w.opensOn}>
+          {call.opens === null ? <Unknown text={day(null)} /> : day(call.opens)}
+        </Fact>
         <Fact term={w.closesOn}>
           <CallClosing visit={visit} call={call} />
         </Fact>

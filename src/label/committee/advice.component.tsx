@@ -119,7 +119,7 @@ export function AdviceDecided({ visit, decision }: { visit: Visit; decision: Adv
     <section aria-labelledby="decided">
       <h2 id="decided">{w.decided}</h2>
       <dl class="facts">
-        <Fact term={w.on}>{formatPartialDate(decision.on, lang)}</Fact>
+        {decision.on !== null && <Fact term={w.on}>{formatPartialDate(decision.on, lang)}</Fact>}
         <Fact term={w.manner}>{decision.manner === 'vote' ? w.byVote : w.byConsensus}</Fact>
         {counts && (
           <>
