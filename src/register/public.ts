@@ -47,7 +47,7 @@ export {
   signedText,
   verdictText,
 } from './change/text.rules.ts';
-export { type Verdict, verdictOn } from './change/verdict.rules.ts';
+export { hasTimeLeft, type Verdict, verdictOn } from './change/verdict.rules.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
   applicantsOf,

@@ -2,9 +2,11 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { hasTimeLeft } from '#register/public.ts';
 import { cohortPath } from '../core/cohort.rules.ts';
 import { goalsPath } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
@@ -24,7 +26,8 @@ export function GoalSection({
   const { fact, op, value, source } = goal;
   const stateOf = ({ reached, unknown, cohort }: FollowedGoal['steps'][number]): string => {
     if (reached >= goal.target) return cohort.year > goal.endYear ? w.late : w.achieved;
-    return reached + unknown >= goal.target ? w.notShown : w.notAchieved;
+    if (reached + unknown >= goal.target) return w.notShown;
+    return hasTimeLeft(String(goal.endYear), civilDay(ctx.now())) ? w.inProgress : w.notAchieved;
   };
   return (
     <section>

@@ -27,6 +27,7 @@ export const goalWords = {
   noFigure: { fr: 'Sans chiffre public', en: 'No public figure' },
   achieved: { fr: 'Atteint', en: 'Reached' },
   late: { fr: 'Atteint (constaté après l’échéance)', en: 'Reached (recorded after the deadline)' },
+  inProgress: { fr: 'En cours', en: 'In progress' },
   notAchieved: { fr: 'Non atteint', en: 'Not reached' },
   notShown: { fr: 'Non déterminé', en: 'Undetermined' },
 } as const;

@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { lowerBoundWords, newlyListedText, percentDone, signedText } from '#register/public.ts';
+import { hasTimeLeft, lowerBoundWords, newlyListedText, percentDone, signedText } from '#register/public.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import type { AuditFigure } from '../model/audit-copy.rules.ts';
 import { figureWords } from './figures.messages.ts';
@@ -45,16 +46,20 @@ function changeText({ change, before, after }: ComparedFigure, lang: Lang): stri
   return change.by === 0 ? w.same : w.by(signedText(change.by, lang));
 }
 
-function targetsCell({ targets }: ComparedFigure, lang: Lang): VNode[] | string {
+function targetsCell({ targets }: ComparedFigure, lang: Lang, today: string): VNode[] | string {
   const w = inLang(words, lang);
   if (targets.length === 0) return '–';
   return targets.map(({ value, due, isReached, progress }) => (
     <div key={`${value} ${due}`}>
       <strong>{formatNumber(value, lang)}</strong>{' '}
-      {isReached !== null && (
-        <span class="badge" data-tone={isReached ? 'success' : 'warning'}>
-          {isReached ? w.reached : w.missed}
-        </span>
+      {isReached === false && hasTimeLeft(due, today) ? (
+        <span class="badge">{w.inProgress}</span>
+      ) : (
+        isReached !== null && (
+          <span class="badge" data-tone={isReached ? 'success' : 'warning'}>
+            {isReached ? w.reached : w.missed}
+          </span>
+        )
       )}
       {progress !== null && <p>{w.progress(percentDone(progress))}</p>}
       {due && <p class="muted">{`${w.dueIs} ${formatPartialDate(due, lang)}`}</p>}
@@ -99,7 +104,7 @@ export function AuditFigures({ visit, rows, editPath }: Props): VNode {
         { head: w.change, text: true, cell: changeCell },
         rows.some((row) => row.targets.length > 0) && {
           head: w.target,
-          cell: (row) => targetsCell(row, lang),
+          cell: (row) => targetsCell(row, lang, civilDay(visit.ctx.now())),
         },
       ]}
     />

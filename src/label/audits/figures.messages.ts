@@ -17,6 +17,7 @@ export const figureWords = {
   proof: { fr: 'Source', en: 'Source' },
   target: { fr: 'Cible', en: 'Target' },
   reached: { fr: 'Atteinte', en: 'Reached' },
+  inProgress: { fr: 'En cours', en: 'In progress' },
   missed: { fr: 'Non atteinte', en: 'Not reached' },
   progress: {
     fr: (percent: number) => `Avancement : ${percent} %`,

@@ -2,11 +2,13 @@ import type { VNode } from 'preact';
 import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import {
+  hasTimeLeft,
   type Level,
   levelCoverage,
   levelText,
@@ -46,11 +48,15 @@ function changeCell({ change, baseline, present, split }: IndicatorProgress, lan
   ]);
 }
 
-function targetCell({ target, progress, isReached }: IndicatorProgress, lang: Lang): VNode | string {
+function targetCell(
+  { target, progress, isReached }: IndicatorProgress,
+  lang: Lang,
+  day: string,
+): VNode | string {
   const w = inLang(progressWords, lang);
   if (target === null) return '–';
   return withDetails(formatNumber(target.value, lang), [
-    verdictText({ isReached, progress }, lang),
+    verdictText({ isReached, progress }, lang, hasTimeLeft(target.due, day)),
     target.due && w.due(formatPartialDate(target.due, lang)),
     progress !== null && w.progress(percentDone(progress)),
   ]);
@@ -59,10 +65,12 @@ function targetCell({ target, progress, isReached }: IndicatorProgress, lang: La
 interface Props {
   readonly visit: Visit;
   readonly progress: TerritoryProgress;
+  /** The day that the page is about; today unless said. */
+  readonly day?: string;
 }
 
 /** Each indicator's baseline, latest value and target. Nothing where none is known. */
-export function ProgressTable({ visit, progress }: Props): VNode | null {
+export function ProgressTable({ visit, progress, day = civilDay(visit.ctx.now()) }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(progressWords, lang);
   const { source, url, readOn } = progress;
@@ -86,7 +94,7 @@ export function ProgressTable({ visit, progress }: Props): VNode | null {
                 : levelCell(one, one.present, lang),
           },
           { head: w.change, cell: (one) => changeCell(one, lang) },
-          rows.some((one) => one.target) && { head: w.target, cell: (one) => targetCell(one, lang) },
+          rows.some((one) => one.target) && { head: w.target, cell: (one) => targetCell(one, lang, day) },
         ]}
       />
       {restated.length > 0 && <p class="muted">{restated.map((reason) => w[reason]).join(' ')}</p>}

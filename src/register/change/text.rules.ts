@@ -75,7 +75,8 @@ export function newlyListedText(change: number | undefined, lang: Lang): string 
 }
 
 /** Follows a target. Empty where the figures do not say. */
-export function verdictText({ isReached }: Verdict, lang: Lang): string {
+export function verdictText({ isReached }: Verdict, lang: Lang, hasTimeLeft = false): string {
   if (isReached === null) return '';
+  if (!isReached && hasTimeLeft) return { fr: 'en cours', en: 'in progress' }[lang];
   return (isReached ? { fr: 'atteinte', en: 'reached' } : { fr: 'non atteinte', en: 'not reached' })[lang];
 }

@@ -1,4 +1,6 @@
 // The one rule for progress to a target: the audit, the follow-up and the results all use it.
+import { lastDay } from '#kit/dates/calendar.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
 
 interface Value {
   readonly value: number | null;
@@ -33,4 +35,9 @@ export function verdictOn(
     isReached: present?.isFloor && isReached !== isMinimum ? null : isReached,
     progress: hasRate ? (last - first) / (target - first) || 0 : null,
   };
+}
+
+/** Whether a target can still be met on this day. A month or a year runs to its last day. */
+export function hasTimeLeft(due: PartialDate | null | undefined, day: string): boolean {
+  return due ? day <= lastDay(due) : false;
 }

@@ -69,6 +69,8 @@ export interface Figure {
   readonly isOnlyInFiles?: boolean;
   /** For a target. */
   readonly verdict?: Verdict;
+  /** For a target whose date has not passed. */
+  readonly hasTimeLeft?: boolean;
 }
 
 /** An axis of the programme, or one subject of a territory's page. Its first figure leads. */

@@ -1,7 +1,7 @@
 // What the other modules measured, as figures.
 import type { PublicCommitment } from '#label/public.ts';
 import type { IndicatorProgress, Total } from '#network/public.ts';
-import type { ChangePart, Level, Split } from '#register/public.ts';
+import { type ChangePart, hasTimeLeft, type Level, type Split } from '#register/public.ts';
 import { type Figure, type FigureKey, knownFigure } from './figure.rules.ts';
 
 export function levelFigure(key: FigureKey, level: Level | null | undefined, href: string): Figure {
@@ -24,6 +24,7 @@ export function indicatorFigures(
   name: 'jobs' | 'companies',
   indicator: IndicatorProgress | undefined,
   href: string,
+  day: string,
 ): Figure[] {
   const { baseline, present, target, state, isReached = null, progress = null } = indicator ?? {};
   return [
@@ -39,6 +40,7 @@ export function indicatorFigures(
       date: target?.due ?? null,
       href,
       verdict: { isReached, progress },
+      hasTimeLeft: hasTimeLeft(target?.due, day),
     },
   ];
 }

@@ -50,7 +50,7 @@ function declaredText({ key, value, declared = null }: Figure, lang: Lang): stri
 /** Its years, its coverage, and whether a target is reached. */
 export function coverageText(figure: Figure, lang: Lang): string {
   const { years, verdict } = figure;
-  const reached = verdict && verdictText(verdict, lang);
+  const reached = verdict && verdictText(verdict, lang, figure.hasTimeLeft);
   return [
     years,
     figure.isRestated && w.restated[lang],

@@ -66,7 +66,8 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const levels = [baseline, present].flatMap((one) => (one ? valueText(one, lang) : []));
   const added = knownFigure(figures, 'jobsListed');
   // On one line, so that "not reached" is not read as "reached".
-  const verdict = target?.verdict && verdictText(target.verdict, lang).replaceAll(' ', '\u00a0');
+  const verdict =
+    target?.verdict && verdictText(target.verdict, lang, target.hasTimeLeft).replaceAll(' ', '\u00a0');
   const notes = [
     yearsBetween(baseline?.years, present?.years),
     declared && resultWords.declared[lang],

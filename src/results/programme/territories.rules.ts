@@ -67,12 +67,12 @@ function labelRow(
   const href = inPeriod(path, period);
   const status = labelStatus(label);
   const measured = [
-    ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
+    ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`, period.day),
     ...splitFigures(
       progress?.jobs.split,
       (part) => `${inPeriod(path, period, { part: part ?? 'all' })}#ecarts`,
     ),
-    ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
+    ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`, period.day),
   ];
   return {
     key: slug,

@@ -81,12 +81,12 @@ export function labelResults(records: LabelRecords): LabelResults {
       (a, b) => Number(isPledgeOfMeans(b)) - Number(isPledgeOfMeans(a)),
     ),
     figures: fictitiousIf(records.isFictitious, [
-      ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
+      ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`, period.day),
       ...splitFigures(
         progress?.jobs.split,
         (part) => `${inPeriod(path, period, { part: part ?? 'all' })}#ecarts`,
       ),
-      ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
+      ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`, period.day),
       keptFigure(records.commitments, `${href}#engagements`),
       ...unkeptFigures(records.commitments, `${href}#engagements`),
       championsFigure(progress?.champions, progress?.url ?? null, period.day),

@@ -70,7 +70,7 @@ function Indicators({ visit, results }: Props): VNode | null {
   return (
     <section aria-labelledby="indicateurs">
       <h2 id="indicateurs">{territoryWords.indicators[visit.lang]}</h2>
-      <ProgressTable visit={visit} progress={results.progress} />
+      <ProgressTable visit={visit} progress={results.progress} day={results.period.day} />
     </section>
   );
 }
