@@ -32,7 +32,9 @@ export function siteUrlOn(host: string, port: number): string {
 }
 
 /** By path, what answers a command's text with JSON. */
-export type Handlers = Readonly<Record<'/' | '/token' | '/network', (text: string) => Promise<unknown>>>;
+export type Handlers = Readonly<
+  Record<'/' | '/en' | '/token' | '/network', (text: string) => Promise<unknown>>
+>;
 
 /** Listens for commands and writes the control file. Answers how to stop. */
 export async function startControl(
@@ -51,7 +53,7 @@ export async function startControl(
     }
     if (request.url === '/snapshot') return void lendSnapshot(folder, source, response);
     text(request)
-      .then(handlers[request.url === '/token' || request.url === '/network' ? request.url : '/'])
+      .then(handlers[(['/en', '/token', '/network'] as const).find((path) => path === request.url) ?? '/'])
       .then((answer) => response.end(JSON.stringify(answer)))
       .catch((error: unknown) => answerFailure(response, error));
   });

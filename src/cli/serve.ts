@@ -169,6 +169,7 @@ function commandHandlers(ctx: Ctx, parts: AppParts): Handlers {
   const { publicUrl } = parts;
   return {
     '/': (email) => issuePersonalLinks(ctx, email, publicUrl),
+    '/en': (email) => issuePersonalLinks(ctx, email, publicUrl, 'en'),
     '/token': (order) => runTokenOrder(ctx, JSON.parse(order) as TokenOrder),
     '/network': (order) => runNetworkOrder(ctx, parts, JSON.parse(order) as NetworkOrder),
   };

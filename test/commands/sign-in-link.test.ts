@@ -57,6 +57,13 @@ test('a public example has no demo, and its operator prints links whether it run
         const used = await fetch(app.url + new URL(printed).pathname, { method: 'POST', redirect: 'manual' });
         assert.equal(used.status, status);
       }
+    const { pathname } = new URL((await signInLink(email, '--lang', 'en')).out);
+    assert.match(pathname, /^\/connexion\/[\w-]{43}$/);
+    const locationOf = async (path: string, init: RequestInit): Promise<string | null> =>
+      (await fetch(app.url + path, { ...init, redirect: 'manual' })).headers.get('location');
+    assert.equal(await locationOf(pathname, {}), null, 'a program is not redirected');
+    assert.equal(await locationOf(pathname, { headers: { 'sec-fetch-site': 'none' } }), `/en${pathname}`);
+    assert.equal(await locationOf(`/en${pathname}`, { method: 'POST' }), '/en/mon-espace');
     assert.equal((await signInLink('nobody@example.org')).code, 1);
     const { commandPort } = JSON.parse(readFileSync(join(dataFolder, 'control.json'), 'utf8')) as {
       commandPort: number;

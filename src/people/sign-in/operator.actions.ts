@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { type JournalEvent, record } from '#journal/record.ts';
+import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -105,7 +106,12 @@ export interface PersonalLinks {
 }
 
 /** The links of an address, for the server's operator to pass on. No route may call this: it signs in as anybody. */
-export async function issuePersonalLinks(ctx: Ctx, email: string, publicUrl: string): Promise<PersonalLinks> {
+export async function issuePersonalLinks(
+  ctx: Ctx,
+  email: string,
+  publicUrl: string,
+  lang: Lang = 'fr',
+): Promise<PersonalLinks> {
   const at = ctx.now();
   const events: JournalEvent[] = [];
   const done = await record<PersonalLinks, never>(
@@ -124,7 +130,13 @@ export async function issuePersonalLinks(ctx: Ctx, email: string, publicUrl: str
       if (!person) return ok({ link: null, undelivered });
       const link = newLink(signInLinkKind, at, { hours: longLinkHours });
       await storeLinks(tx, [
-        { link, person_id: person.id, return_path: '/mon-espace', printed: true, created_at: at },
+        {
+          link,
+          person_id: person.id,
+          return_path: addressIn(lang, '/mon-espace'),
+          printed: true,
+          created_at: at,
+        },
       ]);
       events.push({ event: 'sign_in_link.printed', subject: `people/person/${person.id}` });
       return ok({ link: `${publicUrl}/connexion/${link.secret}`, undelivered });

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -154,10 +154,20 @@ export const showLinkSent: Screen = async (visit) => {
 // The address itself is a secret for a quarter of an hour.
 const headers = { 'cache-control': 'no-store' };
 
+/** The return path of a link that was printed in English. Its address has no `/en`, because programs parse it. */
+const englishWorkspace = addressIn('en', '/mon-espace');
+
+/** False for a program, and for the page's own link to the other language. */
+function isOpenedFromOutside({ request }: Visit): boolean {
+  return (request.headers.get('sec-fetch-site') ?? 'same-origin') !== 'same-origin';
+}
+
 /** GET /connexion/:token: a button, and nothing consumed, because mail scanners open every link. */
 export const showUseLink: Screen = async (visit) => {
   const link = await findLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo);
   if (!link) return drawRefused(visit, 'LINK_UNKNOWN');
+  if (link.returnPath === englishWorkspace && visit.lang === 'fr' && isOpenedFromOutside(visit))
+    return redirect(visit, addressIn('en', visit.path), headers);
   if (link.state === 'used') return drawRefused(visit, 'LINK_USED');
   if (link.state === 'expired') return drawRefused(visit, 'LINK_EXPIRED');
   const w = inLang(signInWords, visit.lang);
@@ -212,7 +222,8 @@ export const postUseLink: Screen = async (visit) => {
     await asksToStay(visit),
   );
   if (!used.ok) return drawRefused(visit, used.refusals[0] ?? 'LINK_UNKNOWN');
-  const { sessionToken, returnPath, extended } = used.value;
+  const { sessionToken, extended } = used.value;
+  const returnPath = used.value.returnPath === englishWorkspace ? '/mon-espace' : used.value.returnPath;
   const cookie = openingCookie(sessionToken, visit.site.publicUrl, extended ? extendedHours : undefined);
   // A link from the server's operator does not know which form was interrupted.
   const resumed = returnPath === '/mon-espace' ? localPath(keptForm(visit)?.back ?? '') : null;
