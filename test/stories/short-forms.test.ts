@@ -26,7 +26,7 @@ for (const [path, answers] of Object.entries(forms))
     const damaged = new File([png.subarray(0, 60)], 'salle.png');
     for (const [photo, faulty] of [
       [{ files }, 'altFr'],
-      [{ altFr: 'La salle' }, 'files'],
+      [{ altFr: 'La salle', 'files-kept': false }, 'files'],
       [{ files: damaged }, 'files'],
     ] as const) {
       page = await lead.send(page.form(formWords.publish), { ...answers('Forum'), ...photo });
