@@ -40,7 +40,7 @@ export const benchLedgerHistories = benchOn('PostgreSQL', async ({ ctx }) => {
   await Promise.all([play(), play(), play(), play()]);
   await assertIntact(ctx);
   const taken = outcomes.filter((one) => one in moves).length;
-  return `${count} random histories from seed ${first}: ${taken} postings taken and ${outcomes.length - taken} refused as the model says, journal and books intact`;
+  return `${count} random histories from seed ${first}: ${outcomes.length} operations, of which ${taken} accepted postings, all answered as the model says, journal and books intact`;
 });
 
 /** One envelope, filled through the ledger's trigger, without the journal, which a balance does not read. */

@@ -72,14 +72,13 @@ export class Model {
     return this.affords(one) && this.follows(one) && list.every(({ day }) => holdsOn(day));
   }
 
-  /** It comes after the award's commitments and amendments, stays within what was asked, and its entries make the difference. */
+  /** It comes after the award's commitments and amendments, and its entries make the difference. It may exceed what was asked. */
   acceptsAmendment({ awardId, day, amounts }: Amendment, entries: readonly Posting[]): boolean {
     const list = [...this.list, ...entries];
     const earlier = [...this.amendments, ...this.list.filter((one) => one.kind.endsWith('commitment'))];
     const total = [...amounts.values()].reduce((sum, cents) => sum + cents);
     return (
       total > 0n &&
-      total <= 200n &&
       earlier.every((one) => one.awardId !== awardId || one.day <= day) &&
       [...amounts].every(([id, cents]) => figures(list, id).committed === cents) &&
       entries.every(
