@@ -16,7 +16,7 @@ export const needItems: CompanySource = async ({ ctx, lang, company }) => {
         section: 'todo',
         title: needWords.endsSoon[lang](needNames[kind][lang]),
         due: endsOn,
-        path: companyPath(company, needsTab),
+        path: `${companyPath(company, needsTab)}#f-${kind}`,
         action: needWords.review[lang],
       }),
     );

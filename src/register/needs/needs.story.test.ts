@@ -10,6 +10,7 @@ import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import { rowsOf } from '../../../test/harness/table-steps.ts';
+import { openTasks } from '../../../test/harness/task-pages.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
@@ -144,6 +145,7 @@ onPeople(
     const [link = ''] = await links();
     assert.deepEqual(await links(), [link]);
     (await manager.get('/mon-entreprise')).shows(w.endsSoon.fr(needNames.investors.fr));
+    await openTasks(manager, await manager.get('/mon-entreprise'));
 
     const reader = world.visitor();
     const asked = await reader.get(link);
