@@ -4,7 +4,13 @@ import { mainOrganisation } from '#people/public.ts';
 import { sectionsOf } from '#site/core/menu.rules.ts';
 import { entriesOf, kindsOf, visitor as readerOf } from '#site/search/entries.queries.ts';
 import { previewSubject } from '#site/sharing/queries.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
+import { usualAddress } from '../../test/harness/addresses.ts';
+import { apiAs } from '../../test/harness/api-client.ts';
+import { checkColumns, confirmImport, sendOwnFile } from '../../test/harness/import-steps.ts';
+import { reading } from '../../test/harness/leak-reading.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
+import { addProspect, prospect } from '../../test/harness/prospect.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { story } from '../../test/harness/world.ts';
 import { testAmongStories } from '../../test/plan.ts';
@@ -17,6 +23,11 @@ async function isIndexed(visitor: Visitor, path: string): Promise<boolean> {
   return page.root.querySelector('meta[name=robots]') === null;
 }
 
+function datesIn(sitemap: string): Map<string, string> {
+  const dated = sitemap.matchAll(/<loc>http:\/\/[^/]+([^<]+)<\/loc>\s*<lastmod>(\d{4}-\d\d-\d\d)</g);
+  return new Map([...dated].map(([, path = '', day = '']) => [path, day]));
+}
+
 story(
   'each kind of page is in the search, the previews and, unless it is a rehearsal, the sitemap',
   async (world) => {
@@ -25,10 +36,27 @@ story(
     assert.ok(territory);
     const ctx = { ...world.ctx, territory };
     const sitemap = (await visitor.get('/sitemap.xml')).body;
-    assert.match(sitemap, /\/acteurs\/minalogic<\/loc>\s*<lastmod>\d{4}-\d\d-\d\d</);
+    const dates = datesIn(sitemap);
+    for (const path of [
+      '/acteurs/minalogic',
+      '/acteurs',
+      '/actualites',
+      '/chiffres',
+      '/conseil/deliberations',
+    ])
+      assert.ok(dates.has(path), path);
     const tried: string[] = [];
+    const unchecked: string[] = [];
     for (const kind of kindsOf(publicPages)) {
       const entries = await entriesOf(kind, readerOf(ctx));
+      // A rehearsal is not in the sitemap, but shows whether its kind gives dates.
+      const changes = [...entries, ...((await kind.changes?.(ctx)) ?? [])];
+      for (const { path, flag } of entries) {
+        const isDated =
+          flag === 'rehearsal' ? changes.some((one) => one.path === path && one.changedAt) : dates.has(path);
+        assert.equal(isDated, !kind.undatedBecause, `lastmod of ${path}`);
+      }
+      if (entries.length === 0 && !kind.changes && !kind.undatedBecause) unchecked.push(...kind.routes);
       for (const { path, title, flag } of new Map(entries.map((one) => [one.flag, one])).values()) {
         const results = await visitor.get(
           `/recherche?${new URLSearchParams({ q: title.fr, type: kind.foundAs })}`,
@@ -40,6 +68,8 @@ story(
         tried.push(path);
       }
     }
+    // The example has no page of these kinds, whose entries have a `changedAt`.
+    assert.deepEqual(unchecked, ['/vues/:slug', '/agenda/:id', '/rapports-annuels/:year', '/pages/:slug']);
     for (const route of ['/international/missions/:slug', '/acteurs', '/candidatures/:slug'])
       assert.ok(
         tried.some((path) => matchesRoute(route, path)),
@@ -79,6 +109,55 @@ story(
       assert.ok(!(await isIndexed(visitor, path)), path);
   },
 );
+
+story(
+  'a date in the sitemap moves with a public change, and not with the clock or a private one',
+  async (world) => {
+    const readDates = async (): Promise<Map<string, string>> =>
+      datesIn((await world.visitor().get('/sitemap.xml')).body);
+    const before = await readDates();
+    world.at('2026-11-25T10:00:00Z');
+    const lead = await world.enter('mandate/territory-lead');
+    await addProspect(world, lead);
+    assert.deepEqual(await readDates(), before);
+    await saveForm(lead, `/acteurs/${prospect.slug}/modifier`, { visibility: 'public' });
+    const after = await readDates();
+    for (const path of ['/acteurs', '/acteurs?commune=38006'])
+      assert.equal(after.get(path), '2026-11-25', path);
+    assert.equal(after.get('/acteurs?commune=38185'), before.get('/acteurs?commune=38185'));
+  },
+);
+
+story('only the team reads the name of an imported file', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const sent = await sendOwnFile(lead, 'Nom;Commune;Effectif 2025\nOrvalys;Grenoble;12\n', 'startups.csv');
+  await confirmImport(lead, await checkColumns(lead, sent));
+  // The example's links, figures and champions then cite a file too.
+  await sqlOn(world, "update register.source set title = 'startups.csv', url = null, licence = 'CC0'");
+  const read = await reading(world, []);
+  const files = ['/acteurs.csv', '/acteurs/faits-entreprises.csv'];
+  const records = ['/actors/orvalys', '/facts'];
+  const own = [
+    ...files,
+    ...records.map((path) => `/api/v1${path}`),
+    '/acteurs/orvalys',
+    '/acteurs/orvalys.json',
+    '/acteurs/chiffres.json?faits=oui',
+  ];
+  const everyPath = routes
+    .filter(({ method, gate, path }) => method === 'GET' && gate.kind === 'public' && path !== '/en-direct')
+    .flatMap(({ path }) => usualAddress(path) ?? []);
+  const naming: string[] = [];
+  for (const path of new Set([...own, ...everyPath])) {
+    const { said } = await read.ask('nobody', path);
+    if (own.includes(path)) assert.match(said, /^200.*Liste d/s, path);
+    if (/startups[.-]csv/.test(said)) naming.push(path);
+  }
+  assert.deepEqual(naming, []);
+  for (const path of files) assert.match((await lead.get(path)).body, /startups\.csv/, path);
+  const api = await apiAs(world, 'territory-lead', 'read');
+  for (const path of records) assert.match(JSON.stringify((await api.get(path)).body), /startups\.csv/, path);
+});
 
 story('public pages do not name a source after its file', async (world) => {
   await sqlOn(world, "update register.source set title = 'startups.csv', url = null");

@@ -48,6 +48,7 @@ export { targetText } from './core/target.rules.ts';
 export {
   corrected,
   correctedContent,
+  correctionDates,
   correctionsOn,
   isWithdrawn,
   withdrawalsOf,

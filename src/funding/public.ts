@@ -37,3 +37,4 @@ export { type PublicAward, publicAmounts, publicAward } from './model/public-awa
 export { type MeasureName, measureNames, measures, measuresOf } from './model/results.rules.ts';
 export { manages, withAnyMandate } from './model/rights.rules.ts';
 export { CompanyList, type FundedStartup, startupsOf } from './model/startups.rules.ts';
+export { awardChanges } from './overview/page-dates.queries.ts';

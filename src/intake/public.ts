@@ -1,4 +1,5 @@
 export type { CallKindPages, CallLink, CallStarts, CallUnderWay, ManagedCalls } from './calls/kind.rules.ts';
+export { lastChangeOf } from './calls/last-change.rules.ts';
 export { listOpenCalls, listPublishedCalls } from './calls/queries.ts';
 export {
   allCallsPath,

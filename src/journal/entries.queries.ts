@@ -99,3 +99,14 @@ export async function lastWritten(
     join journal.entry on subject = ${kind}::text || '/' || key group by key`.execute(db);
   return new Map(rows.map(({ key, at }) => [key, at]));
 }
+
+/** SQL: when one of these events last happened to the subject `<kind>/<id>`. For subjects that also have private events. */
+export function lastEventAt(
+  kind: string,
+  idColumn: string,
+  events: readonly string[],
+): RawBuilder<Date | null> {
+  return sql`(select max(logged.at) from journal.entry as logged
+    where logged.subject = ${kind}::text || '/' || ${sql.ref(idColumn)} and logged.event = any(${events}::text[])
+      and logged.data -> 'veil' is null)`;
+}

@@ -30,6 +30,7 @@ export {
   eventRows,
   isClosedDebate,
   type JournalRow,
+  lastEventAt,
   lastWritten,
   listEntries,
   recentEntries,

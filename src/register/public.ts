@@ -101,6 +101,7 @@ export { placeText } from './core/country.rules.ts';
 export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
+export { publicSource, sourceName } from './core/source-name.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -296,7 +297,6 @@ export { rootOf } from './search-index/word-forms.rules.ts';
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
-export { sourceName } from './sources/name.rules.ts';
 export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
 export { openSurveysOf } from './survey/company.queries.ts';
 export { readCampaigns } from './survey/queries.ts';

@@ -9,6 +9,7 @@ async function cohorts({ ctx }: SearchReader): Promise<Entry[]> {
     title: cohort.title,
     text: 'champions',
     date: cohort.asOf,
+    listedOn: ['/champions'],
     changedAt: cohort.publishedAt,
   }));
 }

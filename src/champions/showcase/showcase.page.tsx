@@ -19,6 +19,7 @@ import {
   namedCompanies,
   type Purchase,
   publicPurchases,
+  publicSource,
 } from '#register/public.ts';
 import { CallOrigin, ChangesSection } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
@@ -391,7 +392,7 @@ export const downloadShowcaseCsv: Screen = async (visit) => {
       ...[
         one.country,
         String(one.disputed),
-        one.source.title,
+        publicSource(one.source).title,
         one.source.publisher,
         one.source.url,
         one.readOn,

@@ -6,12 +6,15 @@ import {
   type SearchReader,
 } from '#kit/context/public-pages.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
+import { mainOrganisation } from '#people/public.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
+import { deliberationChanges } from './page-dates.queries.ts';
 import { deliberationTitles } from './titles.queries.ts';
 
 async function deliberations({ ctx, viewer }: SearchReader): Promise<Entry[]> {
   const inside = eachMandate(viewer).flatMap((one) => insideReader(one) ?? []);
   const readers = new Map(inside.map((one) => [one.organisationId, one]));
+  const main = await mainOrganisation(ctx, 'council');
   const entries = new Map<string, Entry>();
   for (const reader of readers.size > 0 ? readers.values() : [null])
     for (const one of await deliberationTitles(ctx, reader))
@@ -21,6 +24,7 @@ async function deliberations({ ctx, viewer }: SearchReader): Promise<Entry[]> {
         detail: inBoth(() => [one.assemblyName, one.number].filter(Boolean).join(' · ')),
         text: one.object,
         date: one.date,
+        listedOn: one.organisationId === main?.id ? ['/conseil/deliberations'] : [],
         ...(one.openTo === 'everybody' && { area: 'council' }),
         flag: one.openTo === 'members' ? 'restricted' : rehearsalFlag(one.standing),
       });
@@ -35,6 +39,7 @@ export const deliberationPages: PublicPages = {
       isReadEachTime: true,
       hasRehearsals: true,
       entries: deliberations,
+      changes: deliberationChanges,
     },
   ],
   fixed: [

@@ -11,6 +11,7 @@ export interface DeliberationTitle extends Pick<Deliberation, 'slug' | 'standing
   readonly title: Said;
   readonly number: string | null;
   readonly assemblyName: string;
+  readonly organisationId: string;
   readonly openTo: OpenTo;
 }
 
@@ -32,7 +33,16 @@ export async function deliberationTitles(
   return versions.flatMap(({ deliberation_id, title_fr: fr, title_en: en, object, decided_on: date }) => {
     const head = heads.get(deliberation_id);
     if (!head) return [];
-    const { slug, standing, number, assembly_name: assemblyName, open_to: openTo } = head;
-    return [{ slug, standing, number, assemblyName, openTo, title: { fr, en }, object, date }];
+    const {
+      slug,
+      standing,
+      number,
+      assembly_name: assemblyName,
+      open_to: openTo,
+      organisation_id: organisationId,
+    } = head;
+    return [
+      { slug, standing, number, assemblyName, organisationId, openTo, title: { fr, en }, object, date },
+    ];
   });
 }

@@ -6,10 +6,12 @@ import {
   type SearchReader,
 } from '#kit/context/public-pages.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { listOrganisations } from '#people/public.ts';
+import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import { listSittings } from './list.queries.ts';
+import { sittingChanges } from './page-dates.queries.ts';
 
 async function sittings({ ctx }: SearchReader): Promise<Entry[]> {
+  const main = await mainOrganisation(ctx, 'council');
   const councils = (await listOrganisations(ctx)).filter((one) => one.kind === 'council');
   const lists = await Promise.all(
     councils.map((one) => listSittings({ db: ctx.db, council: { ...one, main: false } }, null)),
@@ -20,12 +22,21 @@ async function sittings({ ctx }: SearchReader): Promise<Entry[]> {
     title: sitting.title,
     detail: inBoth(() => sitting.assembly.name),
     date: sitting.plannedAt && civilDay(sitting.plannedAt),
+    listedOn: sitting.assembly.organisationId === main?.id ? ['/conseil/seances'] : [],
     flag: rehearsalFlag(sitting.standing),
   }));
 }
 
 export const sittingPages: PublicPages = {
-  kinds: [{ routes: ['/conseil/seances/:slug'], foundAs: 'pages', hasRehearsals: true, entries: sittings }],
+  kinds: [
+    {
+      routes: ['/conseil/seances/:slug'],
+      foundAs: 'pages',
+      hasRehearsals: true,
+      entries: sittings,
+      changes: sittingChanges,
+    },
+  ],
   fixed: [
     {
       path: '/conseil/seances',

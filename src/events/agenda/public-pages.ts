@@ -10,6 +10,7 @@ async function events({ ctx }: SearchReader): Promise<Entry[]> {
     detail: inBoth((lang) => [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
     text: event.description,
     isCurrent: event.state === 'published' && !isOver(event, ctx.now()),
+    listedOn: ['/agenda'],
     changedAt: event.updatedAt,
     flag: event.state === 'cancelled' ? 'cancelled' : null,
   }));

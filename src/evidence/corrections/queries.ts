@@ -59,6 +59,11 @@ export function correctionsOn(ctx: Reader, path: string): Promise<Correction[]> 
   return read(ctx, 'correction', sql`listed_on = ${path}`);
 }
 
+/** SQL: the path and the date of each correction that is listed on a page whose path starts with this. */
+export function correctionDates(prefix: string): RawBuilder<unknown> {
+  return sql`select listed_on, at from evidence.correction where starts_with(listed_on, ${prefix})`;
+}
+
 /** The withdrawals in force, for records whose own page is gone. */
 export function withdrawalsOf(ctx: Reader, ...kinds: readonly string[]): Promise<Correction[]> {
   return read(ctx, 'latest_correction', sql`kind = any(${kinds}::text[]) and action = 'withdrawn'`);

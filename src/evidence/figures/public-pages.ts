@@ -1,4 +1,5 @@
 import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
+import { indicatorChanges } from './page-dates.queries.ts';
 import { listIndicators } from './queries.ts';
 
 async function indicators({ ctx }: SearchReader): Promise<Entry[]> {
@@ -7,11 +8,20 @@ async function indicators({ ctx }: SearchReader): Promise<Entry[]> {
     path: `/chiffres/${slug}`,
     title: { fr: name, en: english.get(id)?.name ?? name },
     detail: { fr: definition, en: english.get(id)?.definition ?? definition },
+    listedOn: ['/chiffres'],
   }));
 }
 
 export const figurePages: PublicPages = {
-  kinds: [{ routes: ['/chiffres/:slug'], foundAs: 'pages', isBySite: true, entries: indicators }],
+  kinds: [
+    {
+      routes: ['/chiffres/:slug'],
+      foundAs: 'pages',
+      isBySite: true,
+      entries: indicators,
+      changes: indicatorChanges,
+    },
+  ],
   fixed: [{ path: '/sources', section: '/chiffres', title: { fr: 'Sources', en: 'Sources' } }],
   details: ['/engagements', '/engagements/:id'],
 };

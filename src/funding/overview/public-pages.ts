@@ -10,6 +10,7 @@ import { ownApplications, readAwards } from '../applications/queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward, presentName } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
+import { awardChanges, envelopeChanges } from './page-dates.queries.ts';
 
 async function awards(reader: SearchReader): Promise<Entry[]> {
   const own = reader.viewer.personId === null ? [] : await ownApplications(reader);
@@ -35,6 +36,7 @@ async function envelopes({ ctx }: SearchReader): Promise<Entry[]> {
     path: `/financements/enveloppes/${one.slug}`,
     title: one.name,
     detail: inBoth(() => one.funder.name),
+    listedOn: ['/financements'],
     flag: rehearsalFlag(one.standing),
   }));
 }
@@ -47,8 +49,15 @@ export const fundingPages: PublicPages = {
       isReadEachTime: true,
       hasRehearsals: true,
       entries: awards,
+      changes: awardChanges,
     },
-    { routes: ['/financements/enveloppes/:slug'], foundAs: 'pages', hasRehearsals: true, entries: envelopes },
+    {
+      routes: ['/financements/enveloppes/:slug'],
+      foundAs: 'pages',
+      hasRehearsals: true,
+      entries: envelopes,
+      changes: envelopeChanges,
+    },
   ],
   fixed: [
     {

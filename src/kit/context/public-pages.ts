@@ -37,8 +37,10 @@ export interface Entry extends InArea {
   /** Its first line that matches is shown, when the detail does not match. */
   readonly body?: Said;
   readonly date?: PartialDate | null;
-  /** The sitemap's `lastmod`, where it is known. */
+  /** The sitemap's `lastmod`: its last change that a visitor can see. */
   readonly changedAt?: Date | null | undefined;
+  /** The pages of its site that list it. Each takes the latest date of what it lists. */
+  readonly listedOn?: readonly string[];
   /** The hash of a stored image, for its preview. */
   readonly picture?: string | undefined;
   readonly flag?: 'restricted' | 'rehearsal' | 'closed' | 'cancelled' | null;
@@ -60,6 +62,10 @@ export interface PageKind {
   /** A rehearsal's page, and those below it, are not indexed. */
   readonly hasRehearsals?: true;
   entries(reader: SearchReader): Promise<readonly Entry[]>;
+  /** Dates that need a query of their own, which only the sitemap runs. A path takes its latest; one that is not listed is ignored. */
+  changes?(ctx: Ctx): Promise<readonly PageAddress[]>;
+  /** Why its pages have no `lastmod`. */
+  readonly undatedBecause?: string;
 }
 
 export type PageAddress = Pick<Entry, 'path' | 'territoryId' | 'changedAt'>;

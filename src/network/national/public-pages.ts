@@ -1,7 +1,14 @@
-import { fundsAccelerator, readAwards, sirenOf } from '#funding/public.ts';
-import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
+import { applicationPath, awardChanges, fundsAccelerator, readAwards, sirenOf } from '#funding/public.ts';
+import { callOrigin, isOnThisSite, lastChangeOf, listPublishedCalls, phaseNames } from '#intake/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
-import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import {
+  type Entry,
+  inBoth,
+  type PageAddress,
+  type PublicPages,
+  type SearchReader,
+} from '#kit/context/public-pages.ts';
 import { acceleratorPath } from '../awards/published.rules.ts';
 import { callListings } from './calls.queries.ts';
 
@@ -18,17 +25,31 @@ async function calls({ ctx }: SearchReader): Promise<Entry[]> {
       text: [call.text, call.keywords].map((one) => (one ? `${one.fr}\n${one.en}` : '')).join('\n'),
       date: call.opensOn,
       territoryId: call.territoryId,
-      changedAt: call.updatedAt ?? call.publishedAt,
+      changedAt: call.publishedAt ? lastChangeOf(call, ctx.now()) : call.updatedAt,
+      listedOn: ['/appels'],
       isCurrent: call.phase === 'open',
       flag: call.isRehearsal ? 'rehearsal' : null,
     }));
 }
 
+async function acceleratorAwards(ctx: Ctx): ReturnType<typeof readAwards> {
+  if (!hasArea(ctx, 'funding')) return [];
+  return (await readAwards(ctx, (call) => call.envelope.standing === 'real')).filter(fundsAccelerator);
+}
+
+/** An accelerator's page takes the dates of the awards that it lists. */
+async function acceleratorChanges(ctx: Ctx): Promise<PageAddress[]> {
+  const dates = new Map((await awardChanges(ctx)).map((one) => [one.path, one.changedAt]));
+  return (await acceleratorAwards(ctx)).flatMap((award) => {
+    const siren = sirenOf(award);
+    return siren ? { path: acceleratorPath(siren), changedAt: dates.get(applicationPath(award.id)) } : [];
+  });
+}
+
 /** Those with a real award, each under the name of its last one. */
 async function accelerators({ ctx }: SearchReader): Promise<Entry[]> {
-  if (!hasArea(ctx, 'funding')) return [];
-  const awards = await readAwards(ctx, (call) => call.envelope.standing === 'real');
-  const names = new Map(awards.filter(fundsAccelerator).map((one) => [sirenOf(one), one.beneficiary]));
+  const awards = await acceleratorAwards(ctx);
+  const names = new Map(awards.map((one) => [sirenOf(one), one.beneficiary]));
   return [...names].flatMap(([siren, name]) =>
     siren
       ? {
@@ -50,7 +71,7 @@ export const networkPages: PublicPages = {
       hasRehearsals: true,
       entries: calls,
     },
-    { routes: ['/reseau'], foundAs: 'pages', entries: accelerators },
+    { routes: ['/reseau'], foundAs: 'pages', entries: accelerators, changes: acceleratorChanges },
   ],
   fixed: [
     { path: '/appels', section: '/programme', title: { fr: 'Appels', en: 'Calls' } },

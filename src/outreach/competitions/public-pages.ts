@@ -12,6 +12,7 @@ async function competitions({ ctx }: SearchReader): Promise<Entry[]> {
   return all.map(({ slug, name, standing }) => ({
     path: `/international/concours/${slug}`,
     title: name,
+    listedOn: ['/international'],
     changedAt: changes.get(slug),
     flag: rehearsalFlag(standing),
   }));

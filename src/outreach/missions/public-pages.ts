@@ -25,6 +25,7 @@ async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
     text: 'mission délégation salon trade show',
     picture: mission.picture?.sha256,
     isCurrent: mission.endsOn >= today,
+    listedOn: [mission.owner ? '/territoire/missions' : '/international'],
     changedAt: changes.get(mission.slug),
     flag: rehearsalFlag(mission.standing),
   }));

@@ -1,9 +1,9 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation, FactSource, Mark } from '../core/actor.rules.ts';
+import { publicSource, sourceName } from '../core/source-name.rules.ts';
 import { isReleasedDomain } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
-import { sourceName } from '../sources/name.rules.ts';
 import { summaryIn } from './display.rules.ts';
 
 /** An actor as data: codes rather than names, null for what is not known, its sources by their key in `sources`. */
@@ -38,7 +38,7 @@ export function siteJson(site: ActorSite & { readonly source: FactSource; readon
   return { siret, label, commune, role, fromDate, untilDate, source: source.slug, mark };
 }
 
-/** Every source that these rows cite, once, in the order of their keys. */
+/** Every source that these rows cite, once, under its public name, in the order of their keys. */
 export function sourcesOf(
   actors: readonly Actor[],
   relations: readonly { readonly source: FactSource; readonly otherSources?: readonly FactSource[] }[],
@@ -48,7 +48,7 @@ export function sourcesOf(
     ...relations.flatMap((relation) => [relation.source, ...(relation.otherSources ?? [])]),
   ];
   const bySlug = new Map(cited.map((source) => [source.slug, source]));
-  return [...bySlug.values()].sort((a, b) => (a.slug < b.slug ? -1 : 1));
+  return [...bySlug.values()].map(publicSource).sort((a, b) => (a.slug < b.slug ? -1 : 1));
 }
 
 /** What must be said when these rows are reused: the sources whose licence asks for it, as they ask. */

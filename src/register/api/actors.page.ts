@@ -16,6 +16,7 @@ import { nameKey } from '../actors/identity-names.rules.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { publicSource } from '../core/source-name.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
@@ -83,7 +84,13 @@ async function recordsIn(
   const shown = fields.filter((field) => isTeam || field.public);
   return rows
     .filter((row) => isTeam || (!row.archived && row.visibility === 'public'))
-    .map((row) => recordOf(row, shown, publicUrl, needRecords(row, day, isTeam)));
+    .map((row) => recordOf(row, shown, publicUrl, needRecords(row, day, isTeam)))
+    .map((record) => (isTeam ? record : withPublicSources(record)));
+}
+
+function withPublicSources(record: ActorRecord): ActorRecord {
+  const { source, sirenSource } = record;
+  return { ...record, source: publicSource(source), sirenSource: sirenSource && publicSource(sirenSource) };
 }
 
 /** The records of rows of one territory. */

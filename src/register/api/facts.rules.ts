@@ -4,6 +4,7 @@ import type { Field } from '#kit/fields/field.ts';
 import { formName } from '#kit/fields/form.ts';
 import { factFields, fieldsOfType } from '../company-facts/fields.rules.ts';
 import { factAsGiven, type GivenFact, givenFact } from '../company-facts/read-fact.rules.ts';
+import { publicSource } from '../core/source-name.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import {
   type CompanyFact,
@@ -77,7 +78,7 @@ export function factRecordOf(
     counted,
     disputed: report.disputed,
     fromFigures: report.fromFigures,
-    source: report.source,
+    source: isTeam ? report.source : publicSource(report.source),
     mark: report.mark,
     readOn: report.readOn,
   };

@@ -8,6 +8,7 @@ import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { survivorOf } from '../actors/lookup.queries.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
+import { sourceName } from '../core/source-name.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
@@ -15,7 +16,6 @@ import { type ActorFilters, filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
-import { sourceName } from '../sources/name.rules.ts';
 import { type Drawing, type Href, PictureKey, type Sign, type Sketch } from './drawing.component.tsx';
 import { type GraphView, graphView } from './graph.queries.ts';
 import {

@@ -1,6 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
+import { publicSource } from '../core/source-name.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import {
   type Company,
@@ -13,6 +14,9 @@ import {
   reportsOf,
 } from '../figure-data/fact.rules.ts';
 
+/** The team reads an imported file's own name, so that its copy cites the same source when imported again. */
+type FileReader = 'team' | 'public';
+
 interface Row {
   readonly company: Company;
   readonly fact: FactReport;
@@ -23,7 +27,7 @@ interface Column {
   readonly name: string;
   readonly fr: string;
   readonly en: string;
-  readonly cell: (row: Row) => string | null;
+  readonly cell: (row: Row, reader: FileReader) => string | null;
   readonly rule?: Readonly<Record<string, unknown>>;
 }
 
@@ -123,7 +127,13 @@ const columns: readonly Column[] = [
     (r) => r.fact.mark,
     required,
   ),
-  column('source', 'Titre de la source', 'Title of the source', (r) => r.fact.source.title, required),
+  column(
+    'source',
+    'Titre de la source',
+    'Title of the source',
+    ({ fact }, reader) => (reader === 'team' ? fact.source.title : publicSource(fact.source).title),
+    required,
+  ),
   column(
     'source_publisher',
     'Éditeur de la source',
@@ -152,19 +162,22 @@ const columns: readonly Column[] = [
 export const factHeads: readonly string[] = columns.map((one) => one.name);
 
 /** One line a report. */
-export function factLines(companies: readonly Company[]): (string | null)[][] {
+export function factLines(companies: readonly Company[], reader: FileReader): (string | null)[][] {
   const rows = companies.flatMap((company) =>
     Object.values(company.facts)
       .flat()
       .flatMap((one) => reportsOf(one).map(({ report, counted }) => ({ company, fact: report, counted }))),
   );
-  return rows.map((row) => columns.map((one) => one.cell(row)));
+  return rows.map((row) => columns.map((one) => one.cell(row, reader)));
 }
 
 /** The file can be imported again. */
-export function factsCsv(companies: readonly Company[]): AsyncGenerator<string> {
+export function factsCsv(
+  companies: readonly Company[],
+  reader: FileReader = 'public',
+): AsyncGenerator<string> {
   function* lines(): Generator<ReturnType<typeof factLines>> {
-    for (const some of inBatches(companies)) yield factLines(some);
+    for (const some of inBatches(companies)) yield factLines(some, reader);
   }
   return csvChunks(factHeads, lines(), (cells) => cells);
 }

@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { sourceName } from '../core/source-name.rules.ts';
 import { shortBracket } from '../figure-data/bracket.rules.ts';
 import {
   type CompanyFact,
@@ -30,7 +31,6 @@ import {
   totalRaised,
 } from '../figure-data/summary.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
-import { sourceName } from '../sources/name.rules.ts';
 import { totalText, typeText, valueText } from './display.rules.ts';
 import { factWords } from './messages.ts';
 

@@ -256,8 +256,9 @@ const withdrawalForm = declareForm({
 
 export const postFactWithdrawal: Screen = withdrawalForm.postOn(showManagedFacts);
 
-export const showFactsCsv: Screen = async (visit) => {
-  const body = streamOf(factsCsv(await companiesWithPublicFacts(visit.ctx)));
+export const showFactsCsv: Screen = async ({ ctx, viewer }) => {
+  const isTeam = ctx.territory && may(viewer, figurePermissions, 'figure.enter', ctx.territory.id);
+  const body = streamOf(factsCsv(await companiesWithPublicFacts(ctx), isTeam ? 'team' : 'public'));
   return download(body, 'faits-entreprises.csv', 'text/csv; charset=utf-8');
 };
 

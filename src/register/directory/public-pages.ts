@@ -4,6 +4,7 @@ import { countActors } from '../search/filters.queries.ts';
 import { readShortlist } from '../shortlist-links/queries.ts';
 import { bookletPath, companiesIn, shortlistPath } from '../shortlist-links/rules.ts';
 import { facetPages } from './facet-pages.component.ts';
+import { directoryChanges } from './page-dates.queries.ts';
 
 async function sectorsAndTowns({ ctx }: SearchReader): Promise<Entry[]> {
   return ctx.territory ? facetPages(await countActors(ctx, everyActor)) : [];
@@ -18,7 +19,15 @@ export const directoryPages: PublicPages = {
         (await readShortlist(ctx, companiesIn(query))).companies.map((one) => one.slug),
     },
   ],
-  kinds: [{ routes: ['/acteurs'], foundAs: 'pages', isBySite: true, entries: sectorsAndTowns }],
+  kinds: [
+    {
+      routes: ['/acteurs'],
+      foundAs: 'pages',
+      isBySite: true,
+      entries: sectorsAndTowns,
+      changes: directoryChanges,
+    },
+  ],
   fixed: [
     { path: '/acteurs/carte', section: '/acteurs', title: { fr: 'Carte', en: 'Map' } },
     { path: '/acteurs/paysage', section: '/acteurs', title: { fr: 'Paysage', en: 'Landscape' } },

@@ -38,7 +38,7 @@ import { exportedIntroductions } from '../introductions/list.page.tsx';
 import { actorLogos } from '../logos/queries.ts';
 import { listOf as memberList } from '../memberships/list.page.tsx';
 import { readMemberships } from '../memberships/queries.ts';
-import { relationFileColumns } from '../model/export-columns.rules.ts';
+import { relationFileColumns, teamCells } from '../model/export-columns.rules.ts';
 import { relationBatches } from '../open-data/batches.queries.ts';
 import { submissionList } from '../submissions/queue.page.tsx';
 import { answerList } from '../survey/answers.page.tsx';
@@ -75,20 +75,20 @@ function plainCsv(name: string, heads: readonly string[], batches: Batches<Cells
 
 function relationsFile(visit: Visit, name: string, batches: Batches<ActorRelation>): ZipEntry {
   const [heads, url] = [relationFileColumns.map((one) => one.name), territoryUrl(visit)];
-  return csv(name, heads, batches, (row) => relationFileColumns.map((one) => one.cell(row, url)));
+  return csv(name, heads, batches, (row) => teamCells(relationFileColumns, row, url));
 }
 
 function figuresFile(visit: Visit, name: string, actors: readonly NamedHolder[]): ZipEntry {
   const [heads, url] = [figureFileColumns.map((one) => one.name), territoryUrl(visit)];
   const batches = teamFigureBatches(visit.ctx, actors);
-  return csv(name, heads, batches, (row) => figureFileColumns.map((one) => one.cell(row, url)));
+  return csv(name, heads, batches, (row) => teamCells(figureFileColumns, row, url));
 }
 
 /** `ids` are in the order of their names. */
 function factsFile({ ctx }: Visit, name: string, ids: readonly string[], audience: Audience): ZipEntry {
   async function* lines(): AsyncGenerator<Cells[]> {
     for await (const some of withProgress(ctx, ids.length, inBatches(ids, 500)))
-      yield factLines(await companiesById(ctx, some, audience));
+      yield factLines(await companiesById(ctx, some, audience), 'team');
   }
   return plainCsv(name, factHeads, lines());
 }

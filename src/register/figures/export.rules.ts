@@ -2,10 +2,10 @@ import { z } from 'zod';
 import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { attributionsOf } from '../actors/json.rules.ts';
+import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
 import type { ActorName, FactSource, Mark } from '../core/actor.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
-import type { Column } from '../model/export-columns.rules.ts';
+import { type Column, sourceColumn } from '../model/export-columns.rules.ts';
 import type { FigureContent } from '../model/figure.rules.ts';
 import { figureKinds, type Indicator, unknownReasons } from '../model/indicator.rules.ts';
 
@@ -114,7 +114,7 @@ export const figureFileColumns: readonly FigureColumn[] = [
     (f) => f.mark,
     oneOf(['S', 'P', 'I', '?'], true),
   ),
-  column('source', 'Titre de la source', 'Title of the source', (f) => f.source.title, always),
+  { ...sourceColumn, rule: always },
   column(
     'source_publisher',
     'Qui publie la source',
@@ -178,9 +178,7 @@ export function figureJson({ actor, indicator, content, source, ...one }: FileFi
 /** /acteurs/chiffres.json: every figure, what each counts, and their sources with what must be said to reuse them. */
 export function figuresDocument(figures: readonly FileFigure[]) {
   const indicators = [...new Map(figures.map((one) => [one.indicator.code, one.indicator])).values()];
-  const sources = [...new Map(figures.map((one) => [one.source.slug, one.source])).values()].sort((a, b) =>
-    a.slug < b.slug ? -1 : 1,
-  );
+  const sources = sourcesOf([], figures);
   return {
     attributions: attributionsOf(sources),
     sources,

@@ -5,10 +5,10 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { valueWords } from '../actors/values.messages.ts';
+import { sourceName } from '../core/source-name.rules.ts';
 import { figureSaid } from '../model/figure.rules.ts';
 import { figureKinds, type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
-import { sourceName } from '../sources/name.rules.ts';
 import type { FiguresOfIndicator, FiguresOfYear, ToldFigure } from './figures.queries.ts';
 import { figureWords } from './messages.ts';
 

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
+import { publicSource } from '../core/source-name.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { actorExportNames } from './export-names.rules.ts';
 
@@ -13,7 +14,21 @@ export interface Column<Row> {
   readonly cell: (row: Row, publicUrl: string) => Cell;
   /** Set where a cell holds several values: each by itself. */
   readonly list?: (row: Row) => readonly string[];
+  /** Set where the team's own copy of the file differs. */
+  readonly teamCell?: (row: Row) => Cell;
 }
+
+/** A line of the team's own copy of a file. */
+export function teamCells<Row>(columns: readonly Column<Row>[], row: Row, publicUrl: string): Cell[] {
+  return columns.map(({ cell, teamCell }) => (teamCell ? teamCell(row) : cell(row, publicUrl)));
+}
+
+export const sourceColumn: Column<Pick<Actor, 'source'>> = {
+  name: 'source',
+  meaning: { fr: 'Titre de la source', en: 'Title of the source' },
+  cell: ({ source }) => publicSource(source).title,
+  teamCell: ({ source }) => source.title,
+};
 
 // Inside a cell, several values are separated by a bar: no name or code of the register holds one.
 const several = (values: readonly string[]): Cell => (values.length === 0 ? null : values.join(' | '));
@@ -77,7 +92,7 @@ const releasedColumns: readonly Column<Actor>[] = [
   column('summary_fr', 'Résumé en français', 'Summary in French', (a) => a.summary.fr),
   column('summary_en', 'Résumé en anglais', 'Summary in English', (a) => a.summary.en),
   column('mark', markMeaning('fr'), markMeaning('en'), (a) => a.mark),
-  column('source', 'Titre de la source', 'Title of the source', (a) => a.source.title),
+  sourceColumn,
   column('source_publisher', 'Qui publie la source', 'Who publishes the source', (a) => a.source.publisher),
   column('source_url', 'Adresse de la source', 'Address of the source', (a) => a.source.url),
   column('source_date', 'Date de la source', 'Date of the source', (a) => a.source.published),
@@ -180,7 +195,7 @@ export const relationFileColumns: readonly Column<ActorRelation>[] = [
   column('from_date', 'Début : jour, mois ou année', 'Beginning: day, month or year', (r) => r.fromDate),
   column('until_date', 'Fin : jour, mois ou année', 'End: day, month or year', (r) => r.untilDate),
   column('mark', markMeaning('fr'), markMeaning('en'), (r) => r.mark),
-  column('source', 'Titre de la source', 'Title of the source', (r) => r.source.title),
+  sourceColumn,
   column('source_url', 'Adresse de la source', 'Address of the source', (r) => r.source.url),
   column('source_read_on', 'Jour où elle a été lue', 'Day on which it was read', (r) => r.source.consulted),
   column('source_licence', 'Licence et attribution', 'Licence and attribution', (r) => r.source.licence),

@@ -20,7 +20,12 @@ import { rowVersion } from '../fields/version.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
 import { type FileFigure, figureFileColumns, figureSchema } from '../figures/export.rules.ts';
 import { figureBatches } from '../figures/figures.queries.ts';
-import { type Column, lastActorColumns, relationFileColumns } from '../model/export-columns.rules.ts';
+import {
+  type Column,
+  lastActorColumns,
+  relationFileColumns,
+  teamCells,
+} from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import { aboutInFiles } from './about.page.ts';
@@ -82,7 +87,7 @@ export const showActorsCsv: Screen = async (visit) => {
     territoryUrl(visit),
   ];
   const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => {
-    const cells = columns.map((one) => one.cell(actor, url));
+    const cells = teamCells(columns, actor, url);
     cells.splice(versionAt, 0, rowVersion(stored, fields));
     return cells;
   });

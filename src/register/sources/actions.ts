@@ -3,6 +3,7 @@ import { newId } from '#kit/base/ids.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { newSlug } from '../core/actor.rules.ts';
+import { sourceName } from '../core/source-name.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 
@@ -31,7 +32,7 @@ export async function storeSource(
     .insertInto('register.source')
     .values({
       id,
-      slug: preset?.slug ?? newSlug(source.title, new Set(taken.map((one) => one.slug))),
+      slug: preset?.slug ?? newSlug(sourceName(source), new Set(taken.map((one) => one.slug))),
       title: source.title,
       publisher: source.publisher,
       url: source.url,

@@ -5,6 +5,7 @@ import { present } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { newSlug } from '../core/actor.rules.ts';
+import { sourceName } from '../core/source-name.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 
 type Source = Omit<ImportSource, 'mark'>;
@@ -52,7 +53,7 @@ export function sourceWriter(tx: Tx, at: Date): SourceWriter {
     if (missing.length > 0) {
       slugs ??= slugMaker(tx);
       const slugOf = await slugs;
-      const added = rowsAsJson(missing.map(({ row }) => ({ ...row, slug: slugOf(row.title) })));
+      const added = rowsAsJson(missing.map(({ row }) => ({ ...row, slug: slugOf(sourceName(row)) })));
       await sql`insert into register.source (id, slug, title, publisher, url, published, consulted_on, licence)
         select * from jsonb_to_recordset(${added}::jsonb) as one (${columns})`.execute(tx);
     }

@@ -3,7 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { FactSource } from '../core/actor.rules.ts';
 import { profileWords } from '../core/profile.messages.ts';
-import { sourceName } from './name.rules.ts';
+import { sourceName } from '../core/source-name.rules.ts';
 
 interface Props {
   readonly source: Pick<FactSource, 'url'>;

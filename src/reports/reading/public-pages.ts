@@ -8,6 +8,7 @@ async function reports({ ctx }: SearchReader): Promise<Entry[]> {
   return [...Map.groupBy(editions, (one) => one.year)].map(([year, [latest]]) => ({
     path: `${publicPath}/${year}`,
     title: inBoth((lang) => reportWords.title[lang](year)),
+    listedOn: [publicPath],
     changedAt: latest?.publishedAt,
   }));
 }

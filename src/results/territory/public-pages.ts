@@ -28,6 +28,8 @@ export const resultPages: PublicPages = {
       foundAs: 'pages',
       hasRehearsals: true,
       entries: labelResults,
+      undatedBecause:
+        'Its figures are computed for the day, partly from other sites and confidential values.',
     },
   ],
   details: ['/programme/aides', '/territoire/resultats'],

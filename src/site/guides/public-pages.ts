@@ -14,5 +14,12 @@ async function methodEntry({ ctx }: SearchReader): Promise<Entry[]> {
 }
 
 export const guidePages: PublicPages = {
-  kinds: [{ routes: ['/territoire/guide'], foundAs: 'pages', entries: methodEntry }],
+  kinds: [
+    {
+      routes: ['/territoire/guide'],
+      foundAs: 'pages',
+      entries: methodEntry,
+      undatedBecause: 'Its text comes with the program, which does not record when it changed.',
+    },
+  ],
 };

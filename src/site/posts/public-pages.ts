@@ -11,6 +11,7 @@ async function posts({ ctx, writesPosts }: SearchReader, kind: 'news' | 'page'):
     detail: inBoth((lang) => summaryOf(post.body[lang])),
     text: `${post.typedBody.fr}\n${post.typedBody.en}`,
     date: kind === 'page' ? null : (post.happenedOn ?? civilDay(post.publishedAt)),
+    listedOn: kind === 'news' ? ['/actualites'] : [],
     changedAt: post.versionAt,
     picture: post.images[0]?.sha256,
     flag: post.withdrawn ? 'restricted' : null,

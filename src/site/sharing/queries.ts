@@ -1,6 +1,12 @@
 import { isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Entry, inBoth, type PageAddress, type PublicPages } from '#kit/context/public-pages.ts';
+import {
+  type Entry,
+  inBoth,
+  type PageAddress,
+  type PageKind,
+  type PublicPages,
+} from '#kit/context/public-pages.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { hostedTerritories, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, findEntry, kindsOf, visitor } from '../search/entries.queries.ts';
@@ -11,29 +17,64 @@ export interface PublicPaths {
   range(from: number, count: number): Promise<PageAddress[]>;
 }
 
+interface Listing {
+  readonly territory: Scope | undefined;
+  readonly entries: readonly Entry[];
+  readonly kind?: PageKind;
+}
+
+function onSite(ctx: Ctx, territory: Scope | undefined): Ctx {
+  return territory ? { ...ctx, territory } : ctx;
+}
+
 /** The pages of every site, but for the large kinds. */
-async function listedAddresses(declared: readonly PublicPages[], ctx: Ctx): Promise<PageAddress[]> {
+async function readListings(declared: readonly PublicPages[], ctx: Ctx): Promise<Listing[]> {
   const state = await siteState(ctx);
   const sites: (Scope | undefined)[] = [...(state.root ? [] : [undefined]), ...hostedTerritories(state)];
-  const pages = new Map<string, PageAddress>();
-  const add = (territory: Scope | undefined, entries: readonly Entry[]): void => {
-    for (const entry of offered(state, entries)) {
-      const path = sitePath(state, territory, entry.path);
-      if (entry.flag !== 'rehearsal') pages.set(path, { path, changedAt: entry.changedAt });
-    }
-  };
-  for (const territory of sites) add(territory, listedPages(declared, state, territory));
+  const listings: Listing[] = sites.map((territory) => ({
+    territory,
+    entries: listedPages(declared, state, territory),
+  }));
   for (const kind of kindsOf(declared))
     for (const territory of kind.isBySite ? sites : [undefined])
-      add(territory, await entriesOf(kind, visitor(territory ? { ...ctx, territory } : ctx)));
-  return [...pages.values()];
+      listings.push({ territory, kind, entries: await entriesOf(kind, visitor(onSite(ctx, territory))) });
+  return listings.map((listing) => ({
+    ...listing,
+    entries: offered(state, listing.entries).filter((entry) => entry.flag !== 'rehearsal'),
+  }));
+}
+
+/** By full path, the last change of these pages and of those that list them. */
+async function readDates(listings: readonly Listing[], ctx: Ctx): Promise<Map<string, Date>> {
+  const state = await siteState(ctx);
+  const dates = new Map<string, Date>();
+  const keepLatest = (site: Scope | undefined, { path, changedAt }: PageAddress): Date | undefined => {
+    const fullPath = sitePath(state, site, path);
+    const known = dates.get(fullPath);
+    if (changedAt && (!known || changedAt > known)) dates.set(fullPath, changedAt);
+    return dates.get(fullPath);
+  };
+  for (const { territory, kind, entries } of listings) {
+    if (entries.length === 0) continue;
+    for (const change of (await kind?.changes?.(onSite(ctx, territory))) ?? []) keepLatest(territory, change);
+    for (const entry of entries) {
+      const changedAt = keepLatest(territory, entry);
+      const site = territory ?? state.territories.find((one) => one.id === entry.territoryId);
+      for (const path of entry.listedOn ?? []) keepLatest(site, { path, changedAt });
+    }
+  }
+  return dates;
 }
 
 /** The public pages of the instance. The large kinds come last, and are read a range at a time. */
 export async function publicPaths(declared: readonly PublicPages[], ctx: Ctx): Promise<PublicPaths> {
   const state = await siteState(ctx);
   const territories = new Map(state.territories.map((one) => [one.id, one]));
-  const listed = await listedAddresses(declared, ctx);
+  const listings = await readListings(declared, ctx);
+  const paths = listings.flatMap(({ territory, entries }) =>
+    entries.map(({ path }) => sitePath(state, territory, path)),
+  );
+  const listed = [...new Set(paths)];
   const large = await Promise.all(
     declared
       .flatMap((one) => one.largeKinds ?? [])
@@ -42,7 +83,10 @@ export async function publicPaths(declared: readonly PublicPages[], ctx: Ctx): P
   return {
     total: large.reduce((sum, { size }) => sum + size, listed.length),
     range: async (from, count) => {
-      const pages = listed.slice(from, from + count);
+      const dates = from < listed.length ? await readDates(listings, ctx) : null;
+      const pages: PageAddress[] = listed
+        .slice(from, from + count)
+        .map((path) => ({ path, changedAt: dates?.get(path) }));
       let before = listed.length;
       for (const { kind, size } of large) {
         for (const one of await kind.range(ctx, Math.max(0, from - before), count - pages.length))

@@ -26,9 +26,9 @@ export const publicationWords = {
   },
   fileAsSource: {
     fr: (name: string) =>
-      `Les pages publiques citeront la liste de votre équipe comme source. Le nom du fichier, « ${name} », figurera dans les données ouvertes.`,
+      `Les pages publiques et les données ouvertes citeront la liste de votre équipe comme source. Le nom du fichier, « ${name} », ne sera pas publié.`,
     en: (name: string) =>
-      `Public pages will cite your team’s list as the source. The file’s name, “${name}”, will be in the open data.`,
+      `Public pages and open data will cite your team’s list as the source. The file’s name, “${name}”, will not be published.`,
   },
   columns: {
     fr: (names: readonly string[]) =>
