@@ -16,6 +16,7 @@ import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { mailConditions } from '#kit/forms/mailed.ts';
 import { fieldsOf } from '#kit/forms/questions.tsx';
+import { SectionButton } from '#kit/forms/section-button.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -43,6 +44,7 @@ import { DraftAnswers, DraftSaved, OtherDocuments } from './drafts.component.tsx
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
 import { draftSetup, fillingSetup } from './filling.component.ts';
+import { stepWords } from './messages.ts';
 import { grantSummaries, ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
 import { requestField } from './request-fields.component.ts';
@@ -308,7 +310,9 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
           {call.closesOn !== null && callState(call, visit.ctx.now()) === 'open' && (
             <p>{closingSentence(closingOf(call), lang)}</p>
           )}
+          {deadline !== false && <SectionButton to="formulaire" label={stepWords.goToForm[lang]} />}
           <Tracks lang={lang} call={call} />
+          <div id="formulaire" />
         </>
       ),
       closed: deadline === false ? fundingRefusals.CALL_NOT_OPEN[lang] : null,

@@ -21,6 +21,11 @@ export const frameWords = {
     fr: 'Données d’exemple : les séances d’essai, les comptes d’essai et les personnes dont le nom contient un numéro sont fictifs. Chaque fait historique a sa source.',
     en: 'Example data: rehearsal meetings, rehearsal accounts and people with a number in their name are fictitious. Each historical fact has a source.',
   },
+  mailHeldDetail: {
+    fr: 'Seul l’administrateur du site peut rétablir leur envoi.',
+    en: 'Only the site’s administrator can turn it back on.',
+  },
+  mailHeld: { fr: 'Ce site n’envoie pas les e-mails', en: 'This site is not sending email' },
   testCopy: { fr: 'Copie d’essai du site', en: 'Test copy of the site' },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },

@@ -2,10 +2,12 @@ import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { ownMailPath } from '#kit/lists/list.ts';
@@ -64,6 +66,9 @@ const showOwnMail: Screen = async (visit) => {
       <>
         {/^\d{1,6}$/.test(queued) && (
           <Notice kind="info" role="status" text={shared.queued(Number(queued))} />
+        )}
+        {!(await siteMay(ctx, 'send')) && (
+          <Notice kind="warning" title={frameWords.mailHeld[lang]} text={frameWords.mailHeldDetail[lang]} />
         )}
         <PauseNotice lang={lang} pause={pause} />
         {await waitingMailings(visit)}

@@ -3,10 +3,11 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatBytes } from '#kit/base/numbers.ts';
 import type { SiteMode } from '#kit/context/site-mode.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import type { HostingProblem } from '#kit/http/workspace.ts';
 import { backupFaults, backupWords } from '../backups/messages.ts';
 import type { Backup, BackupFault } from '../backups/rules.ts';
-import { modeWords, restoreWords } from '../restore/messages.ts';
+import { modeWords } from '../restore/messages.ts';
 import { taskLabel, healthWords as w } from './messages.ts';
 import { isNodeListOld, nodeAdvisoriesUpTo, nodeFault } from './node.rules.ts';
 import { lowDiskBytes, type Problem } from './rules.ts';
@@ -32,7 +33,7 @@ export function backupProblems({
 }
 
 export function heldProblems(mode: SiteMode): HostingProblem[] {
-  return mode === 'held' ? [{ code: 'held', title: restoreWords.mailHeld, text: modeWords.held }] : [];
+  return mode === 'held' ? [{ code: 'held', title: frameWords.mailHeld, text: modeWords.held }] : [];
 }
 
 /** Failing tasks, and a disk that is nearly full. */

@@ -49,6 +49,7 @@ onEmpty(
     assert.deepEqual([await modeAt(world, first), await modeAt(world, second)], ['unconfirmed', 'held']);
     await anna.send((await anna.get(healthPath)).form(healthWords.test));
     assert.equal(await sent(), 0);
+    (await anna.get('/mon-espace/courriels')).shows(frameWords.mailHeldDetail);
     await world.visitor().post('/connexion', { email: administratorEmail });
     assert.equal(await sent(), 1);
 

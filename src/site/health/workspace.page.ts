@@ -2,6 +2,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Hosting } from '#kit/context/hosting.ts';
 import { siteMay } from '#kit/context/site-mode.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import { type FirstStep, setting, type Task, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { ownMailPath } from '#kit/lists/list.ts';
 import { listPasskeys, passkeysPath } from '#people/public.ts';
@@ -29,7 +30,7 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   if (!administers(viewer)) {
     const isHeld = may(viewer, sitePermissions, 'page.edit') && !(await siteMay(ctx, 'send'));
     return isHeld
-      ? [{ path: ownMailPath, label: restoreWords.mailHeld, detail: restoreWords.mailHeldDetail, due: null }]
+      ? [{ path: ownMailPath, label: frameWords.mailHeld, detail: frameWords.mailHeldDetail, due: null }]
       : [];
   }
   const status = await readBackupStatus(ctx);

@@ -6,11 +6,6 @@ import type { RestoreState } from './rules.ts';
 export const restoreWords = {
   title: { fr: 'Site en service ou copie', en: 'Live site or copy' },
   task: { fr: 'Vérifier le site restauré ou déplacé', en: 'Check the restored or moved site' },
-  mailHeldDetail: {
-    fr: 'Seul l’administrateur du site peut rétablir leur envoi.',
-    en: 'Only the site’s administrator can turn it back on.',
-  },
-  mailHeld: { fr: 'Ce site n’envoie pas les e-mails', en: 'This site is not sending email' },
   mode: { fr: 'Ce site est', en: 'This site is' },
   modeHint: {
     fr: 'Un seul site doit être en service : arrêtez d’abord l’ancien, s’il fonctionne encore.',
