@@ -29,6 +29,7 @@ test('only `newLink` makes the secret of a link', () => {
     'a session, or a sign-in under way': `people/sign-in/writes.ts kit/http/expired-sign-in.ts
       people/oidc/oidc.page.tsx people/oidc/provider.gateway.ts`,
     'a job, and the browser that it belongs to': 'kit/jobs/job.ts',
+    'a picture kept for a refused form': 'kit/forms/kept-pictures.ts',
     'a key for a program': 'people/tokens/actions.ts cli/control.ts',
     'a salt': 'champions/cohorts/writes.ts people/webhooks/endpoints.actions.ts',
     'a code read out in the hall': 'council/attendance/presence.actions.ts',
