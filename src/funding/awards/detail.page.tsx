@@ -39,7 +39,9 @@ import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
-import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
+import { countNotice } from '../de-minimis/count.component.tsx';
+import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
+import { scopeNotice } from '../de-minimis/scope.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { TotalFigures } from '../ledger/position.component.tsx';
 import { pendingAmendment } from '../model/amendment.rules.ts';
@@ -338,6 +340,8 @@ export const showApplication: Screen = async (visit) => {
   const accounts = await accountsFor(reading);
   const parties = await partiesParts(reading);
   const orders = reader === 'overseer' ? await readOrders(visit.ctx, [application]) : [];
+  // This advice is for deciding. On an award, the amounts come first.
+  const scope = reader === 'overseer' && (await scopeNotice(visit, [application]));
   return page(visit, {
     title: application.title,
     heading: {
@@ -367,9 +371,12 @@ export const showApplication: Screen = async (visit) => {
         {reader === 'overseer' && closureToReview(application, hand.today) && (
           <StepLinks {...reading} among={['decommit', 'amend', 'notifyRecovery', 'noteInsolvency']} />
         )}
-        {await deMinimisNotices(reading)}
+        {await deMinimisNotice(reading)}
+        {await countNotice(reading)}
+        {!isAward(application) && scope}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
         {await sectionsOf(reading, accounts, parties.link)}
+        {isAward(application) && scope}
       </>
     ),
   });
