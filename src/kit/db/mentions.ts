@@ -35,6 +35,11 @@ export function namePattern(name: string): string {
     .join(`[${spaces}-]+`);
 }
 
+/** A name as typed, and with the surname first, as a bank writes it. */
+export function nameOrders(name: string): string[] {
+  return [name, name.replace(/^(\S+) (.+)$/, '$2 $1'), name.replace(/^(.+) (\S+)$/, '$2 $1')];
+}
+
 /** SQL condition: this text or JSON holds one of these names or addresses. Case, and kinds of space or apostrophe, make no difference. */
 export function mentionsAny(value: RawBuilder<unknown>, terms: readonly string[]): RawBuilder<boolean> {
   if (terms.length === 0) return sql`false`;

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { columnsIn, type DeclaredTable, declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
-import { mentionsAny } from '#kit/db/mentions.ts';
+import { mentionsAny, nameOrders } from '#kit/db/mentions.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
 import { knownAddresses } from './addresses.queries.ts';
 import { folded } from './mentions.rules.ts';
@@ -40,7 +40,7 @@ export function termsOf({ name, email }: Subject, fullNames: readonly string[]):
 
 /** How many records will still spell out this person's name or address after their erasure, by module. */
 export async function countMentions(ctx: Reader, subject: Subject): Promise<MentionCount[]> {
-  const terms = termsOf(subject, await fullNamesOf(ctx, subject));
+  const terms = termsOf(subject, await fullNamesOf(ctx, subject)).flatMap(nameOrders);
   const keys = await keysOf(ctx, subject);
   const searched = declaredTables(ctx.data).filter((one) => one.text || one.personal);
   const found: MentionCount[] = [];

@@ -58,6 +58,7 @@ onPeople(
         "Avis d'ÉLISE\u00a0D'ANJOU attendu",
         `Écrire à ${email}`,
         "Vu Elise d'Anjou",
+        "VIR MME D'ANJOU ELISE",
         "Voir Élise D'Anjouan",
         "Voir Annelise D'Anjou",
       ])
@@ -71,7 +72,7 @@ onPeople(
       );
     });
     const [subject = assert.fail()] = await searchSubjects(world.ctx, email, false);
-    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 3, paths: [] }]);
+    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 4, paths: [] }]);
     for (const typed of ["elise  d'anjou", 'D’ANJOU Élise'])
       assert.deepEqual(await searchSubjects(world.ctx, typed, false), [subject], typed);
     for (const typed of ['Élise', '.*', '[(\\', 'é a'.repeat(85)])

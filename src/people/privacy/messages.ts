@@ -66,8 +66,8 @@ export const privacyWords = {
   accountEmail: { fr: 'L’adresse électronique du compte', en: 'The account’s e-mail address' },
   keptTitle: { fr: 'Ce qu’un effacement conserve', en: 'What an erasure keeps' },
   keptLead: {
-    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés. Seule la référence d’un paiement qui nomme la personne est effacée.',
-    en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain. Only a payment reference that names the person is erased.',
+    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés. Seule la référence d’un paiement qui nomme la personne est effacée, sauf sur un reçu déjà émis.',
+    en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain. Only a payment reference that names the person is erased, except on a receipt already issued.',
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
   nameKeptCases: {
@@ -79,8 +79,8 @@ export const privacyWords = {
     en: 'Their name or address also appears in records that erasure does not change',
   },
   mentionsHint: {
-    fr: 'Il peut s’agir d’un homonyme. Corrigez-les si possible, ou transmettez les liens aux équipes qui y ont accès. Les avis d’un jury sont confidentiels et n’ont pas de lien : adressez-vous à l’organisateur de l’appel.',
-    en: 'This may be someone else with the same name. Correct them where possible, or pass the links to the teams that can open them. A jury’s reviews are confidential and have no link: ask the call’s organiser.',
+    fr: 'Il peut s’agir d’un homonyme. Corrigez-les si possible, ou transmettez les liens aux équipes qui y ont accès : cette liste disparaît avec l’effacement. Les avis d’un jury sont confidentiels et n’ont pas de lien : adressez-vous à l’organisateur de l’appel.',
+    en: 'This may be someone else with the same name. Correct them where possible, or pass the links to the teams that can open them: this list is gone after the erasure. A jury’s reviews are confidential and have no link: ask the call’s organiser.',
   },
   mentionCount: {
     fr: (module: string, count: number) => `${module} : ${count}`,

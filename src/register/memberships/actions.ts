@@ -8,7 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { mentionsAny } from '#kit/db/mentions.ts';
+import { mentionsAny, nameOrders } from '#kit/db/mentions.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
@@ -330,9 +330,7 @@ export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
  */
 export async function erasePaymentReferences(tx: Tx, { terms }: Pick<ErasedPerson, 'terms'>): Promise<void> {
   const text = sql`concat_ws(' ', payment_reference, jsonb_path_query_array(earlier, 'strict $.**.reference', silent => true))`;
-  const spellings = terms
-    .filter((term) => /[ @]/.test(term))
-    .flatMap((term) => [term, term.replace(/^(\S+) (.+)$/, '$2 $1'), term.replace(/^(.+) (\S+)$/, '$2 $1')]);
+  const spellings = terms.filter((term) => /[ @]/.test(term)).flatMap(nameOrders);
   const storedReference = String.raw`"reference": "(\\.|[^"\\])*"`;
   await sql`update register.membership as m
     set payment_reference = case when payment_reference is not null
