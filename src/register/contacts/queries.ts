@@ -122,8 +122,16 @@ export function contactName({ name, email, phone }: ContactValues): string {
 export async function wasContactAddress(ctx: Reader, actorId: string, email: string): Promise<boolean> {
   const corrected = await correctedAddresses(ctx, [actorId]);
   if ([...corrected].some(([id, hashes]) => hashes.includes(correctedHash(id, email)))) return true;
-  const { rows } = await sql`select from register.contact as r ${onProfiles(ctx, [actorId])}
-    and (r.email = ${email} and r.deleted_at is not null
-      or r.email in (select email from people.former_address where former_email = ${email}))`.execute(ctx.db);
-  return rows.length > 0;
+  return (await removedAddresses(ctx, [actorId])).get(actorId)?.includes(email) ?? false;
+}
+
+/** By organisation, the addresses of its contacts in the bin, and those that its contacts have moved from. */
+export async function removedAddresses(ctx: Reader, actorIds: Actors): Promise<Map<string, string[]>> {
+  const { rows } = await sql<{ id: string; emails: string[] }>`
+    with own as (select a.id, r.email, r.deleted_at from register.contact as r ${onProfiles(ctx, actorIds)})
+    select id, array_agg(email) as emails from (
+      select id, email from own where deleted_at is not null and email is not null
+      union select own.id, former.former_email from own join people.former_address as former using (email)
+    ) as removed group by id`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row.emails]));
 }

@@ -12,6 +12,7 @@ import {
 import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { contactWords } from '../contacts/messages.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 import type { GridRow } from '../table/grid.rules.ts';
@@ -220,3 +221,25 @@ onPeople(
     assert.deepEqual(await addresses(), [wrong]);
   },
 );
+
+onPeople('a deleted contact comes back only if its row is ticked', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const preview = (year: number): Promise<SeenPage> =>
+    judgeList(
+      lead,
+      `Nom;Site;Contact email;Effectif ${year}\nOrvalys;orvalys.example;pat@orvalys.invalid;12`,
+    );
+  const count = async (): Promise<number> =>
+    (await storedRows(world, 'register.contact')).filter((one) => !one['deleted_at']).length;
+  await confirmImport(lead, await preview(2023));
+  const [contact] = await storedRows(world, 'register.contact');
+  await lead.send(
+    (await lead.get(`/territoire/contacts/selection/suppression?ligne=${contact?.['id']}`)).form(
+      contactWords.delete,
+    ),
+  );
+  await confirmImport(lead, await preview(2024));
+  assert.equal(await count(), 0);
+  await confirmWith(lead, await preview(2025), { replace: '2' });
+  assert.equal(await count(), 1);
+});

@@ -3,7 +3,12 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
 import { readErasedAddresses } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
-import { correctedAddresses, editedContacts, readContacts } from '../../contacts/queries.ts';
+import {
+  correctedAddresses,
+  editedContacts,
+  readContacts,
+  removedAddresses,
+} from '../../contacts/queries.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
@@ -24,6 +29,7 @@ export async function withContacts(
   const held = Map.groupBy(ids.length > 0 ? await readContacts(ctx, ids) : [], (one) => one.actorId);
   const edited = held.size > 0 ? await editedContacts(ctx, ids) : new Set<string>();
   const hashes = held.size > 0 ? await correctedAddresses(ctx, ids) : new Map<string, string[]>();
+  const removed = ids.length > 0 ? await removedAddresses(ctx, ids) : new Map<string, string[]>();
   const isErased = await readErasedAddresses(ctx);
   /** The id of the contact that had this address until somebody corrected it. */
   const formerHolder = (actorId: string, email: string | null): string | undefined => {
@@ -73,8 +79,9 @@ export async function withContacts(
       edited.has(same.id) &&
       keys.some((key) => same[key] && contact[key] && same[key] !== contact[key]);
     const corrected = formerHolder(row.actor, contact.email);
+    const wasRemoved = same?.email !== contact.email && removed.get(row.actor)?.includes(contact.email ?? '');
     // The remark is stored, so it names the columns and no person.
-    if (!isHeld && (replaces || corrected) && !replaced?.has(row.line))
+    if (!isHeld && (replaces || corrected || wasRemoved) && !replaced?.has(row.line))
       remarks.push({ code: 'TYPED_KEPT', text: group.map(({ heading }) => heading).join(', ') });
     else if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
       remarks.push({

@@ -10,7 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
 import { ActorLink } from '../../core/actor-link.component.tsx';
-import { isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
+import { isAcceptable, isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
 import { tablePath } from '../../table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
 import type { ImportNow, ImportRow, Judged } from '../queries.ts';
@@ -138,7 +138,9 @@ export function Dropped({ lang, remarks, named, hidden }: DroppedProps): VNode {
     return `${w.rows(rows)}${remarkText({ code, text: text ?? undefined }, lang)} (${places})`;
   };
   const dropped = [
-    ...remarks.filter(({ code }) => isDropped(code)).map(said),
+    ...remarks
+      .filter(({ code }) => isDropped(code))
+      .map((one) => said(one) + (isAcceptable([{ code: one.code }]) ? w.unlessTicked : '')),
     ...(hidden > 0 ? [w.notShown(hidden)] : []),
   ];
   const warnings = remarks.filter(({ code }) => warningCodes.includes(code)).map(said);

@@ -27,6 +27,10 @@ export const summaryWords = {
     en: 'This file contains no changes to import.',
   },
   dropped: { fr: 'Données non importées', en: 'What is left out' },
+  unlessTicked: {
+    fr: ', sauf les lignes cochées dans l’aperçu',
+    en: ', except the rows ticked in the preview',
+  },
   toCheck: { fr: 'À vérifier', en: 'To check' },
   rows: {
     fr: (count: number) => `${counted(count, 'fr', 'ligne')} : `,
