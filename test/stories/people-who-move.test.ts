@@ -72,6 +72,8 @@ onPeople(
       (await manager.raw(ownNeeds)).ok,
       (await outsider.raw(ownNeeds)).ok,
     ];
+    const pair = await team.get(`/acteurs/doublons/${added}/${slug}`);
+    assert.equal(pair.root.querySelector('button[name=keep]')?.getAttribute('value'), slug);
     await mergeAsProposed(team, [slug, added], request.name);
     assert.deepEqual(await access(), [true, false]);
     await separateProfile(team, slug);

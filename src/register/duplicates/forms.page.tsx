@@ -172,7 +172,9 @@ export function PairForms({ visit, pair, warnings, mergeForm, newcomers }: PairF
   const asksSirens = hasTwoSirens(a, b);
   const button = (name: string, value: string, label: string) =>
     ({ name, value, label, kind: 'secondary' }) as const;
-  const keep = [a, b].map((one) => button('keep', one.slug, w.mergeKeeping(one.name)));
+  const keep = (pair.proposed === b.slug ? [b, a] : [a, b]).map((one) =>
+    button('keep', one.slug, w.mergeKeeping(one.name)),
+  );
   const buyers = [
     button('buyer', a.slug, words.bought(a.name, b.name)),
     button('buyer', b.slug, words.bought(b.name, a.name)),

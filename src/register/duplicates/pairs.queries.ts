@@ -17,6 +17,7 @@ import { type MergedLinks, mergedLinks } from '../links/links.rules.ts';
 import type { MergedFrom } from '../model/actor-fields.rules.ts';
 import {
   byConsequence,
+  byProposedSurvivor,
   type DuplicateActor,
   type DuplicatePair,
   hasTwoSirens,
@@ -24,6 +25,7 @@ import {
   recognisedBy,
   standingVerdict,
 } from '../model/pair.rules.ts';
+import { requestSourceTitle } from './access.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
 import { type ComparedActor, PairIndex } from './pair-index.rules.ts';
 
@@ -38,6 +40,7 @@ export async function duplicateActors(
     ids === 'all' ? sql`true` : sql`(r.from_id = any(${idArray(ids)}) or r.to_id = any(${idArray(ids)}))`;
   const { rows } = await sql<ComparedActor>`
     select a.id, a.slug, a.name, a.kind, a.siren, a.commune, a.commune_code as "communeCode", a.country, a.website,
+      a.source_id in (select id from register.source where title = ${requestSourceTitle}) as "isRequested",
       array_prepend(a.name, coalesce(v.names, '{}')) as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links, coalesce(l.others, '{}') as "linkedTo"
     from register.actor as a
@@ -184,6 +187,8 @@ export interface PairSide {
 }
 
 export interface PairTold {
+  /** The slug of the profile that a merge proposes to keep. */
+  readonly proposed: string;
   readonly sides: readonly [PairSide, PairSide];
   readonly links: MergedLinks;
   /** Why they may be one; null for a pair that somebody chose and nothing proposes. */
@@ -206,11 +211,13 @@ export async function tellPair(ctx: Reader, slugs: readonly [string, string]): P
   const readings = [await actorReadings(ctx, slugs[0]), await actorReadings(ctx, slugs[1])] as const;
   const read = await profilesPrint(ctx.db, ids);
   const [said] = await pairsSaid(ctx.db, [ids[0] ?? '', ids[1] ?? '']);
-  const verdict = said ? standingVerdict(said, pairPrint(await duplicateActors(ctx, ids))) : 'open';
+  const compared = await duplicateActors(ctx, ids);
+  const verdict = said ? standingVerdict(said, pairPrint(compared)) : 'open';
   const { pairs } = await foundPairs(ctx);
   const from = hasTwoSirens(first.actor, second.actor) ? 'other_siren' : 'duplicate';
   return {
     sides: [sideOf(first, readings[0], readings[1], from), sideOf(second, readings[1], readings[0], from)],
+    proposed: compared.toSorted(byProposedSurvivor)[0]?.slug ?? slugs[0],
     links: mergedLinks(slugs, [first.relations, second.relations]),
     found: pairs.find(({ a, b }) => slugs.includes(a.slug) && slugs.includes(b.slug)) ?? null,
     verdict,

@@ -32,7 +32,7 @@ import { hidingWarnings } from '../duplicates/stricter.page.ts';
 import { withdrawLink } from '../links/links.actions.ts';
 import { isStandingLink } from '../links/links.queries.ts';
 import { duesWarnings } from '../memberships/merges.page.ts';
-import { hasTwoSirens } from '../model/pair.rules.ts';
+import { byProposedSurvivor, hasTwoSirens } from '../model/pair.rules.ts';
 import { inboxWords } from './messages.ts';
 import { type Confirmation, type Origin, unlessRepeated } from './origin.page.ts';
 import { type Sides, sirensField, sirensQuestions } from './two-sirens.page.ts';
@@ -56,9 +56,9 @@ type Receipt =
   | { readonly absorbed: string }
   | { readonly a: string; readonly b: string; readonly linkId?: string | null };
 
-/** The one with the most links and sources is kept, unless the team chooses the other. */
+/** The proposed one is kept, unless the team chooses the other. */
 function keptFirst({ a, b }: ListedPair, chosen?: string): Sides {
-  const keepsB = chosen ? chosen === b.slug : b.links + b.sources > a.links + a.sources;
+  const keepsB = chosen ? chosen === b.slug : byProposedSurvivor(a, b) > 0;
   return keepsB ? [b, a] : [a, b];
 }
 

@@ -15,6 +15,8 @@ export interface DuplicateActor {
   readonly country?: string | null;
   readonly website: string | null;
   readonly kind: Kind;
+  /** A visitor asked for it. */
+  readonly isRequested?: boolean;
   /** Links with other actors, and sources: what is shown twice, or in halves, while two profiles are one. */
   readonly links: number;
   readonly sources: number;
@@ -114,4 +116,12 @@ export function hasTwoSirens(a: WithSiren, b: WithSiren): boolean {
 export function mergeKind(a: WithSiren, b: WithSiren, isSameCompany: boolean): MergeKind {
   if (!hasTwoSirens(a, b)) return 'duplicate';
   return isSameCompany ? 'same_company' : 'purchase';
+}
+
+/** The profile that a merge proposes to keep comes first: the one with the most links and sources, and never a visitor's before the team's. */
+export function byProposedSurvivor(a: DuplicateActor, b: DuplicateActor): number {
+  return (
+    Number(a.isRequested ?? false) - Number(b.isRequested ?? false) ||
+    b.links + b.sources - a.links - a.sources
+  );
 }
