@@ -194,7 +194,14 @@ export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; pos
       ...juryFrame(visit, sheet),
       title: juryWords.deciding[lang],
       heading: { lead: w.lead },
-      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.done },
+      notice: visit.url.searchParams.has('fait') && {
+        kind: 'success',
+        text: (
+          <>
+            {w.done} <a href={visit.href(sheet.call.path)}>{w.nextStep}</a>
+          </>
+        ),
+      },
       body: (
         <>
           {preview && <PreviewSection lang={lang} sheet={sheet} preview={preview} />}

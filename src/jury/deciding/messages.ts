@@ -137,6 +137,7 @@ export const decidingWords = {
     fr: 'Chaque candidat qui entre en liste d’attente en est averti, sans sa position.',
     en: 'Each applicant who joins the waiting list is told, without their position.',
   },
+  nextStep: { fr: 'Continuer sur la page de l’appel', en: 'Continue on the call’s page' },
   done: { fr: 'Les décisions sont enregistrées.', en: 'The decisions are saved.' },
   decided: {
     fr: (count: number) => counted(count, 'fr', 'dossier décidé', 'dossiers décidés'),

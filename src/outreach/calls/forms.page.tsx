@@ -21,7 +21,8 @@ import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Editing, EditorOwner } from '#kit/questionnaire/editor/owner.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
 import { siretFacts } from '#register/public.ts';
-import { outreachPermissions } from '../core/access.rules.ts';
+import { newMissionPath, outreachPermissions } from '../core/access.rules.ts';
+import { missionWords } from '../missions/messages.ts';
 import { listMissions } from '../missions/queries.ts';
 import { callCrumbs, callsCrumb, managedCall } from './access.page.ts';
 import {
@@ -196,6 +197,11 @@ export const newCallForm: ActScreens = fieldScreens({
     lead: model ? callWords.copyLead[visit.lang](model.title[visit.lang]) : callWords.createLead[visit.lang],
     before: (
       <>
+        {owner.kind === 'territory' && !Object.keys(prizes).some((key) => rewardOf(key).mission) && (
+          <p>
+            <a href={visit.href(`${newMissionPath}?pour=${owner.id}`)}>{missionWords.create[visit.lang]}</a>
+          </p>
+        )}
         {!model && earlierCalls(visit, earlier)}
         {forms && (
           <StartingForms

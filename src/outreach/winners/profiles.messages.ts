@@ -5,8 +5,8 @@ export const profileWords = {
     en: 'A winning application’s answers can fill in the company’s profile, and its author can be given access.',
   },
   lead: {
-    fr: 'Voici ce que leur candidature dit et que leur fiche n’a pas. Les textes cochés deviennent publics. Les chiffres restent confidentiels tant que l’entreprise ne les publie pas.',
-    en: 'This is what their application says and their profile lacks. Ticked texts become public. Figures stay confidential until the company publishes them.',
+    fr: 'Voici ce que leur candidature dit et que leur fiche n’a pas. Les textes cochés deviennent publics. Les chiffres restent confidentiels tant que l’entreprise ne les publie pas. Un lauréat absent de l’annuaire peut y être ajouté à la publication des résultats, et figure alors ici.',
+    en: 'This is what their application says and their profile lacks. Ticked texts become public. Figures stay confidential until the company publishes them. A winner that is not in the directory can be added when the results are published, and then appears here.',
   },
   nothing: {
     fr: 'Il n’y a rien à ajouter pour ces lauréats.',

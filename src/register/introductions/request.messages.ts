@@ -14,8 +14,8 @@ export const requestWords = {
     en: (show: string) => `I would like to talk with you following ${show}.`,
   },
   lead: {
-    fr: 'Chaque organisation accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
-    en: 'Each organisation accepts or declines. Your addresses are exchanged only if it accepts.',
+    fr: 'L’équipe transmet votre demande, puis chaque organisation accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
+    en: 'The team passes on your request, then each organisation accepts or declines. Your addresses are exchanged only if it accepts.',
   },
   companies: { fr: 'Organisations à contacter', en: 'Organisations to contact' },
   atMost: {
