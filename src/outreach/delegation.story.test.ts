@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { requestWords } from '#register/introductions/request.messages.ts';
 import { claimWords } from '#register/updates/claims.messages.ts';
+import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { correct, linkWith } from '../../test/harness/corrections.ts';
 import { fills } from '../../test/harness/funding-steps.ts';
@@ -20,6 +21,7 @@ import { outbox, storedRow, storedRows } from '../../test/harness/stored.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../test/harness/world.ts';
+import { logo } from '../../test/journey/site.ts';
 import { applicationWords } from './applications/messages.ts';
 import { callWords } from './calls/messages.ts';
 import { pressPath } from './core/access.rules.ts';
@@ -105,7 +107,15 @@ async function showDelegation(world: World, team: Visitor): Promise<void> {
       .lacks('Stand Stand', delegationWords.results);
   for (const path of ['/', '/agenda', '/international', `/acteurs/${slugOf(1)}`])
     assert.ok((await visitor.get(path)).root.querySelector(`main a[href="${mission}"]`), path);
-  assert.match((await visitor.get(`${mission}/livret.pdf`)).body, /^%PDF/);
+  const plain = (await visitor.get(`${mission}/livret.pdf`)).body;
+  assert.match(plain, /^%PDF/);
+  const identity = (await team.get('/territoire/identite')).form(settingsWords.save);
+  await team.send(identity, { name: 'Armor', files: new File([logo.bytes], logo.name) });
+  const branded = (await visitor.get(`${mission}/livret.pdf`)).body;
+  assert.deepEqual(
+    [plain, branded].map((pdf) => /\/Subtype ?\/Image/.test(pdf)),
+    [false, true],
+  );
   (await visitor.get(`/en${mission}`)).shows('Lisbon, Portugal');
   (await visitor.get('/en/recherche?q=Lisbon')).shows('Lisbon, Portugal');
   (await visitor.get(meeting)).shows(filled(requestWords.meetAt, missionPlan.nameFr));

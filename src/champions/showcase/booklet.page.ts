@@ -6,8 +6,13 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
-import { companiesIn, readShortlist, shortlistPath, withCompanies } from '#register/public.ts';
+import {
+  brochureLetterhead,
+  companiesIn,
+  readShortlist,
+  shortlistPath,
+  withCompanies,
+} from '#register/public.ts';
 import { bookletWords } from './messages.ts';
 import { readSheets, sheetDocument } from './sheet.page.tsx';
 
@@ -42,7 +47,7 @@ export const downloadBooklet: Screen = async (visit) => {
       footer: '',
       at: new Date(`${day}T00:00:00Z`),
     },
-    await letterheadOf(ctx, territory.id),
+    await brochureLetterhead(visit, territory.id),
   );
   return download(pdf, `${w.file}-${day}.pdf`, 'application/pdf');
 };

@@ -10,10 +10,10 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
 import { YearChart, yearChartSize } from '#register/parts.tsx';
 import {
   actorStages,
+  brochureLetterhead,
   countryName,
   factKinds,
   factText,
@@ -54,7 +54,10 @@ export const downloadSheet: Screen = async (visit) => {
   const sheet = found((await readSheets(visit, [slug], cohort))[0] ?? null);
   const isElsewhere = cohort.owner.kind === 'territory' && cohort.owner.id !== ctx.territory?.id;
   const colour = isElsewhere ? undefined : visit.site.identity.colour;
-  const pdf = await renderPdf(sheetDocument({ ...sheet, colour }), await letterheadOf(ctx, cohort.owner.id));
+  const pdf = await renderPdf(
+    sheetDocument({ ...sheet, colour }),
+    await brochureLetterhead(visit, cohort.owner.id),
+  );
   return download(pdf, `${slug}.pdf`, 'application/pdf');
 };
 

@@ -16,6 +16,8 @@ import type { HostingProblem, MandateTools, WorkspaceMenu } from './workspace.ts
 
 /** What the header and the page titles show of this site. */
 export interface SiteIdentity {
+  /** The territory whose site this is. */
+  readonly territoryId?: string | undefined;
   readonly name: string;
   /** The path of its home page. */
   readonly home: string;

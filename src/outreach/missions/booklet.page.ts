@@ -7,8 +7,15 @@ import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Brochure, Picture, Profile } from '#kit/pdf/brochure.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import { letterheadOf, programmeLetterhead } from '#people/public.ts';
-import { logoBytes, monogramOf, needText, summaryIn, websiteStanding } from '#register/public.ts';
+import { programmeLetterhead } from '#people/public.ts';
+import {
+  brochureLetterhead,
+  logoBytes,
+  monogramOf,
+  needText,
+  summaryIn,
+  websiteStanding,
+} from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -90,6 +97,6 @@ export const downloadMissionBooklet: Screen = async (visit) => {
     footer: '',
     at: new Date(`${day}T00:00:00Z`),
   };
-  const letterhead = await (owner ? letterheadOf(ctx, owner.id) : programmeLetterhead(ctx));
+  const letterhead = await (owner ? brochureLetterhead(visit, owner.id) : programmeLetterhead(ctx));
   return download(await renderPdf(booklet, letterhead), `${mission.slug}-${lang}.pdf`, 'application/pdf');
 };

@@ -15,8 +15,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { letterheadOf, ownSites, programmeLetterhead } from '#people/public.ts';
+import { ownSites, programmeLetterhead } from '#people/public.ts';
 import { headlineFigures, LargeFigures } from '#register/parts.tsx';
+import { brochureLetterhead } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
 import { missionCrumbs } from '../core/display.component.tsx';
 import { pressWords } from '../missions/messages.ts';
@@ -169,7 +170,7 @@ export const showPressKit: Screen = async (visit) => {
 export const showPressKitPdf: Screen = async (visit) => {
   const { kit, issuerId } = await load(visit);
   const document = pressDocument(kit);
-  const letterhead = await (issuerId ? letterheadOf(visit.ctx, issuerId) : programmeLetterhead(visit.ctx));
+  const letterhead = await (issuerId ? brochureLetterhead(visit, issuerId) : programmeLetterhead(visit.ctx));
   return download(
     await renderPdf(document, letterhead),
     `${slugOf(`${document.title} ${document.subtitle}`)}.pdf`,

@@ -1,6 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { resizeImage } from '#kit/files/images.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, Chart, KeyFigure, Picture, Profile, Story } from '#kit/pdf/brochure.ts';
@@ -8,7 +7,7 @@ import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBar } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
-import { logoBytes, monogramOf, summaryIn } from '#register/public.ts';
+import { logoBytes, monogramOf, summaryIn, withDefaultLogo } from '#register/public.ts';
 import { headlines } from '../content/headlines.rules.ts';
 import { reportWords } from '../core/messages.ts';
 import {
@@ -215,10 +214,7 @@ export function reportDocument(printed: Printed, printing: Printing, now: Date):
 /** The territory's letterhead, with the site's logo if it has none of its own. */
 async function coverHead(ctx: Ctx, { content, publishedAt }: Printed): Promise<PageHead> {
   const head = await letterheadOf(ctx, found(ctx.territory).id, publishedAt ?? undefined);
-  if (head === 'legacy' || head.logo || !content.logo) return head;
-  const bytes = await logoBytes(ctx, content.logo);
-  const png = bytes && (await resizeImage(bytes, { width: 440, height: 224, format: 'png', trim: true }));
-  return png?.ok ? { ...head, logo: png.value.bytes } : head;
+  return withDefaultLogo(ctx, head, content.logo);
 }
 
 export async function renderReport(

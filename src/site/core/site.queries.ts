@@ -233,6 +233,7 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
   return {
     areasOff: state.areasOff,
     identity: {
+      territoryId: territory?.id,
       name,
       colour,
       palette,
