@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { createCache, createPinnedCache, dropUnusedValues } from './cache.ts';
+import { keepAlive } from './in-use.ts';
 import { replaceRows } from './sorted-rows.ts';
 
 const unused = () => assert.fail('not expected');
@@ -60,6 +61,24 @@ test('when memory is short, values that are unused go, but not pinned ones nor t
     'pinned',
   ]);
   assert.equal(await cache.get('old', '1', async () => 'again'), 'again');
+});
+
+test('a dropped value that a request still holds is not loaded twice, unless it is outdated or deleted', async () => {
+  const cache = createCache<{ rows: number[] }>(3);
+  const load = async () => {
+    const value = { rows: [1] };
+    keepAlive(value.rows, value);
+    return value;
+  };
+  const { rows } = await cache.get('rows', '1', load);
+  dropUnusedValues(0);
+  assert.equal((await cache.get('rows', '1', load)).rows, rows);
+  dropUnusedValues(0);
+  const newer = await cache.get('rows', '2', load);
+  assert.notEqual(newer.rows, rows);
+  dropUnusedValues(0);
+  cache.delete('rows');
+  assert.notEqual(await cache.get('rows', '2', load), newer);
 });
 
 test('replaced rows keep the order, and the array when nothing differs', () => {

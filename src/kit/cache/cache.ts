@@ -1,3 +1,5 @@
+import { referenceIfHeld } from './in-use.ts';
+
 /** A value that is out of date, with the version at which it was read. */
 export interface Outdated<Value> {
   readonly value: Value;
@@ -27,6 +29,7 @@ interface Entry<Value> {
   size: number;
   /** When it was last asked for, by `performance.now()`. Null while it loads. */
   usedAt: number | null;
+  reference?: WeakRef<Value & object> | undefined;
 }
 
 interface DroppingCache<Value> extends Cache<Value> {
@@ -87,11 +90,13 @@ export function createPinnedCache<Value>(
   sizeOf?: (value: Value) => number,
 ): DroppingCache<Value> {
   const entries = new Map<string, Entry<Value>>();
+  const dropped = new Map<string, Pick<Entry<Value>, 'version' | 'size' | 'reference'>>();
   let total = 0;
 
   const remove = (key: string): void => {
     total -= entries.get(key)?.size ?? 0;
     entries.delete(key);
+    dropped.delete(key);
   };
   const store = (key: string, entry: Entry<Value>, size: number): void => {
     remove(key);
@@ -101,10 +106,15 @@ export function createPinnedCache<Value>(
     if (total <= limit) return;
     for (const oldest of entries.keys()) if (total > limit) remove(oldest);
   };
+  const foundAgain = (key: string): Entry<Value> | undefined => {
+    const entry = dropped.get(key);
+    const value = entry?.reference?.deref();
+    return entry && value && { ...entry, value: Promise.resolve(value), usedAt: performance.now() };
+  };
 
   return {
     get: (key, version, load, update) => {
-      const known = entries.get(key);
+      const known = entries.get(key) ?? foundAgain(key);
       if (known?.usedAt === null && (known.version === version || update)) noteAwaited(known.value);
       if (known?.version === version) {
         if (known.usedAt !== null) known.usedAt = performance.now();
@@ -117,6 +127,7 @@ export function createPinnedCache<Value>(
       value.then(
         (loaded) => {
           entry.usedAt = performance.now();
+          entry.reference = referenceIfHeld(loaded);
           if (sizeOf && entries.get(key) === entry) store(key, entry, sizeOf(loaded));
         },
         () => entries.get(key) === entry && remove(key),
@@ -126,7 +137,12 @@ export function createPinnedCache<Value>(
     peek: (key) => entries.get(key)?.value,
     delete: remove,
     dropUnused: (since) => {
-      for (const [key, { usedAt }] of entries) if (usedAt !== null && usedAt <= since) remove(key);
+      for (const [key, { usedAt, version, size, reference }] of entries) {
+        if (usedAt === null || usedAt > since) continue;
+        remove(key);
+        if (reference) dropped.set(key, { version, size, reference });
+      }
+      for (const oldest of dropped.keys()) if (dropped.size > limit) dropped.delete(oldest);
     },
   };
 }

@@ -7,6 +7,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
 import { type Cache, createCache } from '#kit/cache/cache.ts';
+import { keepAlive } from '#kit/cache/in-use.ts';
 import { shareValues } from '#kit/cache/share-values.ts';
 import { compareTexts, exchangeRows, placeOf } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -225,6 +226,11 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   const byActor = (a: Row, b: Row): number => byId(a, b) || compare(a, b);
   /** The same rows in two orders. */
   type Kept = { readonly rows: readonly Row[]; readonly rowsById: readonly Row[] };
+  const keptWith = (rows: readonly Row[], rowsById: readonly Row[]): Kept => {
+    const both = { rows, rowsById };
+    keepAlive(rows, both);
+    return both;
+  };
   const toRead = async (ctx: Reader, held: readonly Row[], changed: Changed): Promise<readonly string[]> => {
     const ids = [...changed];
     if (!afterEdits || !changed.isEditOnly) return [...ids, ...((await dependents?.(ctx, ids)) ?? [])];
@@ -244,7 +250,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
       for await (const those of thoseInBatches(ctx))
         for (const row of shareValues(await read(ctx, those, ...args)).toSorted(byActor)) rowsById.push(row);
       const rows = options.compare ? await runStepsWithPauses(sortInSteps(rowsById, compare)) : rowsById;
-      return { rows, rowsById };
+      return keptWith(rows, rowsById);
     },
     update: async (before, changed, ctx, ...args) => {
       const ids = new Set(changed.size === 0 ? [] : await toRead(ctx, before.rowsById, changed));
@@ -253,10 +259,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
       const outdated = [...ids].flatMap((id) => rowsOfActor(before.rowsById, id));
       const rows = exchangeRows(before.rows, outdated, fresh, compare);
       if (rows === before.rows) return before;
-      return {
-        rows,
-        rowsById: options.compare ? exchangeRows(before.rowsById, outdated, fresh, byActor) : rows,
-      };
+      return keptWith(rows, options.compare ? exchangeRows(before.rowsById, outdated, fresh, byActor) : rows);
     },
   });
   return async (ctx, ...args) => (await kept(ctx, ...args)).rows;

@@ -8,8 +8,13 @@ import type { YearFigures } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { type LatestTotal, latestKnownTotal } from '../figures/latest.rules.ts';
-import { type DirectoryMeasure, measuredActors, measureTerritory } from '../figures/measure.queries.ts';
-import { measure, measuredDay } from '../figures/measure.rules.ts';
+import {
+  type DirectoryMeasure,
+  measureActors,
+  measuredActors,
+  measureTerritory,
+} from '../figures/measure.queries.ts';
+import { measuredDay } from '../figures/measure.rules.ts';
 import type { MeasuredActor } from '../figures/measured-figures.rules.ts';
 import { asTerritoryTotal, countedYears, jobsTotal } from '../figures/territory-totals.rules.ts';
 import { defaultYear, type FigureTotal, totalsOf } from '../figures/totals.rules.ts';
@@ -77,7 +82,7 @@ async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<Fig
       for (const one of actor.years) if (one.type === 'headcount') years.add(one.year);
     const yearlyJobs = [...years]
       .sort((a, b) => a - b)
-      .map((year) => jobsTotal(measure(all, perimeter, measuredDay(year, today)), jobs, year));
+      .map((year) => jobsTotal(measureActors(all, perimeter, measuredDay(year, today)), jobs, year));
     const others = indicators.filter((one) => one !== jobs);
     return [...yearlyJobs, ...totalsOf(actors, others)];
   });

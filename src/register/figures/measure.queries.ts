@@ -1,49 +1,34 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
+import { keepAlive } from '#kit/cache/in-use.ts';
 import { differenceOf } from '#kit/cache/sorted-rows.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import type { ListedRow } from '../core/listed.queries.ts';
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
-import type { YearFigures } from '../figure-data/figures.rules.ts';
 import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
-import { isBasedHere, measure, type Standing, standingOf, type TerritoryMeasure } from './measure.rules.ts';
-import { type MeasuredActor, type MeasuredFigures, measuredFigures } from './measured-figures.rules.ts';
+import {
+  isBasedHere,
+  type MeasuredLine,
+  measure,
+  type Standing,
+  standingOf,
+  type TerritoryMeasure,
+} from './measure.rules.ts';
+import type { MeasuredActor } from './measured-figures.rules.ts';
+import { MeasuredRow } from './measured-row.queries.ts';
 
 type Rows = readonly ListedRow[];
 type Actors = readonly MeasuredActor[];
 
-const noYears: readonly YearFigures[] = [];
-const keptFigures = memoize((years: readonly YearFigures[]): MeasuredFigures => measuredFigures(years));
-
-function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredActor {
-  const { id, slug, kind, communeCode, country, counting } = row;
-  const { headcounts, localJobs, raised } = keptFigures(years);
-  return {
-    id,
-    slug,
-    // The two count alike, so a change from one to the other adds nothing up again.
-    kind: kind === 'startup' ? 'sme' : kind,
-    communeCode,
-    country,
-    counting,
-    foundedOn: row.activeFrom,
-    closedOn: row.activeUntil,
-    headcounts,
-    localJobs,
-    raised,
-    years,
-  };
-}
-
 /** Equal for two lists that `measure` cannot tell apart. */
 function measuredText(rows: Rows): string {
   return rows
-    .map((row) => JSON.stringify(measuredActor(row, noYears)))
+    .map((row) => new MeasuredRow(row).text)
     .sort()
     .join();
 }
@@ -59,7 +44,7 @@ const replacedMax = 8;
 /** The array stays the same after an edit that changes nothing which is measured. */
 function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
   const { years, lists } = joinedWith(figures);
-  const actorOf = (row: ListedRow): MeasuredActor => measuredActor(row, years.get(row.id) ?? noYears);
+  const actorOf = (row: ListedRow): MeasuredActor => new MeasuredRow(row, years.get(row.id));
   const afterEdit = (): Actors | null => {
     const difference = differenceOf(rows);
     const before = lists.get(difference?.before.deref() ?? []);
@@ -77,6 +62,7 @@ function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
   };
   const actors = lists.get(rows) ?? afterEdit() ?? rows.map(actorOf);
   lists.set(rows, actors);
+  keepAlive(actors, [rows, figures]);
   return actors;
 }
 
@@ -92,6 +78,17 @@ export interface DirectoryMeasure extends TerritoryMeasure<MeasuredActor> {
   readonly day: string;
 }
 
+const linesOf = memoize((_actors: Actors): MeasuredLine<MeasuredActor>[] => []);
+
+/** The measures of one list share the lines that do not differ. */
+export function measureActors(
+  actors: Actors,
+  perimeter: CountedPerimeter,
+  day: string,
+): TerritoryMeasure<MeasuredActor> {
+  return measure(actors, perimeter, day, linesOf(actors));
+}
+
 const measuresOf = memoize((_actors: Actors) => recentResults<DirectoryMeasure>(3));
 
 /** The territory's figures on a day. A candidature may give a perimeter of its own. */
@@ -104,11 +101,13 @@ export async function measureTerritory(
     measuredActors(ctx, options.filters),
     options.perimeter ?? countedPerimeter(ctx),
   ]);
-  return measuresOf(actors)(`${day} ${perimeter.codes}`, () => ({
-    ...measure(actors, perimeter, day),
+  const measured = measuresOf(actors)(`${day} ${perimeter.codes}`, () => ({
+    ...measureActors(actors, perimeter, day),
     perimeter,
     day,
   }));
+  keepAlive(measured, actors);
+  return measured;
 }
 
 const standingsOf = memoize(
@@ -122,16 +121,20 @@ export async function standingsBySlug(ctx: Reader): Promise<ReadonlyMap<string, 
 }
 
 const basedHereOf = memoize(
-  (standings: ReadonlyMap<string, Standing>) =>
-    new Set([...standings].flatMap(([slug, standing]) => (isBasedHere(standing) ? slug : []))),
+  (actors: Actors, perimeter: CountedPerimeter) =>
+    new Set(actors.filter((one) => isBasedHere(standingOf(one, perimeter))).map((one) => one.slug)),
 );
 
 export async function slugsBasedHere(ctx: Reader): Promise<ReadonlySet<string>> {
-  return basedHereOf(await standingsBySlug(ctx));
+  return basedHereOf(await measuredActors(ctx), await countedPerimeter(ctx));
 }
 
 /** How many of the territory's companies are startups. */
 export const countStartups = keptByArguments(async (ctx: Reader, day: string): Promise<number> => {
-  const { companies } = await measureTerritory(ctx, day, { filters: { ...everyActor, kind: ['startup'] } });
-  return companies.length;
+  const { companies } = await measureTerritory(ctx, day);
+  // A filter on the kind would load the search index.
+  const startups = new Set(
+    (await listedRows(ctx)).filter((row) => row.kind === 'startup').map((row) => row.id),
+  );
+  return companies.filter((one) => startups.has(one.organisation.id)).length;
 });

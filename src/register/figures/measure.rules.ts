@@ -123,10 +123,12 @@ export interface TerritoryMeasure<One extends Measurable> {
   readonly apart: readonly MeasuredLine<One>[];
 }
 
+/** `lastLines` has each organisation's last line, by position. It is updated, and an unchanged line is used again to save memory. */
 export function measure<One extends Measurable>(
   organisations: readonly One[],
   perimeter: CountedPerimeter,
   day: string,
+  lastLines: MeasuredLine<One>[] = [],
 ): TerritoryMeasure<One> {
   const thisYear = Number(day.slice(0, 4));
   const companies: MeasuredLine<One>[] = [];
@@ -134,6 +136,18 @@ export function measure<One extends Measurable>(
   const funds = new Map<number, { cents: bigint; known: number }>();
   let withoutTown = 0;
   let largeWithoutJobs = 0;
+  const lineOf = (
+    organisation: One,
+    standing: Standing,
+    jobs: MeasuredLine<One>['jobs'],
+  ): MeasuredLine<One> => {
+    const at = companies.length + apart.length;
+    const last = lastLines[at];
+    if (last?.organisation === organisation && last.standing === standing && last.jobs === jobs) return last;
+    const line = { organisation, standing, jobs };
+    lastLines[at] = line;
+    return line;
+  };
   for (const organisation of organisations) {
     const standing = standingOf(organisation, perimeter);
     if (isBasedHere(standing))
@@ -143,10 +157,10 @@ export function measure<One extends Measurable>(
       }
     if (countsAsCompany(standing) && isActiveOn(organisation, day)) {
       const jobs = jobsIn(organisation, standing, thisYear);
-      companies.push({ organisation, standing, jobs });
+      companies.push(lineOf(organisation, standing, jobs));
       if (standing === 'large' && !jobs) largeWithoutJobs += 1;
       if (!organisation.counting && townSide(organisation, perimeter) === 'unknown') withoutTown += 1;
-    } else apart.push({ organisation, standing, jobs: null });
+    } else apart.push(lineOf(organisation, standing, null));
   }
   const known = companies.map((one) => one.jobs).filter((jobs) => jobs !== null);
   return { companies, withoutTown, jobs: addJobs(known), largeWithoutJobs, funds, apart };

@@ -5,16 +5,15 @@ import { memoize } from '#kit/base/memoize.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { listedRows } from '../core/listed.queries.ts';
 import { keyTotals } from '../dashboards/key-totals.queries.ts';
 import { countedCompaniesPath, territoryTotalPath } from '../dashboards/request.rules.ts';
 import { ageText } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { countStartups, type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
-import { everyActor } from '../model/filters.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { townSide } from '../places/in-perimeter.rules.ts';
-import { countActors } from '../search/filters.queries.ts';
 import { headlineWords, quantityText } from './company-figures.rules.ts';
 import { headlineFigureWords } from './headline-figures.messages.ts';
 
@@ -35,7 +34,7 @@ export interface LargeFigure {
 /** Up to four large figures of the territory. None while the directory is empty. */
 export async function headlineFigures(visit: Visit): Promise<LargeFigure[]> {
   const w = inLang(headlineFigureWords, visit.lang);
-  const { total } = await countActors(visit.ctx, everyActor);
+  const total = (await listedRows(visit.ctx)).length;
   if (total === 0) return [];
   const count = (value: number, label: string, note: string, path: string): LargeFigure => ({
     value: formatNumber(value, visit.lang),

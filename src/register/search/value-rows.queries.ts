@@ -41,11 +41,20 @@ const publicKeys = keptDuringEdits(async (ctx) => [
   ...(await ownFields(ctx)).filter((field) => field.public).map((field) => field.key),
 ]);
 
+const valuesByStage = new Map<Stage | null, ValuesRow['values']>();
+
+/** One object for all the companies at a stage, since caches hold several lists of them. */
+function stageValues(stage: Stage | null): ValuesRow['values'] {
+  const values = valuesByStage.get(stage) ?? { stage };
+  valuesByStage.set(stage, values);
+  return values;
+}
+
 const roundStages = memoize(
   (rows: readonly FiguresRow[]): Rows =>
     rows.flatMap(({ id, rank, facts }) => {
       const stage = stageOf(facts);
-      return stage === null ? [] : { id, rank, values: { stage } };
+      return stage === null ? [] : { id, rank, values: stageValues(stage) };
     }),
 );
 
@@ -88,15 +97,20 @@ const joined = memoize((rows: Rows) =>
   memoize((added: Rows): Rows => {
     if (added.length === 0) return rows;
     const byId = new Map(rows.map((row) => [row.id, row]));
-    for (const row of added)
-      byId.set(row.id, { ...row, values: { ...byId.get(row.id)?.values, ...row.values } });
+    for (const row of added) {
+      const before = byId.get(row.id);
+      byId.set(row.id, before ? { ...row, values: { ...before.values, ...row.values } } : row);
+    }
     return [...byId.values()];
   }),
 );
 
 const stageRows = memoize((rounds: Rows, declared: Rows): Rows => {
   const stages = furthestStages(rounds, declared);
-  return [...rounds, ...declared].map((row) => ({ ...row, values: { stage: stages.get(row.rank) ?? null } }));
+  return [...rounds, ...declared].map((row) => {
+    const values = stageValues(stages.get(row.rank) ?? null);
+    return values === row.values ? row : { ...row, values };
+  });
 });
 
 const localValues = memoize((rows: readonly ListedRow[]): Rows => {
