@@ -7,6 +7,7 @@ import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
+import type { YearFigures } from '../figure-data/figures.rules.ts';
 import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
@@ -19,16 +20,38 @@ import {
   standingOf,
   type TerritoryMeasure,
 } from './measure.rules.ts';
-import type { MeasuredActor } from './measured-figures.rules.ts';
-import { MeasuredRow } from './measured-row.queries.ts';
+import { type MeasuredActor, type MeasuredFigures, measuredFigures } from './measured-figures.rules.ts';
 
 type Rows = readonly ListedRow[];
 type Actors = readonly MeasuredActor[];
 
+const noYears: readonly YearFigures[] = [];
+const keptFigures = memoize((years: readonly YearFigures[]): MeasuredFigures => measuredFigures(years));
+
+function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredActor {
+  const { id, slug, kind, communeCode, country, counting } = row;
+  const { headcounts, localJobs, raised } = keptFigures(years);
+  return {
+    id,
+    slug,
+    // The two count alike, so a change from one to the other adds nothing up again.
+    kind: kind === 'startup' ? 'sme' : kind,
+    communeCode,
+    country,
+    counting,
+    foundedOn: row.activeFrom,
+    closedOn: row.activeUntil,
+    headcounts,
+    localJobs,
+    raised,
+    years,
+  };
+}
+
 /** Equal for two lists that `measure` cannot tell apart. */
 function measuredText(rows: Rows): string {
   return rows
-    .map((row) => new MeasuredRow(row).text)
+    .map((row) => JSON.stringify(measuredActor(row, noYears)))
     .sort()
     .join();
 }
@@ -44,7 +67,7 @@ const replacedMax = 8;
 /** The array stays the same after an edit that changes nothing which is measured. */
 function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
   const { years, lists } = joinedWith(figures);
-  const actorOf = (row: ListedRow): MeasuredActor => new MeasuredRow(row, years.get(row.id));
+  const actorOf = (row: ListedRow): MeasuredActor => measuredActor(row, years.get(row.id) ?? noYears);
   const afterEdit = (): Actors | null => {
     const difference = differenceOf(rows);
     const before = lists.get(difference?.before.deref() ?? []);
