@@ -81,8 +81,10 @@ async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promis
   const referer = (page ?? new URL('/mon-espace', url)).href;
   const refused = await app(new Request(url, { method: 'POST', body, headers: { referer } }));
   const back = new URL(refused.headers.get('location') ?? '/', url).searchParams.get('vers') ?? '/';
-  const cookies = [form.cookie, ...refused.headers.getSetCookie().map((one) => one.split(';')[0])];
-  const shown = await read(app, new URL(back, url), cookies.join('; '));
+  const received = refused.headers.getSetCookie().map((one) => one.split(';')[0] ?? '');
+  // As in a browser, a new cookie replaces the one of the same name.
+  const cookies = new Map([...form.cookie.split('; '), ...received].map((one) => [one.split('=')[0], one]));
+  const shown = await read(app, new URL(back, url), [...cookies.values()].join('; '));
   const given = shown.root.querySelectorAll('main form').flatMap((one) => [...fieldsOf(one, true).values()]);
   const folded = (text: string): string => text.replace(/\s+/g, ' ').trim();
   const held = folded(`${given.join(' ')} ${shown.text}`);

@@ -2,8 +2,15 @@ import assert from 'node:assert/strict';
 import { sha256 } from '#kit/base/ids.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { logo } from '../../../test/journey/site.ts';
 import { settingsWords } from './messages.ts';
+
+// Stories share the file store, so no other may send these bytes.
+const logo = {
+  name: 'logo.svg',
+  bytes: Buffer.from(
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 37 41"><rect width="37" height="41"/></svg>',
+  ),
+};
 
 onPeople(
   'a refused form keeps its picture for an hour, unpublished and for its sender alone',
