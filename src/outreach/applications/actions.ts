@@ -79,13 +79,13 @@ export function changeApplication(
 
 /** Sends these answers to the inbox of the company's territory, as filing from the company's account does. */
 export function proposeAnswers(
-  hand: ActionContext,
+  context: ActionContext,
   seen: Held,
   answers: OwnCorrection | null,
   key: string,
 ): Done {
-  return changeApplication(hand, 'author', seen, key, async (tx) =>
-    ok(await proposeOwnCorrection(tx, answers, hand.ctx.now())),
+  return changeApplication(context, 'author', seen, key, async (tx) =>
+    ok(await proposeOwnCorrection(tx, answers, context.ctx.now())),
   );
 }
 
