@@ -8,9 +8,9 @@ import { type CrashReport, crashWhileVoting } from '../test/crash/crash-while-vo
 import { assertStoredOnce } from '../test/crash/stored-ballots.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 
-const rounds = 100;
+const rounds = Number(process.env['KILLS'] ?? 100);
 
-/** The crash test at length: the program is killed 100 times at random instants while members vote, on each database. */
+/** The crash test at length: the program is killed KILLS (100) times at random instants while members vote, on each database. */
 export async function benchCrash(say: (line: string) => void): Promise<void> {
   const dataFolder = mkdtempSync(join(tmpdir(), 'totem-crash-'));
   const embedded = await crashWhileVoting(() => startApp({ dataFolder }), rounds);
