@@ -12,7 +12,10 @@ import { leadEmail, setUp } from './peer-totem.ts';
 const root = fileURLToPath(new URL('../', import.meta.url));
 
 /** What Node gives itself in a container of 512 MB, and in the 1 GB that the embedded database needs. */
-export const heapMegabytes = { server: 256, embedded: 512 } as const;
+export const heapMegabytes = {
+  server: Number(process.env['HEAP'] ?? 256),
+  embedded: Number(process.env['HEAP'] ?? 512),
+} as const;
 
 export interface Browsers {
   readonly lead: Visitor;
