@@ -2,6 +2,7 @@
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
+import { hostMemory } from './release-memory.mjs';
 
 // Now and then V8 aborts the whole process while it frees WebAssembly code it no longer needs (« Check failed:
 // jit_page.has_value() », nodejs/node#64500). The embedded database and Node's type stripping are WebAssembly: keep their code.
@@ -11,8 +12,11 @@ setFlagsFromString('--no-wasm-code-gc');
 // With a larger budget it optimises only what stays busy.
 setFlagsFromString('--wasm-tiering-budget=200000000');
 
-// Optimising PostgreSQL's largest function takes 600 MB for some seconds, several times what verifying needs.
-if (process.argv.includes('verify')) {
+// Node 24, unlike 22 and 26, takes 600 MB for some seconds to optimise PostgreSQL's largest function. That is several times
+// what verifying needs, and more than a small host has to spare.
+const major = Number.parseInt(process.versions.node, 10);
+const lacksMemory = major > 22 && major < 26 && !process.env.DATABASE_URL && hostMemory() < 2e9;
+if (lacksMemory || process.argv.includes('verify')) {
   setFlagsFromString('--no-wasm-dynamic-tiering');
   setFlagsFromString('--no-wasm-tier-up');
 }

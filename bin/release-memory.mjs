@@ -5,6 +5,14 @@ import { getHeapStatistics } from 'node:v8';
 const smallMemoryBytes = 1000 * 2 ** 20;
 
 /**
+ * The container's limit, in bytes. Where it is hidden, the heap is set to half of it.
+ * @returns {number}
+ */
+export function hostMemory() {
+  return Math.min(process.constrainedMemory() || Infinity, 2 * getHeapStatistics().heap_size_limit);
+}
+
+/**
  * Starts this program again in the same process, with those thresholds, before it serves or imports, on the embedded database
  * or in a small container.
  * Does nothing before Node 22.15, or where a process manager's channel would be lost.
@@ -14,9 +22,7 @@ export function releaseFreedMemory() {
   const { env, argv } = process;
   if (process.platform !== 'linux' || process.send || !(argv.includes('start') || argv.includes('import')))
     return;
-  // Where the container's limit is hidden, the heap is set to half of it.
-  const memory = Math.min(process.constrainedMemory() || Infinity, 2 * getHeapStatistics().heap_size_limit);
-  const hasRoom = env.DATABASE_URL && memory >= smallMemoryBytes;
+  const hasRoom = env.DATABASE_URL && hostMemory() >= smallMemoryBytes;
   if (hasRoom || env.MALLOC_TRIM_THRESHOLD_) return;
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...argv.slice(1)], {
     MALLOC_MMAP_THRESHOLD_: String(2 ** 20),

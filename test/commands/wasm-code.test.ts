@@ -27,3 +27,35 @@ for (const [start, cache] of [
     assert.equal(status, 0);
     assert.doesNotMatch(stdout, /\[wasm-gc\]/);
   });
+
+test('on a host of 1 GB, a busy embedded database stays under 600 MB', () => {
+  const options = {
+    cwd: fileURLToPath(new URL('../../', import.meta.url)),
+    encoding: 'utf8',
+    env: { ...process.env, DATABASE_URL: '' },
+  };
+  const data = join(folder, 'later');
+  assert.equal(spawnSync(process.execPath, ['bin/totem.mjs', 'migrate', '--data', data], options).status, 0);
+  // Enough statements for V8 to optimise the SQL parser, then a wait until its compiler is idle.
+  const script = `
+    import './bin/engine.mjs';
+    import { setTimeout } from 'node:timers/promises';
+    import { PGlite } from '@electric-sql/pglite';
+    const db = new PGlite(process.argv[1]);
+    for (let n = 0; n < 1500; n += 1) await db.exec('select 1' + ', 1 + 1'.repeat(60));
+    let used;
+    do {
+      used = process.cpuUsage();
+      await setTimeout(700);
+    } while (process.cpuUsage(used).user > 30000);
+    await db.close();
+    console.log(process.resourceUsage().maxRSS);
+    process.exit(0);`;
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--max-old-space-size=512', '--input-type=module', '--eval', script, join(data, 'database')],
+    options,
+  );
+  assert.equal(status, 0, stderr);
+  assert.ok(Number.parseInt(stdout, 10) < 600_000, `${stdout} KiB`);
+});

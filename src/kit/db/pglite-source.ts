@@ -40,8 +40,8 @@ export async function openPglite(options: WorkerOptions): Promise<PgliteSource> 
 /** The same in a child process. Creating a database takes about 200 MB more, which a thread that ends does not give back. */
 export async function openPgliteApart(options: WorkerOptions): Promise<PgliteSource> {
   const child = fork(fileURLToPath(entry), [JSON.stringify(options)], {
-    // See bin/engine.mjs.
-    execArgv: ['--no-wasm-code-gc', '--wasm-tiering-budget=200000000'],
+    // See bin/engine.mjs. This process is short-lived, and runs beside the server, so its code is never optimised.
+    execArgv: ['--no-wasm-code-gc', '--no-wasm-dynamic-tiering', '--no-wasm-tier-up'],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
