@@ -1,5 +1,11 @@
 // Markdown as data, for documents that are not HTML.
-import { isWebAddress, type MarkdownToken, markdownTokens } from './markdown.ts';
+import {
+  highestHeading,
+  inlineTokens,
+  isWebAddress,
+  type MarkdownToken,
+  markdownTokens,
+} from './markdown.ts';
 
 export interface MarkdownRun {
   readonly text: string;
@@ -16,9 +22,10 @@ export type MarkdownNode =
   /** `start` is null for a list of bullets. */
   | { readonly kind: 'list'; readonly start: number | null; readonly items: readonly MarkdownNode[][] };
 
-export function markdownTree(text: string): MarkdownNode[] {
+/** `highestOfWhole`: the `highestHeading` of the whole text, where this is only a part of it. */
+export function markdownTree(text: string, highestOfWhole?: string): MarkdownNode[] {
   const tokens = markdownTokens(text);
-  const highest = tokens.flatMap(({ type, tag }) => (type === 'heading_open' ? [tag] : [])).sort()[0];
+  const highest = highestOfWhole ?? highestHeading(tokens);
   const root: MarkdownNode[] = [];
   const containers = [root];
   const lists: MarkdownNode[][][] = [];
@@ -40,7 +47,11 @@ export function markdownTree(text: string): MarkdownNode[] {
   return root;
 }
 
-function textNode(inline: MarkdownToken, tag = 'p', highest = ''): MarkdownNode {
+export function inlineRuns(text: string): MarkdownRun[] {
+  return inlineTokens(text).flatMap((inline) => textNode(inline).runs);
+}
+
+function textNode(inline: MarkdownToken, tag = 'p', highest = ''): Exclude<MarkdownNode, { kind: 'list' }> {
   const runs: MarkdownRun[] = [];
   const depth = { strong: 0, em: 0 };
   let link: string | null = null;

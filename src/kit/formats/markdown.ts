@@ -43,17 +43,33 @@ export function markdownTokens(text: string): MarkdownToken[] {
   return parser.parse(text, {});
 }
 
+/** One `inline` token: a table's cell has no heading or list. */
+export function inlineTokens(text: string): MarkdownToken[] {
+  return parser.parseInline(text, {});
+}
+
+export function inlineHtml(text: string): string {
+  return parser.renderInline(text, {});
+}
+
+/** The tag of the highest heading, such as `h2`. */
+export function highestHeading(tokens: readonly MarkdownToken[]): string | undefined {
+  return tokens.flatMap(({ type, tag }) => (type === 'heading_open' ? [tag] : [])).sort()[0];
+}
+
 interface MarkdownOptions {
+  /** The `highestHeading` of the whole text, where this is only a part of it. */
+  readonly highest?: string;
   /** The level of the text's highest heading; the others are one level below. */
   readonly topHeading?: number;
   /** Rewrites the address of each link. */
   readonly href?: (address: string) => string;
 }
 
-export function markdownHtml(text: string, { topHeading = 2, href }: MarkdownOptions = {}): string {
+export function markdownHtml(text: string, options: MarkdownOptions = {}): string {
   const tokens = parser.parse(text, {});
+  const { topHeading = 2, href, highest = highestHeading(tokens) } = options;
   const headings = tokens.filter(({ type }) => type.startsWith('heading_'));
-  const highest = headings.map(({ tag }) => tag).sort()[0];
   for (const heading of headings) heading.tag = `h${topHeading + Number(heading.tag !== highest)}`;
   for (const link of tokens.flatMap(({ children }) => children ?? []))
     if (href && link.type === 'link_open') link.attrSet('href', href(String(link.attrGet('href'))));
