@@ -85,13 +85,16 @@ export function someOrganisations(count: number): fc.Arbitrary<Organisation[]> {
   const one = fc.record({
     kind: fc.constantFrom('startup', 'startup', 'startup', 'sme', 'sme', 'large_company', 'academic'),
     town: anyTown,
-    founded: fc.constantFrom('', '2010', '2020'),
-    closed: fc.constantFrom('', '', '', '', '', '', '2025', '2026'),
+    founded: fc.constantFrom('', '2010', '2020', '2024', '2025', '2026', '2026'),
+    closed: fc.constantFrom('', '', '', '', '', '', '', '', '2024', '2025', '2026'),
     staff: eachYearOnce(fc.oneof(exact, exact, bracket), 3),
     rounds: eachYearOnce(fc.record({ year, millions: fc.integer({ min: 1, max: 30 }), isHidden }), 2),
   });
   return fc
-    .array(one, { minLength: count, maxLength: count })
+    .array(
+      one.filter(({ founded, closed }) => closed === '' || founded <= closed),
+      { minLength: count, maxLength: count },
+    )
     .map((all) => all.map((each, rank) => ({ ...each, name: nameOf(rank), choice: '', localJobs: [] })));
 }
 

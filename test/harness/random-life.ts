@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { runSql } from './association-board.ts';
+import { seedsToPlay } from './seeds.ts';
 import type { Answers } from './seen-form.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 import { findWayForward, linksOn, takeWay, type WayForward, waysOn } from './ways-forward.ts';
@@ -32,10 +33,10 @@ export const turns = (most: number): fc.Arbitrary<Turn[]> =>
     size: 'max',
   });
 
-/** The same lives at each run. `TOTEM_TEST_LIVES` asks for more, and `TOTEM_TEST_SEED` for others. */
+/** `usual` lives for each seed. `TOTEM_TEST_LIVES` asks for more. */
 export function sampleLives<T>(life: fc.Arbitrary<T>, usual: number): T[] {
   const numRuns = Number(process.env['TOTEM_TEST_LIVES'] ?? usual);
-  return fc.sample(fc.noBias(life), { numRuns, seed: Number(process.env['TOTEM_TEST_SEED'] ?? 55) });
+  return seedsToPlay(55).flatMap((seed) => fc.sample(fc.noBias(life), { numRuns, seed }));
 }
 
 /** The values that a form offers for a choice, without the blank one. */

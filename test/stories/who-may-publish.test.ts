@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { mailAllContacts } from '../harness/person-steps.ts';
 import { twoCompanies, waitAMinute } from '../harness/publishing-steps.ts';
+import { seedsToPlay } from '../harness/seeds.ts';
 import { onPeople, type World } from '../harness/world.ts';
 import { Model, type Profile } from './publishing/model.ts';
 import { type Life, type Move, type MoveName, moves, offeredMoves, type Turn } from './publishing/moves.ts';
 import { peopleMoves } from './publishing/people-moves.ts';
 import { disagreements } from './publishing/readings.ts';
 
-const firstSeed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 3);
 const movesPerLife = 30;
 const opening: readonly MoveName[] = [
@@ -64,9 +64,11 @@ async function live(world: World, seed: number, among: Record<string, Move>): Pr
   assert.equal(problems.size, 0, [`TOTEM_TEST_SEED=${seed} TOTEM_TEST_LIVES=1`, ...history].join('\n'));
 }
 
-for (let seed = firstSeed; seed < firstSeed + lives; seed += 1)
-  onPeople(`only whoever hid a thing publishes it (seed ${seed})`, (world) => live(world, seed, allMoves));
+for (const firstSeed of seedsToPlay(1)) {
+  for (let seed = firstSeed; seed < firstSeed + lives; seed += 1)
+    onPeople(`only whoever hid a thing publishes it (seed ${seed})`, (world) => live(world, seed, allMoves));
 
-onPeople(`access, consent and refusals follow the person (seed ${firstSeed})`, (world) =>
-  live(world, firstSeed, peopleMoves),
-);
+  onPeople(`access, consent and refusals follow the person (seed ${firstSeed})`, (world) =>
+    live(world, firstSeed, peopleMoves),
+  );
+}

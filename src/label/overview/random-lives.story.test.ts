@@ -12,6 +12,7 @@ import {
 } from '../../../test/harness/label-life.ts';
 import { stepOn } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { seedsToPlay } from '../../../test/harness/seeds.ts';
 import { linksOn, waysOn } from '../../../test/harness/ways-forward.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { firstRenewalDay } from '../audits/label-act.rules.ts';
@@ -26,14 +27,16 @@ const turn = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('last day', 'day after the end') },
   { weight: 2, arbitrary: fc.constantFrom('add a commitment', 'suspend') },
 );
-const lives = fc.sample(
-  fc.record({
-    startsConfirmed: fc.boolean(),
-    permanent: fc.boolean(),
-    confirms: fc.boolean(),
-    turns: fc.array(turn, { minLength: 10, maxLength: 14 }),
-  }),
-  { numRuns: Number(process.env['LABEL_LIVES'] ?? 5), seed: Number(process.env['LABEL_LIVES_SEED'] ?? 1) },
+const lives = seedsToPlay(Number(process.env['LABEL_LIVES_SEED'] ?? 1)).flatMap((seed) =>
+  fc.sample(
+    fc.record({
+      startsConfirmed: fc.boolean(),
+      permanent: fc.boolean(),
+      confirms: fc.boolean(),
+      turns: fc.array(turn, { minLength: 10, maxLength: 14 }),
+    }),
+    { numRuns: Number(process.env['LABEL_LIVES'] ?? 5), seed },
+  ),
 );
 
 /** What takes the label towards its next decision: a form, or the day from which there is one. Null once it has ended. */
