@@ -81,6 +81,7 @@ CREATE TABLE jury.panel (
   due_on date,
   closed_at timestamptz,
   at timestamptz NOT NULL,
+  compares_spelling boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CONSTRAINT panel_once UNIQUE (subject),
   CHECK (readers > 0)

@@ -1,3 +1,4 @@
+export { SimilarNames } from './conflicts/similar-names.component.tsx';
 export { ConflictTable } from './conflicts/table.component.tsx';
 export {
   despiteJury,

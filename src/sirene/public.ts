@@ -23,7 +23,7 @@ export {
   type NameQuery,
 } from './matching/match-name.rules.ts';
 export { matchColumns, matchRows, sayReason } from './matching/match-rows.command.ts';
-export { isNoName, nameForm, wordClass } from './matching/name-form.rules.ts';
+export { isNoName, legalForms, nameForm, wordClass } from './matching/name-form.rules.ts';
 export { communeKey, departmentOfPostcode } from './matching/place.rules.ts';
 export { departmentNames, frenchTerritories } from './matching/territories.rules.ts';
 export { type KnownUnit, type UnitDifference, unitDifferences } from './matching/unit-differences.rules.ts';

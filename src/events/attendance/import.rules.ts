@@ -1,6 +1,6 @@
 // What an import of attendees would change: the rows of one person are combined, then compared with what is recorded.
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { plainWords, tidyValue } from '#kit/base/text.ts';
+import { tidyValue } from '#kit/base/text.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { personWords } from '#kit/imports/messages.ts';
 import { type Person, personFault, personOf } from '#kit/imports/person-columns.ts';
@@ -9,6 +9,7 @@ import { nameKey } from '#kit/imports/person-names.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
+import { nameKey as organisationKey } from '#register/public.ts';
 import {
   type ImportedRegistration,
   isActive,
@@ -122,7 +123,7 @@ function heldFinder(held: readonly Held[], { rows, ask }: ImportFile): (person: 
   return (person) => {
     const same = active.same(person);
     const colleagues = same.filter(
-      (row) => plainWords(row.organisation ?? '') === plainWords(person.organisation ?? ''),
+      (row) => organisationKey(row.organisation ?? '') === organisationKey(person.organisation ?? ''),
     );
     if (same.length === 1 || colleagues.length === 1) return colleagues[0] ?? same[0];
     if (same.length > 1) return askWhichPerson(ask, person, same, same[0]);
@@ -153,7 +154,9 @@ function groupsOf(held: readonly Held[], file: ImportFile, preview: PreviewRow[]
       if (known || (email !== null && person.email !== null))
         return known !== undefined || email === person.email;
       const differs =
-        organisation && person.organisation && plainWords(organisation) !== plainWords(person.organisation);
+        organisation &&
+        person.organisation &&
+        organisationKey(organisation) !== organisationKey(person.organisation);
       return !differs || ask(words.namesakes(person.name ?? '')) === 'same';
     };
     const group = namesakes.find(isSame);

@@ -1,7 +1,8 @@
 import { sql } from 'kysely';
+import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
-import type { HistorySubject } from '#register/public.ts';
+import { type HistorySubject, identityOfName, isSameOrganisation } from '#register/public.ts';
 
 export interface Participation {
   readonly id: string;
@@ -14,8 +15,21 @@ export interface Participation {
   readonly people: readonly string[];
 }
 
+/** The organisations that registrants gave, under each key of their names. */
+const givenOrganisations = cached({
+  dependsOn: ['events'],
+  load: async ({ db }: Pick<Ctx, 'db'>) => {
+    const { rows } = await sql<{ name: string }>`
+      select distinct organisation as name from events.registration where organisation is not null`.execute(
+      db,
+    );
+    const keyed = rows.flatMap(({ name }) => identityOfName(name).names.map((key) => ({ key, name })));
+    return Map.groupBy(keyed, ({ key }) => key);
+  },
+});
+
 /**
- * The territory's events to which one of an organisation's contacts registered, or somebody who gave exactly its name. Its own people
+ * The territory's events to which one of an organisation's contacts registered, or somebody who gave its name. Its own people
  * can list any address as a contact, and anybody can give its name: they see a colleague's registration only if it has both.
  */
 export async function participationsOf(
@@ -23,7 +37,11 @@ export async function participationsOf(
   { ids, names, addresses = [], reader }: Omit<HistorySubject, 'addresses'> & Partial<HistorySubject>,
   limit: number,
 ): Promise<Participation[]> {
-  const isNamed = sql`register.plain(r.organisation) = any(array(select register.plain(unnest(${names}::text[]))))`;
+  const given = await givenOrganisations(ctx);
+  const spellings = names
+    .flatMap((name) => identityOfName(name).names.flatMap((key) => given.get(key) ?? []))
+    .flatMap(({ name }) => (names.some((own) => isSameOrganisation(own, name)) ? name : []));
+  const isNamed = sql`register.plain(r.organisation) = any(array(select register.plain(unnest(${[...names, ...spellings]}::text[]))))`;
   const isColleague = sql`r.email in (select email from register.contact where actor_id = any(${ids}::uuid[]) and deleted_at is null)`;
   const isTheirs = reader
     ? sql`r.email = ${reader.email} or ${isNamed} and ${isColleague}`

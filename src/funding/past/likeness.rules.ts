@@ -2,6 +2,7 @@
 
 import type { Cents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { identityOfName, isSameOrganisation } from '#register/public.ts';
 import { type Award, isImported } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
 import { type Identity, sirenOf } from '../model/beneficiary.rules.ts';
@@ -16,7 +17,7 @@ import {
   type PastAward,
   storedWords,
 } from './rules.ts';
-import { barePurpose, beneficiaryKey } from './values.rules.ts';
+import { barePurpose } from './values.rules.ts';
 
 /** One change of an award's amount, the first included, and the amount after it. */
 export interface AmountStep {
@@ -99,7 +100,7 @@ export class ByBeneficiary<Item extends Named> {
   readonly #items = new Map<string, Item[]>();
 
   add(item: Item): void {
-    for (const key of [sirenOf(item), `name ${beneficiaryKey(item.beneficiary)}`]) {
+    for (const key of [sirenOf(item), ...identityOfName(item.beneficiary).names]) {
       const items = key === null ? [] : (this.#items.get(key) ?? []);
       items.push(item);
       if (key !== null) this.#items.set(key, items);
@@ -108,7 +109,8 @@ export class ByBeneficiary<Item extends Named> {
 
   find(sought: Named): Item[] {
     const siren = sirenOf(sought);
-    const named = this.#items.get(`name ${beneficiaryKey(sought.beneficiary)}`) ?? [];
+    const met = identityOfName(sought.beneficiary).names.flatMap((key) => this.#items.get(key) ?? []);
+    const named = [...new Set(met)].filter((one) => isSameOrganisation(one.beneficiary, sought.beneficiary));
     return siren === null
       ? named
       : [...(this.#items.get(siren) ?? []), ...named.filter((one) => sirenOf(one) === null)];

@@ -107,13 +107,6 @@ export function statesNoSiret(text: string): boolean {
   return !/[1-9]/.test(text) || /^W\w\d{8}$/.test(text);
 }
 
-/** How beneficiaries' names are compared: without accents, case, spaces or legal form. */
-export function beneficiaryKey(name: string): string {
-  const words = plainWords(name.replaceAll('.', ''));
-  const legalForm = /^(?:sasu?|sarl|eurl|sa|scop|scic) | (?:sasu?|sarl|eurl|sa|scop|scic|ltd|gmbh|inc)$/g;
-  return words.replace(legalForm, '').replaceAll(' ', '');
-}
-
 const stageWords =
   /\b(?:(?:\d+(?:er|e|eme|nd|st|rd|th)|premier|second|deuxieme|first|final) )?(?:avenant|acompte|solde|tranche|versement|paiement|complement|reversement|remboursement|regularisation|annulation|amendment|install?ment|payment|balance|repayment|refund|top up)(?: n)?(?: \d{1,2})?\b/g;
 

@@ -76,3 +76,9 @@ test('a candidate names a person or an organisation, with or without its SIREN',
   assert.ok(named('Autrement dit', '732829320'));
   assert.ok(!named('Expert 11 (fictif)'));
 });
+
+test('another spelling of an applicant is a conflict, and a doubtful name is none', () => {
+  const count = (organisation: string): number =>
+    findConflicts({ ...expert, organisation }, { ...candidature, names: ['NeoCime'] }).length;
+  assert.deepEqual(['Neo Cime', 'Vélicor (ex-NeoCime)', 'Groupe NeoCime'].map(count), [1, 1, 0]);
+});

@@ -1,6 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { structureKey } from '#kit/base/structure-key.ts';
-import { placeOf } from '#register/public.ts';
+import { isSameOrganisation, placeOf } from '#register/public.ts';
 
 /** What else ties an expert to somebody. */
 export interface ExpertTie {
@@ -44,6 +43,8 @@ export interface FoundConflict {
   readonly reason: string;
 }
 
+export type NameTest = (name: string, other: string) => boolean;
+
 interface Named {
   readonly name: string;
   readonly siren: string | null;
@@ -53,8 +54,13 @@ interface Named {
  * What keeps an expert from a candidature by their identities alone (J5.2, JRY-07): one organisation, one place, a mandate held
  * there now or before, a letter that their organisation signed, a funder who is the candidate or promised to support it.
  */
-export function findConflicts(expert: ExpertIdentity, candidature: CandidatureIdentity): FoundConflict[] {
-  const own = (one: Named) => isAmong(one, candidature.names, candidature.sirens);
+export function findConflicts(
+  expert: ExpertIdentity,
+  candidature: CandidatureIdentity,
+  agree: NameTest = isSameOrganisation,
+): FoundConflict[] {
+  const own = (one: Named) => isAmong(one, candidature.names, candidature.sirens, agree);
+  const isSame = (one: Named, other: Named): boolean => isAmong(one, [other.name], [other.siren], agree);
   const employer = { name: expert.organisation, siren: expert.siren };
   const found: FoundConflict[] = [];
   const add = (ground: Ground, reason: string) => found.push({ ground, reason });
@@ -84,14 +90,13 @@ export function speaksOfExpert(declared: Named, expert: ExpertIdentity): boolean
   return isAmong(declared, names, expert.siren === null ? [] : [expert.siren]);
 }
 
-function isAmong(one: Named, names: readonly string[], sirens: readonly string[]): boolean {
-  if (one.siren !== null && sirens.includes(one.siren)) return true;
-  const key = structureKey(one.name);
-  return key !== '' && names.some((name) => structureKey(name) === key);
-}
-
-function isSame(one: Named, other: Named): boolean {
-  return isAmong(one, [other.name], other.siren === null ? [] : [other.siren]);
+function isAmong(
+  one: Named,
+  names: readonly string[],
+  sirens: readonly (string | null)[],
+  agree: NameTest = isSameOrganisation,
+): boolean {
+  return (one.siren !== null && sirens.includes(one.siren)) || names.some((name) => agree(name, one.name));
 }
 
 function said({ name, siren }: Named): string {

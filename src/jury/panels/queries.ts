@@ -1,8 +1,10 @@
 import { sql } from 'kysely';
+import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { servedBy } from '#people/public.ts';
-import { findConflicts } from '../conflicts/find-conflicts.rules.ts';
+import { isSameOrganisation } from '#register/public.ts';
+import { findConflicts, type NameTest } from '../conflicts/find-conflicts.rules.ts';
 import type { JuryApplication, JuryCall, Reader } from '../model/call.rules.ts';
 import type { Conflict, Juror, JurorAssignment, Jury, Panel } from '../model/jury.rules.ts';
 import { keyOf } from '../model/jury.rules.ts';
@@ -10,9 +12,16 @@ import { reviewLines } from '../reviews/queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
-async function findPanel(ctx: Db, subject: string): Promise<Panel | null> {
-  const { rows } = await sql<Panel>`
-    select id, grid, readers, due_on as "dueOn", closed_at as "closedAt" from jury.panel where subject = ${subject}`.execute(
+/** `comparesSpelling`: an earlier release closed it, and its ranking must not change. */
+type StoredPanel = Panel & { readonly comparesSpelling: boolean };
+
+const isSpeltAlike: NameTest = (name, other) =>
+  structureKey(name) !== '' && structureKey(name) === structureKey(other);
+
+async function findPanel(ctx: Db, subject: string): Promise<StoredPanel | null> {
+  const { rows } = await sql<StoredPanel>`
+    select id, grid, readers, due_on as "dueOn", closed_at as "closedAt",
+      compares_spelling and closed_at is not null as "comparesSpelling" from jury.panel where subject = ${subject}`.execute(
     ctx.db,
   );
   return rows[0] ?? null;
@@ -46,8 +55,9 @@ export async function readJury(
     assignments.rows.map((one) => one.id),
   );
   const applications = await call.applications(ctx);
-  const conflicts = [...stated.rows, ...(await computedConflicts(ctx, jurors.rows, applications))];
-  const earlier = await firstRoundConflicts(ctx, call, jurors.rows, applications);
+  const agree = panel.comparesSpelling ? isSpeltAlike : isSameOrganisation;
+  const conflicts = [...stated.rows, ...(await computedConflicts(ctx, jurors.rows, applications, agree))];
+  const earlier = await firstRoundConflicts(ctx, call, jurors.rows, applications, agree);
   const known = new Set(conflicts.map(keyOf));
   return {
     call,
@@ -65,6 +75,7 @@ async function firstRoundConflicts(
   { firstRound }: JuryCall,
   jurors: readonly Juror[],
   applications: readonly JuryApplication[],
+  agree: NameTest,
 ): Promise<Conflict[]> {
   if (!firstRound) return [];
   const both = sql`jury.juror as own join jury.juror as earlier on earlier.email = own.email
@@ -79,7 +90,7 @@ async function firstRoundConflicts(
     select own.id, earlier.name, earlier.organisation, earlier.siren, null as "personId" from ${both} where ${isRead}`.execute(
     ctx.db,
   );
-  const all = [...(await computedConflicts(ctx, employers.rows, applications)), ...stated.rows];
+  const all = [...(await computedConflicts(ctx, employers.rows, applications, agree)), ...stated.rows];
   return [...new Map(all.map((one) => [keyOf(one), one])).values()];
 }
 
@@ -92,6 +103,7 @@ async function computedConflicts(
   ctx: Db,
   jurors: readonly Identified[],
   applications: readonly JuryApplication[],
+  agree: NameTest,
 ): Promise<Conflict[]> {
   const mandates = await servedBy(
     ctx,
@@ -111,7 +123,7 @@ async function computedConflicts(
     );
     const who = { ...juror, organisation: juror.organisation ?? '', territories: [], ties, served };
     return applications.flatMap(({ id, identity }) =>
-      findConflicts(who, identity)
+      findConflicts(who, identity, agree)
         .slice(0, 1)
         .map((found): Conflict => ({ ...found, jurorId: juror.id, applicationId: id, origin: 'computed' })),
     );

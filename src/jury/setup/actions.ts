@@ -206,7 +206,7 @@ export function correctSettings(asked: Submission<TypedSettings>): Done {
 export function setClosed(asked: Submission, isClosed: boolean): Done {
   return onJury(asked, isClosed ? 'jury.closed' : 'jury.reopened', async (tx, jury) => {
     if (isClosed === (jury.panel.closedAt !== null)) return refuse({ field: null, code: 'ALREADY_DONE' });
-    await sql`update jury.panel set closed_at = ${isClosed ? asked.ctx.now() : null} where id = ${jury.panel.id}`.execute(
+    await sql`update jury.panel set compares_spelling = false, closed_at = ${isClosed ? asked.ctx.now() : null} where id = ${jury.panel.id}`.execute(
       tx,
     );
     await settle(tx, asked, 'complete', jury);

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { SimilarNames } from '../conflicts/similar-names.component.tsx';
 import { ConflictTable } from '../conflicts/table.component.tsx';
 import { reviewsPath } from '../model/call.rules.ts';
 import { type Conflict, type Jury, jurorName, seatedJurors } from '../model/jury.rules.ts';
@@ -24,6 +25,14 @@ export function Conflicts({ visit, jury, applicationId, action }: Props): VNode 
   return (
     <section>
       <h2>{w.conflicts}</h2>
+      <SimilarNames
+        lang={lang}
+        jurors={seatedJurors(jury)}
+        applications={shown.map(({ id, identity }) => ({ id, names: identity.names }))}
+        hasConflict={(juror, id) =>
+          jury.conflicts.some((one) => one.jurorId === juror && one.applicationId === id)
+        }
+      />
       <ConflictTable
         lang={lang}
         empty={w.noConflict}

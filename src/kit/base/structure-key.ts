@@ -14,8 +14,8 @@ const legalForms = new Set([
 ]);
 
 /**
- * The key by which two names are of one organisation: the typed name without case, accents, punctuation, or the legal form that people add or leave out.
- * Two spellings of one name meet; two structures that differ by a word do not.
+ * The stored key of a letter's organisation: its name without case, accents, punctuation or legal form. Its result must not change.
+ * To compare two organisations, use `compareOrganisations`.
  */
 export function structureKey(name: string): string {
   const words = withoutMarks(name, 'NFKD')

@@ -85,3 +85,8 @@ export function plainText(text: string): string {
     .replaceAll('æ', 'ae')
     .replaceAll('ß', 'ss');
 }
+
+/** Whether a text has letters that are not Latin. */
+export function hasOtherScript(text: string): boolean {
+  return /[^\P{L}\p{Script=Latin}\p{Script=Common}]/u.test(text);
+}

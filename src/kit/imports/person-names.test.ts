@@ -25,6 +25,7 @@ test('a name is read with its first name first, once, and without a title', () =
 });
 
 test('names are compared whatever their order, case, accents and title', () => {
+  assert.equal(nameKey('LEBOEUF Laetitia'), nameKey('Lætitia Lebœuf'));
   assert.equal(nameKey('Mme TESSANDIER, Ines'), nameKey('Inès Tessandier'));
   assert.ok(isFullerName('Lise Orvanne', 'ORVANNE-ESTIVAL Lise'));
   assert.ok(!isFullerName('Lise Orvanne', 'Malo Orvanne'));

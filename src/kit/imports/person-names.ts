@@ -1,5 +1,5 @@
 // A person's name as lists write it, and how two names are compared.
-import { plainWords } from '../base/text.ts';
+import { foldedText } from '../base/text.ts';
 
 const title = /^(?:(?:m|mr|mrs|ms|mme|mlle|melle|dr|pr|prof|monsieur|madame|mademoiselle|docteur)\.? )+/i;
 const particle = /^(?:saint|sainte|st|ste|de|du|des|d|le|la|de la|van|von|ben|el|al|da|di|mac|mc)$/;
@@ -12,7 +12,7 @@ function withoutTitle(name: string): string {
 
 /** The same for « Zoé Martin », « MARTIN Zoe » and « Mme Martin, Zoé ». */
 export function nameKey(name: string): string {
-  return plainWords(withoutTitle(name)).split(' ').sort().join(' ') || name;
+  return foldedText(withoutTitle(name)).split(' ').sort().join(' ') || name;
 }
 
 /** Whether one name is the other with more words, as « Lise Orvanne-Estival » and « Lise Orvanne ». They may be one person. */
@@ -53,11 +53,11 @@ function surnameIn(name: string, firstName: string): string {
   const words = name.split(/[ ,]+/);
   const count = firstName.split(' ').length;
   const isFirstName = (some: readonly string[]): boolean =>
-    plainWords(some.join(' ')) === plainWords(firstName);
+    foldedText(some.join(' ')) === foldedText(firstName);
   if (words.length <= count) return name;
   if (isFirstName(words.slice(0, count))) return words.slice(count).join(' ');
   const before = words.slice(0, -count).join(' ');
-  return isFirstName(words.slice(-count)) && !particle.test(plainWords(before)) ? before : name;
+  return isFirstName(words.slice(-count)) && !particle.test(foldedText(before)) ? before : name;
 }
 
 /** The first name then the surname, without a title. `name` is the surname or the whole name; `firstName` may be empty. */

@@ -1,5 +1,5 @@
-import { ConflictTable } from '#jury/parts.tsx';
-import { originNames } from '#jury/public.ts';
+import { ConflictTable, SimilarNames } from '#jury/parts.tsx';
+import { type CandidatureIdentity, originNames } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
@@ -105,7 +105,9 @@ export async function showConflicts(visit: Visit): Promise<Response> {
   const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
   const desk = await sessionDesk(visit.ctx, session.id);
   const path = pathOf(visit);
-  const unknown = await unknownDossiers(visit, desk);
+  const ids = desk.dossiers.map((one) => one.candidatureId);
+  const identities = await candidatureIdentities(visit.ctx, ids);
+  const unknown = unknownDossiers(visit, desk, identities);
   return page(visit, {
     title: w.title,
     crumbs: [
@@ -117,6 +119,14 @@ export async function showConflicts(visit: Visit): Promise<Response> {
     body: (
       <>
         {unknown !== '' && <Notice kind="warning" text={w.unknownPlace(unknown)} />}
+        <SimilarNames
+          lang={lang}
+          jurors={desk.experts.map(({ expert }) => expert)}
+          applications={[...identities].map(([id, { names }]) => ({ id, names }))}
+          hasConflict={(expert, id) =>
+            desk.conflicts.some((one) => one.expertId === expert && one.candidatureId === id)
+          }
+        />
         {desk.conflicts.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
@@ -143,9 +153,11 @@ function choicesOf({ dossiers, experts }: SessionDesk) {
 }
 
 /** The dossiers of which the territory or the SIREN is not known: silence there is no proof. */
-async function unknownDossiers(visit: Visit, { dossiers }: SessionDesk): Promise<string> {
-  const ids = dossiers.map((one) => one.candidatureId);
-  const identities = await candidatureIdentities(visit.ctx, ids);
+function unknownDossiers(
+  visit: Visit,
+  { dossiers }: SessionDesk,
+  identities: ReadonlyMap<string, CandidatureIdentity>,
+): string {
   const isBare = (id: string) => {
     const identity = identities.get(id);
     return !identity || identity.sirens.length === 0 || identity.territories.length === 0;

@@ -1,13 +1,17 @@
 // What a name says about which organisation it is.
 
-import { plainText } from '#kit/base/text.ts';
-import { nameForm, wordClass } from '#sirene/public.ts';
+import { hasOtherScript, plainText, spelled } from '#kit/base/text.ts';
+import { legalForms, nameForm, wordClass } from '#sirene/public.ts';
 
 /** How names are compared: without accents, case, legal form nor spaces; « Fit Lab » is « Fitlab ». */
 export function nameKey(name: string): string {
   if (/^[A-Za-z\d]+$/.test(name)) return name.toLowerCase();
-  return nameForm(name)?.whole ?? plainText(name);
+  if (!hasOtherScript(name)) return nameForm(spelled(name))?.whole ?? plainText(name);
+  const words = plainText(name.normalize('NFKC').replace(otherLegalForms, ' ')).split(/[^\p{L}\p{M}\p{N}]+/u);
+  return words.filter((word) => !legalForms.has(word)).join('') || plainText(name);
 }
+
+const otherLegalForms = /(?:株式|有限|合同)会社|(?:股份)?有限公司|주식회사|\([株주]\)|^(?:ООО|ТОВ)\s/g;
 
 const formerly = String.raw`(?:(?:formerly|previously)(?: known as| called| named)?|anciennement|pr[ée]c[ée]demment|auparavant|ancien nom|f/?k/?a)[\s:]+`;
 const shortFormerly = String.raw`(?:ex[\s:.‐–-]+|anc\.\s*)`;
@@ -63,7 +67,8 @@ export function coreKeys(name: string): string[] {
   if (/^[\p{L}\d]*$/u.test(name)) return [];
   const keys: string[] = [];
   for (const part of name.replace(/[™®]/g, ' ').split(separators)) {
-    const form = nameForm(part.replace(/^\s*groupe?\s/i, ''));
+    if (hasOtherScript(part)) keys.push(bareKey(part));
+    const form = hasOtherScript(part) ? null : nameForm(spelled(part).replace(/^\s*groupe?\s/, ''));
     if (form === null || form.words.every(isEnding)) continue;
     keys.push(form.whole, form.glued);
     const words = [...form.words];
@@ -76,7 +81,7 @@ export function coreKeys(name: string): string[] {
 
 /** These never tell a company from its subsidiary, as « Labs » or « Santé » may. */
 const emptyEndings =
-  /^groupe?\s|(?:[\s.,-]{1,3}(?:groupe?|technolog(?:y|ies?)|solutions?|sas?u?|sarl|inc|ltd|ai|io|app|com?)|\.[a-z]{2,4}|[™®]){1,4}\W{0,3}$/gi;
+  /^groupe?\s|(?:[\s.,-]{1,3}(?:groupe?|technolog(?:y|ies?)|solutions?|sas?u?|sarl|inc|ltd|ai|io|app|com?)|\.[a-z]{2,4}|[™®]){1,4}[^\p{L}\d]{0,3}$/giu;
 
 /** The key of a name without Group, Technologies or .ai. */
 export function bareKey(name: string): string {

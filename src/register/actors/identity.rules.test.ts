@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readWebsite } from '#kit/base/web-address.ts';
+import { isNoName } from '#sirene/public.ts';
 import { scoreIdentityPairs } from '../../../bench/identity-pairs.ts';
 import { sharedData } from '../../../test/harness/shared-data.ts';
-import { compareIdentities, type Identity, identityKeys, identityOf, soughtKeys } from './identity.rules.ts';
+import {
+  compareIdentities,
+  compareOrganisations,
+  type Identity,
+  identityKeys,
+  identityOf,
+  soughtKeys,
+} from './identity.rules.ts';
 import { splitFormerNames } from './identity-names.rules.ts';
 import { SiteBearers } from './site-bearers.rules.ts';
 
@@ -101,4 +109,32 @@ const pairs = sharedData('startup_lists/pairs.csv');
 test('model-labelled pairs: 90 % precision at 88 % recall', { skip: pairs === null }, () => {
   const scores = scoreIdentityPairs(pairs ?? '');
   assert.ok(scores.precision >= 0.9 && scores.recall >= 0.88, JSON.stringify(scores));
+});
+
+test('names alone are compared in any script', () => {
+  const pairs = {
+    same: [
+      'Brelune;BRELUNE SAS',
+      'NeoCime;Neo Cime',
+      'Cœur Alpin;Coeur Alpin',
+      'Dorsane;Vélicor (ex-Dorsane)',
+      'Łódka;LODKA',
+      '青葉ＡＩ株式会社;青葉 AI',
+      'ООО Заря;ЗАРЯ',
+    ],
+    ask: ['Tarvelo;Groupe Tarvelo', 'Orvalys;Orvalys Technologies', 'Kerlum;Kerlum.ai', 'Aoba (青葉);Aoba'],
+    different: [
+      '青葉AI株式会社;若松AI研究所',
+      'HB한빛벤처스;HB누리증권',
+      'Nova 青葉;Nova',
+      'バンク;パンク',
+      'صندوق النور;صندوق الفجر',
+    ],
+  };
+  for (const [verdict, some] of Object.entries(pairs))
+    for (const pair of some) {
+      const [name = '', other = ''] = pair.split(';');
+      assert.deepEqual([compareOrganisations(name, other), isNoName(name)], [verdict, false], pair);
+    }
+  assert.equal(compareOrganisations('', ''), 'different');
 });

@@ -1,4 +1,6 @@
-// Are two records one organisation? The one rule of imports, the finder and the search for duplicates: SIREN, then website, then name.
+// Are two records one organisation? The one rule of every module: SIREN, then website, then name.
+
+import { recentResults } from '#kit/base/recent-results.ts';
 import type { IdentityReason } from '../model/identity.rules.ts';
 import { addressesOf, readSite, type Site } from './domains.rules.ts';
 import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
@@ -100,6 +102,22 @@ export function compareIdentities(a: Identity, b: Identity, context: IdentityCon
   if (isDomainOf(a, b, context) || isDomainOf(b, a, context)) return { is: 'ask', reason: 'NAME_IS_DOMAIN' };
   if (names === 'core' && !isElsewhere) return { is: 'ask', reason: 'CORE_NAME' };
   return { is: 'different', reason: 'NOTHING_SHARED' };
+}
+
+const noDirectory: IdentityContext = { isShared: () => false, sirenBearers: () => 1 };
+const recentNames = recentResults<Identity>(2_000);
+
+export function identityOfName(name: string): Identity {
+  return recentNames(name, () => identityOf({ name, names: [], sirens: [], communeCode: null }));
+}
+
+/** The rule, for two organisations known only by name. `ask` goes to a person: it must decide nothing by itself. */
+export function compareOrganisations(name: string, other: string): IdentityVerdict['is'] {
+  return compareIdentities(identityOfName(name), identityOfName(other), noDirectory).is;
+}
+
+export function isSameOrganisation(name: string, other: string): boolean {
+  return compareOrganisations(name, other) === 'same';
 }
 
 /** Unrelated companies often choose the same short name, and seldom the same longer one. */

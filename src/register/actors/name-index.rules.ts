@@ -173,11 +173,14 @@ export class ActorIndex {
     return slugs;
   }
 
-  /** Those who bear this name or one of these SIRENs, in any state, by slug. */
-  bearing(name: string | null, sirens: readonly string[]): KnownActor[] {
-    const namesakes = name === null ? [] : this.#namesakes(name);
-    const bearers = sirens.flatMap((siren) => this.#bearers(siren));
-    return [...new Set([...namesakes, ...bearers])].sort((a, b) => (a.slug < b.slug ? -1 : 1));
+  /** Those, in any state, that have this name or SIREN, by slug; `withDoubts`, also those that it may be. */
+  matching(clues: ActorClues, withDoubts = false): KnownActor[] {
+    const sought = soughtOf(clues);
+    const found = this.#compare({ ...sought, website: clues.website }, noList)
+      .filter(({ is, isNamesake }) => isNamesake || (withDoubts && is !== 'different'))
+      .map(({ actor }) => actor);
+    const all = new Set([...found, ...this.#namesakes(sought.name), ...this.#bearers(sought.siren)]);
+    return [...all].sort((a, b) => (a.slug < b.slug ? -1 : 1));
   }
 
   #store(actor: KnownActor): number {

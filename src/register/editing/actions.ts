@@ -248,7 +248,7 @@ async function conflicts(
   ctx: Reader,
   actor: EditableActor,
   wanted: ShownFacts,
-  { texts, version = actor.version, isDistinct }: ActorChanges,
+  { texts, version = actor.version, isDistinct, asksDoubts }: ActorChanges,
 ): Promise<Refusal[]> {
   const refusals: Refusal[] = [];
   const sirens = (wanted.get('siren') ?? []).map(String);
@@ -261,7 +261,8 @@ async function conflicts(
   // Namesakes and shared SIRENs are legitimate, so a likely duplicate is a question that the checkbox answers.
   const name = texts.name?.[0] ?? '';
   const codes = { listed: 'ALREADY_LISTED', archived: 'ALREADY_ARCHIVED', left: 'ASKED_TO_LEAVE' } as const;
-  for (const known of (await actorIndexUnderLock(ctx)).bearing(name, sirens)) {
+  const clues = { name, siren: sirens[0], website: texts.website?.[0] };
+  for (const known of (await actorIndexUnderLock(ctx)).matching(clues, asksDoubts)) {
     const sameSiren = known.sirens.some((siren) => sirens.includes(siren));
     const sameName = known.names.map(nameKey).includes(nameKey(name));
     if (known.state === 'withdrawn') continue;

@@ -57,6 +57,7 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
         ...offerUndo,
         ...refusePlaceholders,
         version: actor.version,
+        ...(!profile && { asksDoubts: 'yes' }),
         ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
       },
       button: w.save,

@@ -64,6 +64,8 @@ export interface ActorChanges {
   readonly refusesPlaceholders: boolean;
   /** Adds the actor although another has its name or SIREN. */
   readonly isDistinct: boolean;
+  /** Sent by the page: a variant of a known name, or a known website, is asked about too. */
+  readonly asksDoubts?: boolean;
   /** That of the actor as it was shown, to notice somebody else's edit. */
   readonly version?: string;
 }
@@ -89,6 +91,7 @@ export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorCh
     postcode: form.text('postcode'),
     refusesPlaceholders: form.text('_placeholders') === refusePlaceholders._placeholders,
     isDistinct: form.text('distinct') !== '',
+    asksDoubts: form.text('asksDoubts') !== '',
     version: form.text('version'),
   };
 }

@@ -1,7 +1,7 @@
 import type { Cents } from '#kit/base/money.ts';
-import { plainText } from '#kit/base/text.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
+import { nameKey as organisationKey } from '../actors/identity-names.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
 import { type Payment, paymentOf } from './payment.rules.ts';
 
@@ -49,7 +49,7 @@ export function isYear(text: string): boolean {
 
 function keysOf({ actorId, organisation, name }: Member): string[] {
   if (organisation === null) return name === null ? [] : [`person ${nameKey(name)}`];
-  return [...(actorId === null ? [] : [actorId]), `organisation ${plainText(organisation)}`];
+  return [...(actorId === null ? [] : [actorId]), `organisation ${organisationKey(organisation)}`];
 }
 
 /** Finds a member's rows in every year. Namesakes are told apart by their profile or, for people, their address. */

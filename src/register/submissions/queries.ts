@@ -1,15 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
-import { plainText } from '#kit/base/text.ts';
-import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
-import { PackedList } from '#kit/cache/packed-list.ts';
-import { compareTexts } from '#kit/cache/sorted-rows.ts';
-import { ownHost } from '#sirene/public.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
-import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
+import { actorIndex } from '../actors/finder.queries.ts';
 import type { KnownActor } from '../actors/name-index.rules.ts';
 import type { Rate } from '../companies/settings.rules.ts';
-import { cachedByActor, type Those, thoseActors, thoseInBatches } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
@@ -78,95 +71,31 @@ export async function submissionFields(ctx: Reader): Promise<Field[]> {
   return keys.flatMap((key) => fields.filter((one) => one.key === key));
 }
 
-function keysOf(names: readonly string[], sirens: readonly string[], website: string | null): string[] {
-  const host = website && ownHost(website);
-  const firstWords = names
-    .map((name) => plainText(name).split(' ')[0] ?? '')
-    .filter((word) => word.length > 3);
-  return [
-    ...names.map(nameKey),
-    ...sirens,
-    ...(host ? [host] : []),
-    ...firstWords.map((word) => `word ${word}`),
-  ];
-}
-
 /** A first word that more profiles than this share, such as « Laboratoire », tells nothing. */
 const namesakesMax = 3;
 
-type KeyedActor = KnownActor & { readonly keys: readonly string[] };
-
-interface KeyIndex {
-  readonly actors: PackedList<KeyedActor>;
-  readonly byId: NumbersByKey;
-  readonly byKey: NumbersByKey;
-}
-
-const keyIndex = cachedByActor({
-  reloadOn: leavingTables,
-  load: async (ctx): Promise<KeyIndex> => {
-    const index = {
-      actors: new PackedList<KeyedActor>(),
-      byId: new NumbersByKey(),
-      byKey: new NumbersByKey(),
-    };
-    for await (const those of thoseInBatches(ctx)) addActors(index, await readKeyedActors(ctx, those));
-    return index;
-  },
-  update: async (index, changed, ctx) => {
-    const fresh = changed.size === 0 ? [] : await readKeyedActors(ctx, thoseActors(changed));
-    for (const id of changed)
-      for (const position of index.byId.get(id)) {
-        index.byId.remove(id, position);
-        for (const key of index.actors.at(position)?.keys ?? []) index.byKey.remove(key, position);
-      }
-    addActors(index, fresh);
-    return index;
-  },
-});
-
-function addActors(index: KeyIndex, actors: readonly KeyedActor[]): void {
-  for (const actor of actors) {
-    const position = index.actors.add(actor);
-    index.byId.add(actor.id, position);
-    for (const key of actor.keys) index.byKey.add(key, position);
-  }
-}
-
-async function readKeyedActors(ctx: Reader, those: Those): Promise<KeyedActor[]> {
-  const { rows } = await sql<{ id: string; website: string }>`
-    select id, website from register.actor where website is not null and ${owned(ctx)} and ${those('id')}`.execute(
-    ctx.db,
-  );
-  const websites = new Map(rows.map((row) => [row.id, row.website]));
-  return (await knownActors(ctx, those))
-    .filter((one) => one.state === 'listed' || one.state === 'archived')
-    .map((one) => ({
-      ...one,
-      keys: [...new Set(keysOf(one.names, one.sirens, websites.get(one.id) ?? null))],
-    }));
-}
-
-function keysOfSubmission({ company, profile: { siren, website } }: Submission): string[] {
-  return keysOf([company], siren ? [String(siren)] : [], website ? String(website) : null);
-}
-
-/** For each submission that waits, the listed or archived profiles with the same name, first word, SIREN or website. */
+/** For each submission that waits, the listed or archived profiles that it may be, then those with the same first word. */
 export async function likelyDuplicates(
   ctx: Reader,
   submissions: readonly Submission[],
 ): Promise<Map<string, KnownActor[]>> {
   const waiting = submissions.filter((one) => one.state === 'waiting');
   if (waiting.length === 0) return new Map();
-  const { actors, byKey } = await keyIndex(ctx);
+  const index = await actorIndex(ctx);
+  const { rows } = await sql<{ slugs: string[] }>`
+    select array(select slug from register.actor where ${owned(ctx)} and length(word) > 3
+      and (state = 'listed' or archive_reason is not null)
+      and sort_name collate "C" >= word and sort_name collate "C" < word || '!' limit ${namesakesMax + 1}) as slugs
+    from unnest(${waiting.map((one) => one.company)}::text[]) with ordinality as asked (name, rank),
+      split_part(register.plain(asked.name), ' ', 1) as word order by asked.rank`.execute(ctx.db);
   return new Map(
-    waiting.map((submission) => {
-      const found = keysOfSubmission(submission).flatMap((key) => {
-        if (key.startsWith('word ') && byKey.count(key) > namesakesMax) return [];
-        const same = byKey.get(key).flatMap((position) => actors.shared(position) ?? []);
-        return same.sort((a, b) => compareTexts(a.slug, b.slug));
-      });
-      return [submission.id, [...new Set(found)]];
+    waiting.map(({ id, company: name, profile: { siren, website } }, at) => {
+      const slugs = rows[at]?.slugs.sort() ?? [];
+      const found = new Set([
+        ...index.matching({ name, siren: siren?.toString(), website: website?.toString() }, true),
+        ...(slugs.length > namesakesMax ? [] : slugs.flatMap((slug) => index.named(slug))),
+      ]);
+      return [id, [...found].filter(({ state }) => state === 'listed' || state === 'archived')];
     }),
   );
 }

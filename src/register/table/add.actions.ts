@@ -32,15 +32,13 @@ export async function newRowFaults<Row extends NewRow>(
   if (rows.length === 0) return [];
   const taken = new Map<string, Said>();
   const index = await readActorIndex(writer);
-  const faultOf = (name: string | null, sirens: readonly string[]): Said | undefined =>
-    index
-      .bearing(name, sirens)
-      .flatMap(({ state, name }) => (state === 'withdrawn' ? [] : cellFaults.known(state, name)))
-      .at(-1);
   return rows.flatMap((row): [Row, string, Said][] => {
     const [name, kind, siren] = ['name', 'kind', 'siren'].map((key) => row.values.get(key)?.toString());
     if (name === undefined) return [[row, 'name', cellFaults.NAME_REQUIRED]];
-    const known = taken.get(nameKey(name)) ?? faultOf(name, []) ?? (siren && faultOf(null, [siren]));
+    const [listed] = index
+      .matching({ name, siren })
+      .flatMap((one) => (one.state === 'withdrawn' ? [] : cellFaults.known(one.state, one.name)));
+    const known = taken.get(nameKey(name)) ?? listed;
     if (known) return [[row, 'name', known]];
     if (kind === undefined) return [[row, 'kind', cellFaults.KIND_REQUIRED]];
     taken.set(nameKey(name), cellFaults.known('listed', name));

@@ -1,3 +1,4 @@
+import { hasOtherScript } from '#kit/base/text.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 
 // Words that say what a thing is legally or where it is, not which one it is. They never decide a match.
@@ -163,7 +164,7 @@ export function wordClass(word: string): WordClass {
 export function isNoName(name: string): boolean {
   const folded = foldName(name);
   return (
-    folded.length < 2 ||
+    (folded.length < 2 && !hasOtherScript(name)) ||
     /^(?:nom|ref|n a|na|nd|nc|nr|null|none|vide|inconnu|unknown|neant|sans nom|a completer|tbd|xx+|test|http.*|www.*)$/.test(
       folded,
     )
