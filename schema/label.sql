@@ -44,10 +44,12 @@ CREATE TABLE label.answer (
   version integer NOT NULL,
   edited_by uuid NOT NULL,
   edited_at timestamptz NOT NULL,
+  syntax smallint,
   CONSTRAINT answer_once PRIMARY KEY (candidature_id, question),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (blank_reason <> ''),
   CHECK (readiness IN ('in_progress', 'ready')),
+  CHECK (syntax = 2),
   CHECK (version > 0),
   CONSTRAINT blank_or_written CHECK (blank_reason IS NULL OR text = '')
 );
@@ -61,8 +63,10 @@ CREATE TABLE label.answer_revision (
   readiness text NOT NULL,
   edited_by uuid NOT NULL,
   edited_at timestamptz NOT NULL,
+  syntax smallint,
   CONSTRAINT answer_revision_once PRIMARY KEY (candidature_id, question, version),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK (syntax = 2),
   CHECK (version > 0)
 );
 CREATE TRIGGER answer_revision_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.answer_revision FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
@@ -527,6 +531,7 @@ CREATE TABLE label.deposit (
   sha256 text NOT NULL,
   pieces jsonb NOT NULL,
   document_version smallint,
+  look jsonb,
   PRIMARY KEY (id),
   CONSTRAINT deposit_number UNIQUE (candidature_id, number),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
@@ -534,6 +539,16 @@ CREATE TABLE label.deposit (
   CHECK (sha256 ~ '^[0-9a-f]{64}$')
 );
 CREATE TRIGGER deposit_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.deposit FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE label.dossier_asset (
+  candidature_id uuid NOT NULL,
+  kind text NOT NULL,
+  id text NOT NULL,
+  content jsonb NOT NULL,
+  CONSTRAINT dossier_asset_once PRIMARY KEY (candidature_id, kind, id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK (kind IN ('image', 'block', 'cover', 'branding'))
+);
 
 CREATE TABLE label.dossier_import (
   id uuid NOT NULL,

@@ -121,6 +121,7 @@ export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms, localTerms } from './dashboards/terms.queries.ts';
 export { figureTotals, latestTotals } from './dashboards/totals.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
+export type { DirectoryBlock } from './data-blocks/rules.ts';
 export type { FindCohorts } from './directory/marks.rules.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';

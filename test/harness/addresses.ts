@@ -67,6 +67,8 @@ function wordOf(
   if (name === 'session') return session;
   if (name === 'number') return '1';
   if (name === 'key') return before === 'chiffres' ? 'emplois' : 'directeur';
+  if (name === 'image') return '0'.repeat(16);
+  if (name === 'block') return 'figures';
   if (name === 'page') return 'criteres';
   if (name === 'list') return `seance-${session}`;
   if (name === 'step') return 'decision';

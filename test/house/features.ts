@@ -116,6 +116,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'panel',
     'persons',
     'profile',
+    'data-blocks',
     'download',
     'api',
     'workspace',

@@ -80,6 +80,8 @@ export const nouns: Phrases = {
   discovery: ['la recherche de nouvelles entreprises', 'the search for new companies'],
   documents: ['les documents d’une aide', 'an award’s documents'],
   dossier: ['un dossier de candidature', 'an application file'],
+  dossier_cover: ['la couverture d’un dossier', 'an application’s cover'],
+  dossier_picture: ['une image d’un dossier', 'a picture in an application'],
   draft: ['un brouillon', 'a draft'],
   draft_item: ['un point d’un projet d’ordre du jour', 'an item of a draft agenda'],
   edition: ['un import du répertoire Sirene', 'an import of the Sirene register'],

@@ -1,7 +1,9 @@
 // The process that decodes uploaded images. Only `images.ts` starts it.
+
 import sharp, { type Sharp } from 'sharp';
 import { svgFault } from './svg-check.ts';
 import { repairSvg } from './svg-repair.ts';
+import { typefacePath } from './typeface-path.ts';
 
 export interface ResizeOptions {
   /** The image is made to fit in this box, in pixels, and keeps its proportions. Only an SVG is enlarged. */
@@ -10,6 +12,8 @@ export interface ResizeOptions {
   readonly format: 'png' | 'jpeg' | 'webp';
   /** Cuts off white or transparent margins first. */
   readonly trim?: boolean;
+  /** For an SVG that Totem wrote, with texts: the host may have no font. */
+  readonly hasSiteFont?: boolean;
 }
 
 export interface ResizedImage {
@@ -53,6 +57,7 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
   const fault = isSvg ? await svgFault(bytes) : null;
   if (fault) return svgRefusals[fault];
   try {
+    if (job.hasSiteFont) await loadSiteFont();
     const image = (job.trim ? await trimmed({ ...job, bytes }) : opened(bytes, pixelsMax)).resize(
       width,
       height,
@@ -66,6 +71,12 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
   } catch (error) {
     return String(error).includes('pixel limit') ? 'IMAGE_TOO_BIG' : 'IMAGE_BROKEN';
   }
+}
+
+/** Drawing a letter with a font's file is sharp's only way to load it. */
+async function loadSiteFont(): Promise<void> {
+  for (const weight of ['Regular', 'Semibold', 'Bold'])
+    await sharp({ text: { text: 'a', fontfile: typefacePath(`TTF/SourceSans3-${weight}.ttf`) } }).toBuffer();
 }
 
 function opened(bytes: Buffer, limitInputPixels: number | false): Sharp {

@@ -20,7 +20,7 @@ function withLengths(bars: readonly PdfBar[]): object[] {
 }
 
 /** The layout reads JSON, where base64 is much shorter than a list of bytes. */
-function asSvg(bytes: Buffer, format: 'png' | 'jpeg', width: number, height: number): string {
+export function asSvg(bytes: Buffer, format: 'png' | 'jpeg', width: number, height: number): string {
   const size = `width="${width}" height="${height}"`;
   const image = `<image ${size} href="data:image/${format};base64,${bytes.toString('base64')}"/>`;
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size}>${image}</svg>`;

@@ -146,8 +146,8 @@ export interface Brochure extends Omit<PdfDocument, 'blocks'> {
   readonly blocks: readonly (SharedBlock | BrochureBlock)[];
 }
 
-export function isBrochure(document: PdfDocument | Brochure): document is Brochure {
-  return 'layout' in document;
+export function isBrochure(document: object): document is Brochure {
+  return 'layout' in document && document.layout === 'brochure';
 }
 
 /** What a word processor's file has besides the usual blocks. */

@@ -39,9 +39,14 @@ import {
 } from './pdf-document.ts';
 import { settable } from './pdf-text.ts';
 
-type Block = PdfBlock | ImageBlock;
+export type DocxBlock =
+  | PdfBlock
+  | ImageBlock
+  /** Laid out by the caller. */
+  | { readonly kind: 'parts'; make(colours: DocumentColours, numberings: Numberings): Part[] };
 type DocxDocument = Omit<PdfDocument, 'blocks'> & {
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly DocxBlock[];
+  readonly font?: string;
   readonly coverPicture?: Picture | null;
 };
 type Part = Paragraph | Table;
@@ -50,9 +55,9 @@ type Numberings = INumberingOptions['config'][number][];
 
 // In twentieths of a point, on A4.
 const margin = 1360;
-const textWidth = 11_906 - 2 * margin;
+export const textWidth = 11_906 - 2 * margin;
 const headings = ['Heading1', 'Heading2', 'Heading3'] as const;
-const small = { size: 17, color: '41545D' } as const;
+export const small = { size: 17, color: '41545D' } as const;
 const stamp = { bold: true, allCaps: true, color: 'A8330F' } as const;
 const tight = { spacing: { after: 0 } } as const;
 
@@ -70,6 +75,7 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
     ...(document.cover ? coverParts(document, colours) : titleParts(document)),
     ...contentsParts(document, colours),
     ...document.blocks.flatMap((block, rank) => {
+      if (block.kind === 'parts') return block.make(colours, numberings);
       if (block.kind === 'profiles') return profileTable(block.items, colours);
       if (block.kind === 'picture') return pictureParts(block.picture, 300);
       if (block.kind === 'map') return mapParts(block);
@@ -86,7 +92,11 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
   const file = new Document({
     title: clean(document.title),
     creator: clean(letterhead?.name ?? ''),
-    styles: stylesIn(document.lang === 'fr' ? 'fr-FR' : 'en-GB', document.cover ? colours.deep : '12232B'),
+    styles: stylesIn(
+      document.lang === 'fr' ? 'fr-FR' : 'en-GB',
+      document.cover ? colours.deep : '12232B',
+      document.font,
+    ),
     numbering: { config: numberings },
     sections: [
       {
@@ -141,7 +151,7 @@ function coverParts(
   ];
 }
 
-function isChapter(block: Block): block is Extract<PdfBlock, { kind: 'heading' }> {
+function isChapter(block: DocxBlock): block is Extract<PdfBlock, { kind: 'heading' }> {
   return block.kind === 'heading' && block.level === 1;
 }
 
@@ -175,7 +185,7 @@ function contentsParts(
   ];
 }
 
-function stylesIn(language: string, color: string): IStylesOptions {
+function stylesIn(language: string, color: string, font = 'Times New Roman'): IStylesOptions {
   const heading = (size: number): { run: IRunOptions; paragraph: IParagraphOptions } => ({
     run: { size, bold: true, color },
     paragraph: { keepNext: true, spacing: { before: 240, after: 120 } },
@@ -183,7 +193,7 @@ function stylesIn(language: string, color: string): IStylesOptions {
   return {
     default: {
       document: {
-        run: { font: 'Times New Roman', size: 22, language: { value: language } },
+        run: { font, size: 22, language: { value: language } },
         paragraph: { spacing: { after: 120 } },
       },
       title: heading(36),
@@ -209,7 +219,7 @@ function inLanguage(lang: Lang | undefined): IRunOptions {
   return lang ? { language: { value: lang === 'fr' ? 'fr-FR' : 'en-GB' } } : {};
 }
 
-function paragraph(text: string, options: IParagraphOptions = {}, look: IRunOptions = {}): Paragraph {
+export function paragraph(text: string, options: IParagraphOptions = {}, look: IRunOptions = {}): Paragraph {
   return new Paragraph({ ...options, children: runs(text, look) });
 }
 
@@ -491,7 +501,7 @@ function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>, { wash 
 }
 
 /** `level` is that of the enclosing list, -1 outside one. `marker` starts a list item. */
-function markdownParts(
+export function markdownParts(
   node: MarkdownNode,
   numberings: Numberings,
   level: number,
@@ -519,11 +529,12 @@ function markdownParts(
   );
 }
 
-function markdownRuns(
+export function markdownRuns(
   { text, bold, italic, link }: MarkdownRun,
   lang: Lang | undefined,
+  base: IRunOptions = {},
 ): (TextRun | ExternalHyperlink)[] {
-  const look = { ...(bold && { bold }), ...(italic && { italics: true }), ...inLanguage(lang) };
+  const look = { ...base, ...(bold && { bold }), ...(italic && { italics: true }), ...inLanguage(lang) };
   if (link === null) return runs(text, look);
   return [new ExternalHyperlink({ link, children: runs(text, { ...look, style: 'Hyperlink' }) })];
 }

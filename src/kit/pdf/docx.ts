@@ -1,11 +1,20 @@
 import { type Brochure, type ImageBlock, isBrochure, plainBlocks } from './brochure.ts';
+import { type Dossier, isDossier } from './dossier.ts';
 import type { PageHead, PdfBlock, PdfDocument } from './pdf-document.ts';
 
 /** The same document as `renderPdf` draws, as a file for Word or LibreOffice. The library is large, so it loads on first use. */
-export async function renderDocx(document: PdfDocument | Brochure, head: PageHead): Promise<Uint8Array> {
+export async function renderDocx(
+  document: PdfDocument | Brochure | Dossier,
+  head: PageHead,
+): Promise<Uint8Array> {
+  const letterhead = head === 'legacy' ? null : head;
+  if (isDossier(document)) {
+    const { packDossier } = await import('./docx-dossier.ts');
+    return packDossier(document, letterhead);
+  }
   const { packDocx } = await import('./docx-layout.ts');
   const blocks = isBrochure(document) ? await brochureBlocks(document) : document.blocks;
-  return packDocx({ ...document, blocks }, head === 'legacy' ? null : head);
+  return packDocx({ ...document, blocks }, letterhead);
 }
 
 async function brochureBlocks({ blocks }: Brochure): Promise<(PdfBlock | ImageBlock)[]> {

@@ -6,7 +6,7 @@ import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
 export interface PrintJob {
-  readonly layout: 'document' | 'brochure';
+  readonly layout: 'document' | 'brochure' | 'dossier';
   readonly data: string;
   readonly standard: PdfStandard;
   readonly at: number;
@@ -17,13 +17,15 @@ export type Printed =
   | { readonly ok: false; readonly message: string };
 
 // Only `pdf-press.ts` starts this file, as a process of its own.
+const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');
 const layouts = {
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
-  brochure: readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
+  brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
+  dossier: brochureParts + readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8'),
 };
 const compilers = new Map<PrintJob['layout'], NodeCompiler>();
 
-/** Only brochures get the site's typeface: one more font could change the bytes of an issued document. */
+/** Only brochures and dossiers get the site's typeface: one more font could change the bytes of an issued document. */
 function compilerFor(layout: PrintJob['layout']): NodeCompiler {
   const known = compilers.get(layout);
   if (known) return known;
@@ -38,7 +40,7 @@ function compilerFor(layout: PrintJob['layout']): NodeCompiler {
 process.on('message', (job: PrintJob) => process.send?.(print(job)));
 
 function print(job: PrintJob): Printed {
-  const compiler = compilerFor(job.layout);
+  const compiler = compilerFor(job.layout === 'dossier' ? 'brochure' : job.layout);
   try {
     const compiled = compiler.compile({
       mainFileContent: layouts[job.layout],

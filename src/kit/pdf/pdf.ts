@@ -3,6 +3,8 @@ import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
+import { type Dossier, type DossierBlock, isDossier } from './dossier.ts';
+import { contentBlock, writtenTableData } from './dossier-data.ts';
 import {
   barLengths,
   columnWeight,
@@ -18,17 +20,17 @@ import { PressFell, press } from './pdf-press.ts';
 import { breakable, type Care, settable } from './pdf-text.ts';
 
 /**
- * What the layout (`pdf-document.typ` or `brochure.typ`) reads, every text through `settle` first. Long runs get places to break: a line
+ * What the layout (`pdf-document.typ`, `brochure.typ` or `dossier.typ`) reads, every text through `settle` first. Long runs get places to break: a line
  * holds about 80 signs, a cell its share of them.
  */
 export function pageData(
-  document: PdfDocument | Brochure,
+  document: PdfDocument | Brochure | Dossier,
   head: PageHead,
   settle: (text: string) => string,
 ): object {
   const { at } = document;
   const set: SetText = (text, limit = 60) => breakable(settle(text), limit);
-  const coverPicture = isBrochure(document) ? document.coverPicture : undefined;
+  const coverPicture = 'layout' in document ? document.coverPicture : undefined;
   const title = set(document.title, 30).trim();
   if (title === '') throw new Error('a PDF needs a title');
   return {
@@ -52,6 +54,7 @@ export function pageData(
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
     blocks: blocksData(document.blocks, set),
+    ...(isDossier(document) && dossierData(document, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
     footer: set(document.footer.slice(0, 300)),
     at: [
@@ -66,6 +69,15 @@ export function pageData(
 }
 
 type SetText = (text: string, limit?: number) => string;
+
+function dossierData({ lang, coverText, opening, meta }: Dossier, set: SetText): object {
+  const colon = lang === 'fr' ? '\u00a0: ' : ': ';
+  return {
+    coverText: set(coverText),
+    opening: blocksData(opening, set),
+    meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),
+  };
+}
 
 function sheetData(sheet: PdfSheet, set: SetText): object {
   return {
@@ -93,7 +105,7 @@ function letterheadData({ logo, name, above, address, contact, footer }: Letterh
   };
 }
 
-function blocksData(blocks: readonly (PdfBlock | BrochureBlock)[], set: SetText): object[] {
+function blocksData(blocks: readonly (DossierBlock | BrochureBlock)[], set: SetText): object[] {
   let level = 0;
   const heading = (typed: string, wanted: number): object[] => {
     const text = set(typed, 30).trim();
@@ -118,6 +130,12 @@ function blocksData(blocks: readonly (PdfBlock | BrochureBlock)[], set: SetText)
         return markdownTree(block.text)
           .flatMap((node) => markdown(node, block.under ?? 1))
           .map((part) => ({ ...part, lang: block.lang }));
+      case 'writtenText':
+        return block.nodes.flatMap((node) => markdown(node, 2));
+      case 'writtenTable':
+      case 'writtenPicture':
+      case 'data':
+        return insertedData(block, set);
       case 'paragraph':
         return {
           kind: block.muted ? 'muted' : block.kind,
@@ -152,6 +170,23 @@ function blocksData(blocks: readonly (PdfBlock | BrochureBlock)[], set: SetText)
         return brochureData(block, set);
     }
   });
+}
+
+function insertedData(
+  block: Extract<DossierBlock, { kind: 'writtenTable' | 'writtenPicture' | 'data' }>,
+  set: SetText,
+): object {
+  const { kind } = block;
+  if (kind === 'writtenTable') return writtenTableData(block, set);
+  if (kind === 'writtenPicture')
+    return {
+      kind,
+      picture: pictureData(block.picture, set),
+      pixels: block.picture.width,
+      caption: set(block.caption),
+    };
+  const blocks = blocksData([contentBlock(block.content)], set);
+  return { kind, title: set(block.title), blocks, source: set(block.source) };
 }
 
 function qrCode(text: string): string {
@@ -210,8 +245,11 @@ function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): obj
  * the last, since the standard refuses the jump.
  * Rejects on an empty title or a table without a head: those are defects of the caller.
  */
-export async function renderPdf(document: PdfDocument | Brochure, head: PageHead): Promise<Uint8Array> {
-  const layout = isBrochure(document) ? 'brochure' : 'document';
+export async function renderPdf(
+  document: PdfDocument | Brochure | Dossier,
+  head: PageHead,
+): Promise<Uint8Array> {
+  const layout = 'layout' in document ? document.layout : 'document';
   const unshown = new Set<string>();
   let care: Care = 'usual';
   for (;;) {

@@ -3,6 +3,7 @@ import { type PlainParts, plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { DepositContent, DepositPiece } from '../model/deposit-content.rules.ts';
 import type { IssuedDocument } from '../model/document-version.rules.ts';
+import type { Look } from '../model/rich-answer.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 
 /** A filed version as the public sees it: that it exists, when, and its hash. */
@@ -21,6 +22,7 @@ export interface Deposit extends DepositStub, IssuedDocument {
   /** As it was stored and hashed. */
   readonly storedContent: DepositContent;
   readonly pieces: readonly DepositPiece[];
+  readonly look: Look | null;
 }
 
 /** The filed versions of a candidature, first to last. */
@@ -43,7 +45,7 @@ export async function findDeposit(
   const row = await ctx.db
     .withTables<LabelTables>()
     .selectFrom('label.deposit')
-    .select(['id', 'number', 'at', 'sha256', 'content', 'pieces'])
+    .select(['id', 'number', 'at', 'sha256', 'content', 'pieces', 'look'])
     .select(['person_id as personId', 'mandate_id as mandateId', 'document_version as documentVersion'])
     .select(plainParts('deposit', 'id').as('plain'))
     .where('candidature_id', '=', candidatureId)

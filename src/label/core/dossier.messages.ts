@@ -170,7 +170,6 @@ export const dossierWords = {
   checkBlanks: { fr: 'Éléments laissés vides avec une explication', en: 'Left blank, with a reason' },
   checkWaived: { fr: 'Éléments faisant l’objet d’une dispense', en: 'Waived items' },
   goFile: { fr: 'Passer au dépôt', en: 'Continue to submit' },
-  TEXT_TOO_LONG: { fr: 'La réponse dépasse 50 000 caractères.', en: 'The answer is over 50,000 characters.' },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },
   REASON_REQUIRED: {
     fr: 'Indiquez pourquoi vous laissez cet élément vide.',

@@ -7,6 +7,8 @@ import type { CallContent } from '../model/call-content.rules.ts';
 import { pieceSlots } from '../model/completeness.rules.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
 import { readDraft } from './draft.queries.ts';
+import { storeAssets } from './embeds/actions.ts';
+import { readAssets } from './embeds/queries.ts';
 import { findGovernance } from './governance/queries.ts';
 
 /**
@@ -28,13 +30,15 @@ export async function copyDraft(
   const questions = content.criteria.flatMap((one) => one.questions.map(({ key }) => key));
   const answers = draft.answers
     .filter((one) => questions.includes(one.question))
-    .map(({ question, text, blankReason }) => ({
+    .map(({ question, text, syntax, blankReason }) => ({
       ...{ ...edited, question, text, blank_reason: blankReason, readiness: 'in_progress' as const },
+      syntax: syntax ?? null,
     }));
   if (answers.length > 0) {
     await db.insertInto('label.answer').values(answers).execute();
     await db.insertInto('label.answer_revision').values(answers).execute();
   }
+  await storeAssets(tx, to, await readAssets(held, from));
   const indicators = content.indicators.map((one) => one.key);
   const figures = draft.figures
     .filter((one) => indicators.includes(one.indicator))

@@ -6,6 +6,7 @@ import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
 import type { Draft, DraftAnswer, DraftFigure, PieceBlank } from '../model/completeness.rules.ts';
 import type { DepositPiece } from '../model/deposit-content.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
+import type { WrittenText } from './answers/rules.ts';
 import { piecesWithVotes } from './pieces/with-votes.queries.ts';
 import { findQuestionnaire } from './questionnaire/queries.ts';
 
@@ -14,7 +15,7 @@ interface Edited {
   readonly editedBy: string;
   readonly editedAt: Date;
 }
-export type SavedAnswer = DraftAnswer & Edited;
+export type SavedAnswer = DraftAnswer & WrittenText & Edited;
 export type SavedFigure = DraftFigure & Edited;
 
 /** The draft as it is now: everything that filing would freeze. */
@@ -71,7 +72,7 @@ export async function findFigureChoice(
   return row ?? null;
 }
 
-async function readAnswers(
+export async function readAnswers(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
   question?: string,
@@ -82,6 +83,7 @@ async function readAnswers(
     .select([
       'question',
       'text',
+      'syntax',
       'blank_reason as blankReason',
       'readiness',
       'version',
@@ -91,7 +93,29 @@ async function readAnswers(
     .select(plainParts('answer', 'candidature_id', 'question', 'version').as('plain'))
     .where('candidature_id', '=', candidatureId);
   const rows = await (question === undefined ? all : all.where('question', '=', question)).execute();
-  return rows.map(({ plain, ...answer }) => ({ ...answer, text: asMarkdown(answer.text, plain?.['text']) }));
+  return rows.map(({ plain, syntax, ...answer }) => ({
+    ...answer,
+    text: asMarkdown(answer.text, plain?.['text']),
+    ...(syntax && { syntax }),
+  }));
+}
+
+/** An answer's text at one of its versions. */
+export async function findAnswerText(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  question: string,
+  version: number,
+): Promise<WrittenText | null> {
+  const row = await ctx.db
+    .withTables<LabelTables>()
+    .selectFrom('label.answer_revision')
+    .select(['text', 'syntax', plainParts('answer', 'candidature_id', 'question', 'version').as('plain')])
+    .where('candidature_id', '=', candidatureId)
+    .where('question', '=', question)
+    .where('version', '=', version)
+    .executeTakeFirst();
+  return row ? { text: asMarkdown(row.text, row.plain?.['text']), syntax: row.syntax ?? undefined } : null;
 }
 
 /** A figure of the territory that was corrected or withdrawn since it was chosen is never filed: the team chooses again. */

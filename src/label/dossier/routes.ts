@@ -9,6 +9,10 @@ import {
   showTeamCommitment,
   showTeamCommitments,
 } from './commitments.page.tsx';
+import { showBlock } from './embeds/block.page.tsx';
+import { coverForm } from './embeds/cover.page.tsx';
+import { insertForm } from './embeds/insert.page.ts';
+import { postPicture, showDraftPicture } from './embeds/pictures.page.ts';
 import { postCount, postFigureChoice, showFigureChoice } from './figures/choice.page.tsx';
 import { showGovernanceCheck } from './governance/check.page.tsx';
 import { postGovernance, showGovernance } from './governance/edit.page.tsx';
@@ -28,6 +32,11 @@ export const dossierRoutes: readonly Route[] = [
   at('GET', '/appels/:slug/gouvernance', everybody(), showGovernanceCheck, { steady: true } as const),
   at('GET', '/candidatures/:slug/dossier/questions/:key', signedIn(), showQuestion),
   at('POST', '/candidatures/:slug/dossier/questions/:key', signedIn(), postQuestion),
+  ...form('/candidatures/:slug/dossier/questions/:key/ajout', signedIn(), insertForm),
+  at('POST', '/candidatures/:slug/dossier/images', signedIn(), postPicture, { upload: true }),
+  at('GET', '/candidatures/:slug/dossier/images/:image', signedIn(), showDraftPicture),
+  at('GET', '/candidatures/:slug/dossier/blocs/:block', signedIn(), showBlock),
+  ...form('/candidatures/:slug/dossier/couverture', signedIn(), coverForm),
   ...form('/candidatures/:slug/dossier/questionnaire', signedIn(), questionnaireForm),
   at('GET', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), showFigureChoice),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), postFigureChoice),

@@ -5,6 +5,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Dossier } from '#kit/pdf/dossier.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
@@ -17,56 +18,107 @@ import type { SignedLetter } from '../letters/queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import type { DepositCommitment, DepositPiece, Filled, Frozen } from '../model/deposit-content.rules.ts';
 import { colleges, holders } from '../model/governance.rules.ts';
+import { blocksOf, type RichAnswer } from '../model/rich-answer.rules.ts';
+import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { PrintedFigures } from './figures.component.ts';
 import { downloadWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
 
 /** An application as a funder reads it. A chapter with nothing in it is left out. */
-export function dossierDocument(dossier: PrintedDossier, lang: Lang): PdfDocument {
+export function dossierDocument(dossier: PrintedDossier, printing: Printing): Dossier {
+  const { lang, look } = printing;
   const w = inLang(downloadWords, lang);
-  const { candidature, content, call, deposit } = dossier;
+  const { content, call } = dossier;
   const figures = new PrintedFigures(call.content, content, lang);
+  const cover = pictureOf(content.cover, content.cover?.alt[lang] ?? '', printing);
+  const definitions = blocksOf(content).map((one) => muted(`${one[lang].title}. ${one[lang].definition}`));
+  return {
+    ...documentFrame(dossier, lang),
+    layout: 'dossier',
+    subtitle: w.application,
+    coverText: call.name[lang],
+    coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
+    colour: look.colour ?? undefined,
+    opening: chapter(w.keyFigures, figures.keyFigures()),
+    blocks: chapters(
+      dossier,
+      lang,
+      figures,
+      (text, rich) => writtenBlocks(text, rich, printing),
+      definitions,
+    ),
+  };
+}
+
+/** The same in the layout of versions 1 and 2, whose files keep their bytes. */
+export function plainDocument(dossier: PrintedDossier, lang: Lang): PdfDocument {
+  const w = inLang(downloadWords, lang);
+  const figures = new PrintedFigures(dossier.call.content, dossier.content, lang);
+  return {
+    ...documentFrame(dossier, lang),
+    subtitle: `${w.application}\n${dossier.call.name[lang]}`,
+    blocks: [
+      ...chapter(w.keyFigures, figures.keyFigures()),
+      ...chapters<PdfBlock>(dossier, lang, figures, (text) => [{ kind: 'markdown', text, under: 2 }]),
+    ],
+  };
+}
+
+function documentFrame(dossier: PrintedDossier, lang: Lang): Omit<PdfDocument, 'blocks'> {
+  const w = inLang(downloadWords, lang);
+  const { candidature, content, deposit } = dossier;
   const status = [!deposit && w.draft, candidature.standing === 'rehearsal' && w.fictitious].filter(Boolean);
-  const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
   return {
     standard: 'ua-1',
     lang,
     cover: true,
     title: content.title[lang],
-    subtitle: `${w.application}\n${call.name[lang]}`,
     status: status.join(' – ') || undefined,
     meta: coverFacts(dossier, lang),
     contents: w.contents,
-    blocks: [
-      ...chapter(w.keyFigures, figures.keyFigures()),
-      ...chapter(
-        fillingWords.questionnaire[lang],
-        content.questionnaire
-          ? replyBlocks(content.questionnaire.asked, content.questionnaire.answers, lang)
-          : [],
-      ),
-      ...call.content.criteria.flatMap((criterion, rank) =>
-        chapter(`${rank + 1}. ${criterion.name[lang]}`, [
-          ...answerBlocks(content, criterion, lang),
-          ...figures.ofCriterion(criterion.key),
-          ...missingFigures(dossier, criterion, lang),
-        ]),
-      ),
-      ...chapter(w.governance, governanceBlocks(content, lang)),
-      ...chapter(w.commitments, [
-        ...commitmentBlocks(content.commitments, lang),
-        ...pledgeBlocks(dossier, lang),
-      ]),
-      ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
-      ...chapter(w.letters, letterBlocks(dossier, lang)),
-      ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
-      ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
-      ...chapter(w.sources, figures.sources()),
-      ...checksum,
-    ],
     footer: '',
     at: dossier.at,
   };
+}
+
+type Written<Block> = (text: string, rich: RichAnswer | undefined) => Block[];
+
+function chapters<Block>(
+  dossier: PrintedDossier,
+  lang: Lang,
+  figures: PrintedFigures,
+  written: Written<Block>,
+  definitions: readonly PdfBlock[] = [],
+): (Block | PdfBlock)[] {
+  const w = inLang(downloadWords, lang);
+  const { content, call, deposit } = dossier;
+  const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
+  return [
+    ...chapter(
+      fillingWords.questionnaire[lang],
+      content.questionnaire
+        ? replyBlocks(content.questionnaire.asked, content.questionnaire.answers, lang)
+        : [],
+    ),
+    ...call.content.criteria.flatMap((criterion, rank) =>
+      chapter(`${rank + 1}. ${criterion.name[lang]}`, [
+        ...answerBlocks(content, criterion, lang, written),
+        ...figures.ofCriterion(criterion.key),
+        ...missingFigures(dossier, criterion, lang),
+      ]),
+    ),
+    ...chapter(w.governance, governanceBlocks(content, lang)),
+    ...chapter(w.commitments, [
+      ...commitmentBlocks(content.commitments, lang),
+      ...pledgeBlocks(dossier, lang),
+    ]),
+    ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
+    ...chapter(w.letters, letterBlocks(dossier, lang)),
+    ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
+    ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
+    ...chapter(w.sources, [...figures.sources(), ...definitions]),
+    ...checksum,
+  ];
 }
 
 /** The attached files, numbered as in the document and in the archive. */
@@ -76,7 +128,7 @@ export function attachmentsOf({ pieces }: Frozen): (DepositPiece & { readonly nu
     .map((piece, rank) => ({ ...piece, number: String(rank + 1).padStart(2, '0') }));
 }
 
-function chapter(title: string, blocks: readonly PdfBlock[]): PdfBlock[] {
+function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {
   return blocks.length === 0 ? [] : [{ kind: 'heading', level: 1, text: title }, ...blocks];
 }
 
@@ -107,14 +159,19 @@ function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | nul
     : null;
 }
 
-function answerBlocks({ answers }: Frozen, { questions }: CallCriterion, lang: Lang): PdfBlock[] {
-  return questions.flatMap(({ key, ask }): PdfBlock[] => {
-    const answer = answers.find((one) => one.question === key)?.answer;
+function answerBlocks<Block>(
+  { answers }: Frozen,
+  { questions }: CallCriterion,
+  lang: Lang,
+  written: Written<Block>,
+): (Block | PdfBlock)[] {
+  return questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
+    const { answer, rich } = answers.find((one) => one.question === key) ?? {};
     return [
       { kind: 'heading', level: 2, text: ask[lang] },
-      answer && 'given' in answer
-        ? { kind: 'markdown', text: answer.given, under: 2 }
-        : muted(reasonOf(answer, lang) ?? downloadWords.missing[lang]),
+      ...(answer && 'given' in answer
+        ? written(answer.given, rich)
+        : [muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])]),
     ];
   });
 }

@@ -1,4 +1,5 @@
 // dossier.json: what a territory's site signs, and the programme office's site reads.
+
 import { z } from 'zod';
 import { structureKey } from '#kit/base/structure-key.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
@@ -10,6 +11,7 @@ import { letterBodyMax } from '../letters/letter-form.rules.ts';
 import { measureKeys } from '../model/call-content.rules.ts';
 import { promiseKinds } from '../model/deposit-content.rules.ts';
 import { holderKeys } from '../model/governance.rules.ts';
+import { illustrationsShape, picturesIn, typesetKey } from './illustrations.rules.ts';
 
 export const dossierFileName = 'dossier.json';
 
@@ -184,6 +186,7 @@ export const dossierFileShape = z.object({
   commitments: listOf(commitment, (one) => one.id),
   letters: listOf(letter, (one) => one.invitationId),
   votes: listOf(vote, (one) => one.id),
+  illustrations: illustrationsShape.exactOptional(),
 });
 
 export type DossierFile = z.output<typeof dossierFileShape>;
@@ -193,7 +196,16 @@ export type FileLetter = z.output<typeof letter>;
 export type FileVote = z.output<typeof vote>;
 export type Attachment = z.output<typeof attachment>;
 
+/** Those that the team attached. */
+export function documentsIn({ documents }: DossierFile): DossierFile['documents'] {
+  return documents.filter(({ key }) => key !== typesetKey);
+}
+
 /** Every file that must be in the archive. */
-export function attachmentsIn({ documents, votes }: DossierFile): Attachment[] {
-  return [...documents.flatMap((one) => one.files), ...votes.flatMap((one) => one.file ?? [])];
+export function attachmentsIn(file: DossierFile): Attachment[] {
+  return [
+    ...documentsIn(file).flatMap((one) => one.files),
+    ...file.votes.flatMap((one) => one.file ?? []),
+    ...picturesIn(file.illustrations),
+  ];
 }

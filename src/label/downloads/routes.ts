@@ -1,15 +1,30 @@
 import type { Gate, Route } from '#kit/http/route.ts';
 import { at, signedIn } from '#kit/http/route-line.ts';
-import { downloadDossier, draftVersion, formats, submittedVersion, type VersionLoader } from './page.ts';
+import {
+  downloadDossier,
+  draftVersion,
+  formats,
+  submittedVersion,
+  type VersionLoader,
+  versionPicture,
+} from './page.ts';
 
 /** `dossier.pdf`, `dossier.docx` and `dossier.zip` below `folder`. `load` refuses whoever may not read that version. */
-export function downloadRoutes(folder: string, gate: Gate, load: VersionLoader): Route[] {
+function downloadRoutes(folder: string, gate: Gate, load: VersionLoader): Route[] {
   return formats.map((format) =>
     at('GET', `${folder}/dossier.${format}`, gate, downloadDossier(format, load)),
   );
 }
 
+/** The same for a filed version, with its pictures. */
+export function versionRoutes(folder: string, gate: Gate, load: VersionLoader): Route[] {
+  return [
+    ...downloadRoutes(folder, gate, load),
+    at('GET', `${folder}/images/:image`, gate, versionPicture(load)),
+  ];
+}
+
 export const downloadsRoutes: readonly Route[] = [
   ...downloadRoutes('/candidatures/:slug', signedIn(), draftVersion),
-  ...downloadRoutes('/candidatures/:slug/depots/:number', signedIn(), submittedVersion),
+  ...versionRoutes('/candidatures/:slug/depots/:number', signedIn(), submittedVersion),
 ];

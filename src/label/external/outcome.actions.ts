@@ -17,6 +17,7 @@ import { labelPermissions } from '../core/permissions.ts';
 import { storeDeposit } from '../filing/actions.ts';
 import { readFiling } from '../filing/queries.ts';
 import { depositOf } from '../model/deposit-content.rules.ts';
+import type { Look } from '../model/rich-answer.rules.ts';
 import type { ExternalCallTables, LabelTables } from '../model/tables.ts';
 import { decisionDocument } from './queries.ts';
 
@@ -45,7 +46,12 @@ export function saveFiling(
   ctx: Ctx,
   viewer: Viewer,
   { id, slug }: Candidature,
-  input: { readonly filing: Filing; readonly freezesAgain: boolean; readonly sent: Sent },
+  input: {
+    readonly filing: Filing;
+    readonly freezesAgain: boolean;
+    readonly sent: Sent;
+    readonly look?: Look;
+  },
 ): Done {
   const { filing } = input;
   return runAction<null, Refusal>(ctx, {
@@ -67,7 +73,7 @@ export function saveFiling(
       );
       const [at, deposit] = [ctx.now(), await nextDeposit(held, id)];
       // Nothing is attested here: the organiser has its own form.
-      await storeDeposit(tx, at, viewer, id, depositOf(toFreeze, deposit, at, ''));
+      await storeDeposit(tx, at, viewer, id, depositOf(toFreeze, deposit, at, ''), input.look);
       return store(tx, { ...before, ...filing, deposit });
     },
   });

@@ -22,6 +22,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
+import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
 import { filingWords } from '../filing/messages.ts';
 import { showFollowUp } from '../follow-up/list.page.tsx';
@@ -84,7 +85,7 @@ export const filingForm: ActScreens = actScreens({
       button: w.save,
     };
   },
-  act: async ({ ctx, viewer }, { candidature }, sent) => {
+  act: async ({ ctx, viewer, site }, { candidature }, sent) => {
     const read = new FormReader(sent.form);
     const filing = read.result({
       filed_on: read.day('filedOn', civilDay(ctx.now())),
@@ -92,7 +93,10 @@ export const filingForm: ActScreens = actScreens({
     });
     if (!filing.ok) return filing;
     const input = { filing: filing.value, freezesAgain: read.has('freeze'), sent };
-    return saveFiling(ctx, viewer, candidature, input);
+    return saveFiling(ctx, viewer, candidature, {
+      ...input,
+      look: await storeLook({ ctx, site }, candidature),
+    });
   },
   refusals: externalRefusals,
   faultFields: { DECIDED_BEFORE_FILING: 'filedOn' },

@@ -28,6 +28,7 @@ import {
   draftFingerprint,
 } from '../model/deposit-content.rules.ts';
 import { documentVersion } from '../model/document-version.rules.ts';
+import type { Look } from '../model/rich-answer.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { filingBasis, filingWords } from './messages.ts';
 import { filingDoor, readFiling } from './queries.ts';
@@ -38,9 +39,9 @@ export async function freezeDeposit(
   at: Date,
   viewer: Viewer,
   candidatureId: string,
-  { content, basis }: { readonly content: DepositContent; readonly basis: Said },
+  { content, basis, look }: { readonly content: DepositContent; readonly basis: Said; readonly look?: Look },
 ): Promise<string> {
-  const sha256 = await storeDeposit(tx, at, viewer, candidatureId, content);
+  const sha256 = await storeDeposit(tx, at, viewer, candidatureId, content, look);
   const details = { deposit: content.number };
   const step = await takeStep(tx, at, viewer, { candidatureId, event: 'deposited', basis, details });
   assert(step.ok, 'a candidature held since it was decided may still be filed');
@@ -54,6 +55,7 @@ export async function storeDeposit(
   viewer: Viewer,
   candidatureId: string,
   content: DepositContent,
+  look?: Look,
 ): Promise<string> {
   const { number } = content;
   const sha256 = depositHash(content);
@@ -65,6 +67,7 @@ export async function storeDeposit(
       person_id: present(viewer.personId, 'a team member is a person'),
       mandate_id: present(viewer.acting, 'a team member acts under a mandate').id,
       content: JSON.stringify(content),
+      look: look ? JSON.stringify(look) : null,
       document_version: documentVersion,
       pieces: JSON.stringify(content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []))),
     })
@@ -78,6 +81,8 @@ export interface FilingInput {
   readonly seen: string;
   readonly attests: 'yes' | 'no';
   readonly once: string;
+  /** Makes the pictures of the version's files. Without it, they have Totem's colours. */
+  readonly look?: () => Promise<Look>;
   /** The public address of a path, for the mails. */
   readonly linkTo: (path: string) => string;
 }
@@ -117,6 +122,7 @@ export async function fileCandidature(
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   // Waiting for a colleague's save must not make a deposit late.
   const received = ctx.now();
+  const look = await input.look?.();
   return runAction<Filed, FilingRefusal>(ctx, {
     allowed: those(labelPermissions, 'candidature.file'),
     once: input.once,
@@ -142,6 +148,7 @@ export async function fileCandidature(
       };
       await freezeDeposit(tx, ctx.now(), viewer, candidature.id, {
         content,
+        look,
         basis: filingBasis(content.number),
       });
       const askers = await answerWithDeposit(tx, ctx.now(), viewer, candidature.id, content.number);

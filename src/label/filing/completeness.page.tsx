@@ -14,6 +14,8 @@ import { MissingList } from './missing-items.component.tsx';
 import { oldFigureWords } from './old-figures.messages.ts';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
+import { printWarningList } from './print-warnings.component.tsx';
+import { printWarningWords } from './print-warnings.messages.ts';
 
 /** GET /candidatures/:slug/dossier/verification: everything missing at once, each with the page where it is fixed. */
 export const showCompleteness: Screen = async (visit) => {
@@ -25,10 +27,13 @@ export const showCompleteness: Screen = async (visit) => {
   const missing = missingFrom(call.content, draft);
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
   const old = await oldFigures(ctx, candidature);
+  const warnings = await printWarningList(visit, candidature);
   const status =
     missing.length === 0 && old.length > 0
       ? oldFigureWords.count[lang](old.length)
-      : w.missingCount(missing.length);
+      : missing.length === 0 && warnings
+        ? printWarningWords.status[lang]
+        : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
   return page(visit, {
     title: w.checkTitle,
@@ -39,7 +44,7 @@ export const showCompleteness: Screen = async (visit) => {
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
-        <Notice kind={missing.length + old.length === 0 ? 'success' : 'warning'} text={status}>
+        <Notice kind={missing.length + old.length === 0 && !warnings ? 'success' : 'warning'} text={status}>
           {missing.length === 0 && (
             <p>
               <a
@@ -52,6 +57,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
+        {warnings}
         <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />
         <Listed
           visit={visit}

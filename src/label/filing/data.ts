@@ -3,6 +3,19 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const filingData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
-    'label.deposit': { plain: 'sha256', text: 'content pieces', authors: { label: 'person_id mandate_id' } },
+    'label.deposit': {
+      plain: 'sha256 look',
+      text: 'content pieces',
+      authors: { label: 'person_id mandate_id' },
+      files: {
+        hashes: [
+          `jsonb_path_query(jsonb_build_array(content -> 'answers', content -> 'cover', look), 'strict $.**.sha256') #>> '{}'`,
+        ],
+        name: {
+          fr: ['image de dossier déposé', 'images de dossier déposé'],
+          en: ['submitted application picture', 'submitted application pictures'],
+        },
+      },
+    },
   },
 };

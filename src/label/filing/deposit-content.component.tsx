@@ -5,13 +5,13 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
+import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
 import type { CallContent, CallCriterion, CallIndicator } from '../model/call-content.rules.ts';
@@ -24,6 +24,8 @@ type FrozenAnswersProps = {
   readonly slug: string;
   readonly call: CallContent;
   readonly content: Pick<DepositContent, 'answers' | 'figures' | 'pieces' | 'questionnaire'>;
+  /** The path below which its reader finds its pictures. */
+  readonly images: string;
   /** A guest reads names and fingerprints: the pieces themselves are not lent. */
   readonly reader?: 'guest';
   /** Where its reader finds a file of it, when that is not where the team does. */
@@ -70,14 +72,16 @@ export function FrozenCriterion({
   return (
     <>
       {criterion.questions.map((question) => {
-        const answer = content.answers.find((one) => one.question === question.key)?.answer;
+        const { answer, rich } = content.answers.find((one) => one.question === question.key) ?? {};
         return (
           <article key={question.key}>
             <h3>{question.ask[visit.lang]}</h3>
             {answer && 'given' in answer && (
-              <div
-                class="prose"
-                dangerouslySetInnerHTML={{ __html: markdownHtml(answer.given, { topHeading: 4 }) }}
+              <AnswerText
+                visit={visit}
+                answer={{ text: answer.given, rich }}
+                images={props.images}
+                topHeading={4}
               />
             )}
             <Blank visit={visit} filled={answer} />

@@ -75,7 +75,13 @@ export const showDeposit: Screen = async (visit) => {
           </>
         )}
         {await originNotice(visit, candidature, deposit.at)}
-        <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
+        <FrozenAnswers
+          images={`/candidatures/${slug}/depots/${number}/images`}
+          visit={visit}
+          slug={slug}
+          call={call.content}
+          content={deposit.content}
+        />
         <FrozenSupport visit={visit} slug={slug} content={deposit.content} />
         <Corrections visit={visit} corrections={corrections} mayEdit={false} />
         <FrozenGovernance visit={visit} content={deposit.content.governance} />

@@ -14,6 +14,8 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { draftImages } from '../dossier/answers/rules.ts';
+import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { draftFingerprint, frozenFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
@@ -25,6 +27,7 @@ import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
+import { printWarningList } from './print-warnings.component.tsx';
 import { filingDoor, readFiling } from './queries.ts';
 
 /** Files, or shows the summary again, up to date, with every reason at once. */
@@ -48,6 +51,7 @@ export const filing = declareForm({
       seen,
       attests: form.text('attests') === 'yes' ? 'yes' : 'no',
       once,
+      look: () => storeLook({ ctx, site }, candidature),
       linkTo: (path) => `${site.publicUrl}${path}`,
     });
     if (done.ok) return ok(done.value.number);
@@ -88,7 +92,14 @@ export const showFiling: Screen = async (visit) => {
       <>
         <MissingList visit={visit} slug={slug} missing={missing} />
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
-        <FrozenAnswers visit={visit} slug={slug} call={call.content} content={frozenPart(toFreeze)} />
+        {await printWarningList(visit, candidature)}
+        <FrozenAnswers
+          images={draftImages(slug)}
+          visit={visit}
+          slug={slug}
+          call={call.content}
+          content={frozenPart(toFreeze)}
+        />
         <FrozenSupport visit={visit} slug={slug} content={frozenPart(toFreeze)} />
         <FrozenGovernance visit={visit} content={frozenPart(toFreeze).governance} />
         <FilingForm

@@ -15,6 +15,8 @@ import { lastEdition } from '../calls/queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
+import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
+import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import { lettersInForce } from '../letters/queries.ts';
@@ -85,7 +87,8 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       carrier: candidature.carrier,
       title: candidature.title,
       call: { slug, version, content },
-      answers: draft.answers,
+      answers: await withEmbeds(ctx, candidature, draft.answers),
+      cover: coverAmong(await readAssets(ctx, candidature.id)),
       figures: draft.figures,
       chosen: chosen.map((one) => ({
         ...withEarlierValues(one, [

@@ -13,6 +13,7 @@ import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, signature } from '../core/permissions.ts';
 import { lockDraft } from '../dossier/draft.actions.ts';
+import { storeAssets } from '../dossier/embeds/actions.ts';
 import { frozenFigure } from '../filing/queries.ts';
 import type { SummaryContent } from '../model/deposit-content.rules.ts';
 import { storeOpening, summaryContent } from '../opening/actions.ts';
@@ -20,6 +21,7 @@ import { type Aim, candidatureSlug } from '../opening/form.rules.ts';
 import { writeChanges } from './changes.actions.ts';
 import { type Changes, readPlan } from './changes.queries.ts';
 import type { ImportReport } from './fit.rules.ts';
+import { importedAssets } from './illustrations.actions.ts';
 import { importWords } from './messages.ts';
 import { appliedImports, type DossierImport, findImport, type Upload } from './queries.ts';
 import type { ImportTables } from './tables.ts';
@@ -48,7 +50,7 @@ interface Applied {
 }
 
 /** Opens the application if need be, and fills its draft. The lead still attests and files. */
-export function applyImport(
+export async function applyImport(
   visit: Visit,
   confirmed: Confirmed,
 ): Promise<Result<Applied, 'PREVIEW_STALE' | Repeated>> {
@@ -61,6 +63,8 @@ export function applyImport(
     subject,
     data: { call: target.call.slug, version: target.call.version },
   };
+  const assets = await importedAssets(ctx, upload);
+  if (!assets) return refuse('PREVIEW_STALE');
   return runAction<Applied, 'PREVIEW_STALE' | Repeated>(ctx, {
     allowed: those(labelPermissions, 'candidature.open'),
     once: null,
@@ -85,6 +89,12 @@ export function applyImport(
       const slug = await openTarget({ ...visit, ctx: held }, tx, confirmed, changes);
       const author = { candidature_id: target.id, ...signature(viewer, ctx.now()) };
       await writeChanges(tx, author, changes, importWords.reason[lang]);
+      // A cover that was changed here stays until the file brings another.
+      await storeAssets(
+        tx,
+        target.id,
+        assets.filter(({ kind }) => kind !== 'cover' || changes.branding !== null),
+      );
       const requests = await requestSite({ ...visit, ctx: held }, tx, record);
       await lockDraft(tx, target.id);
       await tx

@@ -51,12 +51,13 @@ async function writeTexts(
 ): Promise<void> {
   const db = tx.withTables<LabelTables & CandidatureTables & SupportTables>();
   const edited = { candidature_id: author.candidature_id, edited_by: author.person_id, edited_at: author.at };
-  for (const { key, text, blankReason, before } of answers) {
+  for (const { key, text, syntax, blankReason, before } of answers) {
     const version = (before?.version ?? 0) + 1;
     const row = {
       ...edited,
       question: key,
       text,
+      syntax: syntax ?? null,
       blank_reason: blankReason,
       readiness: 'ready',
       version,

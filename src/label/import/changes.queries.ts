@@ -1,4 +1,5 @@
 // What an import would write, by comparing the file with the draft. What the file leaves empty stays as it is.
+
 import { isDeepStrictEqual } from 'node:util';
 import { type CitedFigure, findFigures, type Piece } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -7,6 +8,7 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { readDraft, type SavedAnswer, type SavedDraft } from '../dossier/draft.queries.ts';
+import { brandingAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { countedFigures, evidenceSlug } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import type { Attachment } from '../downloads/dossier-file.rules.ts';
@@ -16,6 +18,7 @@ import type { GovernanceContent } from '../model/governance.rules.ts';
 import type { TypedAnswers } from '../model/questionnaire.rules.ts';
 import { attachmentKey } from './archive.queries.ts';
 import { type Fit, fitToCall } from './fit.rules.ts';
+import { brandingHash, importedText } from './illustrations.rules.ts';
 import { appliedImports, type Upload } from './queries.ts';
 import { readSupportChanges, type SupportChanges } from './support.queries.ts';
 import type { Target } from './target.queries.ts';
@@ -29,6 +32,7 @@ interface ItemChange {
 export interface Changes extends SupportChanges {
   readonly answers: readonly (ItemChange & {
     readonly text: string;
+    readonly syntax?: 2;
     readonly before: SavedAnswer | undefined;
   })[];
   readonly figures: readonly (ItemChange & {
@@ -37,6 +41,8 @@ export interface Changes extends SupportChanges {
     /** The figure, or the reason for a blank. */
     readonly before: CitedFigure | string | null;
   })[];
+  /** Set when the cover, the colour or the logo is not that of the last import. */
+  readonly branding: string | null;
   readonly addedPieces: readonly Piece[];
   readonly removedPieces: readonly DepositPiece[];
   readonly blanks: readonly { readonly slot: string; readonly reason: string }[];
@@ -63,7 +69,7 @@ export function hasChanges(changes: Changes): boolean {
 }
 
 export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promise<Plan> {
-  const { governance, questionnaire } = upload.file;
+  const { governance, questionnaire, illustrations } = upload.file;
   const fit = fitToCall(upload.file, target.call.content);
   const draft = await readDraft(ctx, target.id);
   const body = await findGovernance(ctx, target.id);
@@ -71,9 +77,11 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
   const askedQuestionnaire =
     target.kind === 'draft' ? draft.questionnaire?.asked : target.call.content.questionnaire;
   const { refusedLetters, ...support } = await readSupportChanges(ctx, upload, target, fit);
+  const branding = illustrations ? brandingHash(illustrations) : null;
   const changes: Changes = {
     ...support,
-    answers: answerChanges(fit, draft),
+    answers: answerChanges(upload, fit, draft),
+    branding: branding === brandingAmong(await readAssets(ctx, target.id))?.importedAs ? null : branding,
     figures: await figureChanges(ctx, target.id, fit, draft),
     ...(await pieceChanges(ctx, upload, target.id, fit, draft)),
     governance:
@@ -88,13 +96,15 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
   return { fit, changes, askedQuestionnaire, refusedLetters };
 }
 
-function answerChanges(fit: Fit, draft: SavedDraft): Changes['answers'] {
-  return fit.answers.placed.flatMap(({ given: { text, blankReason: reason }, place }) => {
+function answerChanges({ file }: Upload, fit: Fit, draft: SavedDraft): Changes['answers'] {
+  return fit.answers.placed.flatMap(({ given: { key, text: plain, blankReason: reason }, place }) => {
+    const rich = importedText(file.illustrations, key);
+    const { text, syntax } = rich ? { text: rich, syntax: 2 as const } : { text: plain };
     const before = draft.answers.find((one) => one.question === place.key);
     const blankReason = text === '' ? reason : null;
-    return before?.text === text && before.blankReason === blankReason
+    return before?.text === text && before.syntax === syntax && before.blankReason === blankReason
       ? []
-      : { ...place, text, blankReason, before };
+      : { ...place, text, syntax, blankReason, before };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import type { DossierFile } from '../downloads/dossier-file.rules.ts';
+import { type DossierFile, documentsIn } from '../downloads/dossier-file.rules.ts';
 import type { ReportLine } from './fit.rules.ts';
 import { importWords } from './messages.ts';
 import { commitmentLine, fileFigureText, Lines, seatLines, typedLines } from './report.component.tsx';
@@ -27,7 +27,7 @@ export function FileContents({ file, lang }: { readonly file: DossierFile; reado
       text: formatDay(new Date(one.signedAt), lang),
     })),
     [w.votes]: file.votes.map((one) => ({ name: one.assembly, text: one.object })),
-    [w.documents]: file.documents.flatMap(({ name, files }) =>
+    [w.documents]: documentsIn(file).flatMap(({ name, files }) =>
       files.map((one) => ({ name: name[lang], text: one.filename })),
     ),
   };

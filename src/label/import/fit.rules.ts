@@ -1,6 +1,6 @@
 // Fits a dossier file to the version of the call that the draft answers.
 import type { Said } from '#kit/base/i18n.ts';
-import type { DossierFile, FileItem } from '../downloads/dossier-file.rules.ts';
+import { type DossierFile, documentsIn, type FileItem } from '../downloads/dossier-file.rules.ts';
 import type { CallContent, CallIndicator } from '../model/call-content.rules.ts';
 import { annexName, annexSlot } from '../model/completeness.rules.ts';
 
@@ -68,7 +68,7 @@ export function fitToCall(file: DossierFile, call: CallContent): Fit {
   const annexes = { key: annexSlot, name: annexName };
   const answers = file.answers.filter((one) => one.text.trim() !== '' || one.blankReason);
   const figures = file.figures.filter((one) => one.values.length > 0 || one.blankReason);
-  const documents = file.documents.filter((one) => one.files.length > 0 || one.blankReason);
+  const documents = documentsIn(file).filter((one) => one.files.length > 0 || one.blankReason);
   return {
     answers: fitItems(answers, questions, sharesKeys),
     figures: fitItems(figures, call.indicators, sharesKeys),

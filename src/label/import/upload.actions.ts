@@ -1,4 +1,5 @@
 // Checks an uploaded dossier.zip, and keeps it for its preview. No draft changes yet.
+
 import { addPiece, type NewPiece, withdrawPiece } from '#evidence/writes.ts';
 import { storeFiles } from '#intake/writes.ts';
 import { runAction } from '#journal/action.ts';
@@ -15,6 +16,7 @@ import { findCall, lastEdition, openEditions } from '../calls/queries.ts';
 import { labelPermissions, signature } from '../core/permissions.ts';
 import { type DossierFile, dossierFileName } from '../downloads/dossier-file.rules.ts';
 import { type DossierArchive, readArchive } from './archive.queries.ts';
+import { unreadablePicture } from './illustrations.actions.ts';
 import { appliedImports, type DossierImport, uploadSubject } from './queries.ts';
 import type { FileFault } from './signed-file.rules.ts';
 import type { ImportTables } from './tables.ts';
@@ -42,6 +44,8 @@ export async function uploadDossier(
     if (!isTrusted) return refuse({ code: 'OTHER_KEY' });
     const call = await answeredSlug(visit, file, askedCall);
     if (!call.ok) return call;
+    const broken = await unreadablePicture(read.value);
+    if (broken) return refuse({ code: 'ATTACHMENT_REFUSED', text: broken.filename });
     return await keepUpload(visit, read.value, {
       organisation_id: organisationId,
       call_slug: call.value,

@@ -6,6 +6,8 @@ import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { CallContent, Mark } from './call-content.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
 import type { FiledQuestionnaire } from './questionnaire.rules.ts';
+import type { Cover, RichAnswer } from './rich-answer.rules.ts';
+import { plainAnswer } from './rich-answer-text.rules.ts';
 
 /** A piece as it was when the file was deposited. */
 export interface DepositPiece {
@@ -29,7 +31,13 @@ export interface DepositContent {
   readonly carrier: string;
   readonly title: Said;
   /** By key of the call, in its order. Persons are not named: the journal knows who wrote. */
-  readonly answers: readonly { readonly question: string; readonly answer: Filled<string> }[];
+  readonly answers: readonly {
+    readonly question: string;
+    /** Always in syntax 1. */
+    readonly answer: Filled<string>;
+    /** The same with its tables, pictures and data, if it has any. */
+    readonly rich?: RichAnswer;
+  }[];
   readonly figures: readonly { readonly indicator: string; readonly figure: Filled<DepositFigure> }[];
   readonly pieces: readonly { readonly slot: string; readonly piece: Filled<readonly DepositPiece[]> }[];
   readonly waivers: readonly {
@@ -45,6 +53,7 @@ export interface DepositContent {
   readonly governance?: GovernanceContent;
   /** Absent where the call has no typed question. */
   readonly questionnaire?: FiledQuestionnaire;
+  readonly cover?: Cover;
   /** The sentence the depositor agreed to. */
   readonly attests: string;
 }
@@ -122,7 +131,12 @@ export interface DraftToFreeze {
   readonly carrier: string;
   readonly title: Said;
   readonly call: { readonly slug: string; readonly version: number; readonly content: CallContent };
-  readonly answers: readonly { question: string; text: string; blankReason: string | null }[];
+  readonly answers: readonly {
+    question: string;
+    text: string;
+    blankReason: string | null;
+    rich?: RichAnswer;
+  }[];
   readonly figures: readonly { indicator: string; figureId: string | null; blankReason: string | null }[];
   /** The chosen figures as evidence tells them today. */
   readonly chosen: readonly DepositFigure[];
@@ -134,6 +148,7 @@ export interface DraftToFreeze {
   readonly recommendations?: readonly DepositRecommendation[];
   readonly governance?: GovernanceContent | null;
   readonly questionnaire?: FiledQuestionnaire | null;
+  readonly cover?: Cover;
 }
 
 export type Frozen = Pick<
@@ -147,6 +162,7 @@ export type Frozen = Pick<
   | 'recommendations'
   | 'governance'
   | 'questionnaire'
+  | 'cover'
 >;
 
 /**
@@ -163,6 +179,7 @@ export function frozenPart(draft: DraftToFreeze): Frozen {
     .flatMap((one) => one.questions)
     .map(({ key }) => {
       const saved = draft.answers.find((one) => one.question === key);
+      if (saved?.rich) return { question: key, answer: { given: plainAnswer(saved.rich) }, rich: saved.rich };
       const written = saved && saved.text.trim() !== '' ? { given: saved.text } : null;
       return {
         question: key,
@@ -203,14 +220,16 @@ function since({
   recommendations = [],
   governance,
   questionnaire,
-}: Pick<DraftToFreeze, 'recommendations' | 'governance' | 'questionnaire'>): Pick<
+  cover,
+}: Pick<DraftToFreeze, 'recommendations' | 'governance' | 'questionnaire' | 'cover'>): Pick<
   Frozen,
-  'recommendations' | 'governance' | 'questionnaire'
+  'recommendations' | 'governance' | 'questionnaire' | 'cover'
 > {
   return {
     ...(recommendations.length > 0 && { recommendations }),
     ...(governance && { governance }),
     ...(questionnaire && { questionnaire }),
+    ...(cover && { cover }),
   };
 }
 

@@ -22,6 +22,7 @@ import type { JsonObject } from './draft-field.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
 import type { OfficeRecord } from './office-application.rules.ts';
 import type { TypedAnswers } from './questionnaire.rules.ts';
+import type { DossierAsset, Look } from './rich-answer.rules.ts';
 
 interface EditionRow {
   id: string;
@@ -63,6 +64,8 @@ interface AnswerText {
   question: string;
   version: number;
   text: string;
+  /** Null is syntax 1. */
+  syntax: 2 | null;
   blank_reason: string | null;
   readiness: Readiness;
   edited_by: string;
@@ -133,6 +136,13 @@ export type LabelTables = {
     sha256: string;
     pieces: Jsonb<readonly DepositPiece[]>;
     document_version: number | null;
+    look: Jsonb<Look> | null;
+  };
+  'label.dossier_asset': {
+    candidature_id: string;
+    kind: DossierAsset['kind'];
+    id: string;
+    content: Jsonb<DossierAsset['content']>;
   };
 };
 

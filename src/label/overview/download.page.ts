@@ -9,7 +9,10 @@ import { listCandidatures } from '../candidatures/queries.ts';
 import { actSubject } from '../decisions/decision.rules.ts';
 import { readDecisions } from '../decisions/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
+import { readAssets } from '../dossier/embeds/queries.ts';
 import { listMeetings, readFollowUp } from '../follow-up/queries.ts';
+import { filesOf, filesOfAssets } from '../model/rich-answer.rules.ts';
+import { pictureName } from '../model/rich-answer-text.rules.ts';
 
 /** The documents, the draft, the submitted versions and the signed decisions of the territory's own applications. */
 export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<ZipEntry> {
@@ -35,9 +38,14 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       const content = JSON.stringify({ call, ...(await externalCall(ctx, id)) }, null, 2);
       yield { path: ['candidatures', slug, 'appel-externe.json'], content };
     }
+    const pictures = filesOfAssets(await readAssets(ctx, id));
     for (const { number } of await listDeposits(ctx, id)) {
-      const content = JSON.stringify((await findDeposit(ctx, id, number))?.storedContent, null, 2);
+      const stored = (await findDeposit(ctx, id, number))?.storedContent;
+      if (stored) pictures.push(...filesOf(stored));
+      const content = JSON.stringify(stored, null, 2);
       yield { path: ['candidatures', slug, `depot-${number}.json`], content };
     }
+    for (const [name, hash] of new Map(pictures.map((one) => [pictureName(one), one.sha256])))
+      yield { path: ['candidatures', slug, name], content: await ctx.files.get(hash) };
   }
 }

@@ -33,7 +33,13 @@ export async function filePanel(visit: Visit, list: DeskList<FileRow>, slug: str
               {instructionWords.readVersion[lang](deposit.number)}
             </a>
           </p>
-          <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
+          <FrozenAnswers
+            images={`/candidatures/${slug}/depots/${deposit.number}/images`}
+            visit={visit}
+            slug={slug}
+            call={call.content}
+            content={deposit.content}
+          />
         </>
       )}
     </>

@@ -136,6 +136,7 @@ function Dossier({ visit, file }: Props): VNode {
   const address = `/expertise/${review.assignmentId}`;
   const frozen = {
     ...{ visit, slug: candidature.slug, call: candidature.call.content, content: deposit?.content ?? none },
+    images: `${address}/images`,
     pieceAt: (id: string) => `${address}/pieces/${id}`,
     letterAt: (id: string) => `${address}/lettres/${id}`,
   };

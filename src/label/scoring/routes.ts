@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, hidden, those } from '#kit/http/route-line.ts';
 import { declaration, declarationEnd } from '../conflicts/declarations.page.tsx';
 import { officePermissions } from '../core/office.permissions.ts';
-import { downloadRoutes } from '../downloads/routes.ts';
+import { versionRoutes } from '../downloads/routes.ts';
 import { invitationAnswer, showExpertise } from './expertise.page.tsx';
 import {
   downloadRanking,
@@ -34,7 +34,7 @@ export const scoringRoutes: readonly Route[] = [
   at('POST', '/expertise/conflits/:id/fin', reviewWrite, declarationEnd.postOn(showExpertise)),
   at('GET', '/expertise/:assignment', reviewWriteHidden, showReview),
   at('POST', '/expertise/:assignment', reviewWriteHidden, postReview),
-  ...downloadRoutes('/expertise/:assignment', reviewWriteHidden, entrustedVersion),
+  ...versionRoutes('/expertise/:assignment', reviewWriteHidden, entrustedVersion),
   at('GET', '/expertise/:assignment/pieces/:id', reviewWriteHidden, downloadEntrustedPiece),
   at('GET', '/expertise/:assignment/lettres/:id', reviewWriteHidden, showEntrustedLetter),
   at('GET', '/jury/:session/resultats', scoresRead, showJuryResults),

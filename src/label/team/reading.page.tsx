@@ -1,9 +1,11 @@
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
+import { draftPicture } from '../dossier/embeds/pictures.page.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
 import { readFiling } from '../filing/queries.ts';
@@ -53,10 +55,15 @@ export const showReading: Screen = async (visit) => {
     },
     body: (
       <>
-        <FrozenAnswers {...shared} call={candidature.call.content} />
+        <FrozenAnswers {...shared} images={`/lectures/${secret}/images`} call={candidature.call.content} />
         <FrozenSupport {...shared} />
         <FrozenGovernance visit={visit} content={content.governance} />
       </>
     ),
   });
+};
+
+export const showReadingPicture: Screen = async (visit) => {
+  const link = found(await openReadingLink(visit.ctx, visit.params['token'] ?? ''));
+  return draftPicture(visit, found(await findCandidature(visit.ctx, link.slug)), 'guest');
 };

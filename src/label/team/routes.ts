@@ -3,7 +3,7 @@ import { at, everybody, form, hidden, signedIn, those } from '#kit/http/route-li
 import { labelPermissions, supportPermissions } from '../core/permissions.ts';
 import { councilRequestForm } from './council-request.page.tsx';
 import { outsideVoteForm, postOutsideWithdrawal } from './outside-vote.page.tsx';
-import { showReading } from './reading.page.tsx';
+import { showReading, showReadingPicture } from './reading.page.tsx';
 import { postTeam, showTeam } from './team.page.tsx';
 
 const team = those(supportPermissions, 'piece.manage');
@@ -20,4 +20,5 @@ export const teamRoutes: readonly Route[] = [
     councilRequestForm,
   ),
   at('GET', '/lectures/:token', everybody(), showReading),
+  at('GET', '/lectures/:token/images/:image', everybody(), showReadingPicture),
 ];

@@ -1,9 +1,11 @@
 // The dashboard's charts. Each can be drawn alone, at any width.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { createdIn } from '../actors/active-years.rules.ts';
 import type { Href, Sketch } from '../charts/drawing.component.tsx';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
@@ -22,6 +24,14 @@ import { fundingWords } from './funding.messages.ts';
 import type { LeadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 
+/** A bar or a column as plain values. */
+interface ChartValue {
+  readonly label: string;
+  readonly text: string;
+  readonly value: number | null;
+  readonly note: string;
+}
+
 export interface Chart {
   /** In `?graphique=`, and in the name of its file. */
   readonly key: string;
@@ -30,7 +40,10 @@ export interface Chart {
   readonly isMain: boolean;
   /** Of a yearly total. Any other chart counts organisations. */
   readonly indicator?: Indicator;
+  readonly isYearly: boolean;
+  readonly note: string;
   readonly height: number;
+  values(): ChartValue[];
   draw(at: { x: number; y: number; width: number }): VNode;
 }
 
@@ -71,7 +84,10 @@ function barCharts({ board, leading, lang, href }: Props): Chart[] {
         key,
         title,
         isMain,
+        isYearly: false,
+        note,
         height: barsHeight(bars),
+        values: () => bars.map(({ label, text, count }) => ({ label, text, value: count, note: '' })),
         draw: (at) => <BarBlock {...at} title={title} note={note} bars={bars} />,
       };
     });
@@ -90,13 +106,24 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
       indicator,
       note: indicator.unit[lang],
       columns: indicatorColumns(board, indicator, lang, href),
+      values: () => indicatorValues(board, indicator, lang),
     }));
+  const createdColumns = creations(board, lang, href);
   const created = {
     key: 'creations',
     title: w.creations,
     isMain: false,
     note: w.coverage(dated, formatNumber(dated, lang), formatNumber(total, lang)),
-    columns: creations(board, lang, href),
+    columns: createdColumns,
+    values: () =>
+      createdColumns
+        .slice(-indicatorYears)
+        .map(({ year, label, text }) => ({
+          label,
+          text: text || '0',
+          value: createdIn(spans, year).created,
+          note: '',
+        })),
   };
   return [...ofIndicators, created]
     .filter(({ columns }) => columns.some((one) => one.height !== null))
@@ -104,6 +131,8 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
       ...chart,
       // One year alone repeats its key figure.
       isMain: chart.isMain && columns.length > 1,
+      isYearly: true,
+      note,
       height: columnsHeight,
       draw: (at) => <ColumnBlock {...at} title={chart.title} note={note} columns={columns} stepMax={110} />,
     }));
@@ -196,6 +225,25 @@ function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: 
     href: href(behindAddress(board, indicator.code, total.year)),
     chosen: total.year === board.year,
   }));
+}
+
+function indicatorValues(board: Board, indicator: Indicator, lang: Lang): ChartValue[] {
+  const w = inLang({ ...dashboardWords, raisedBy: territoryWords.raisedBy }, lang);
+  const isFunds = board.indicators.some(({ code, type }) => code === indicator.code && type === 'round');
+  return yearsShown(board, indicator.code).map((year) => {
+    const total = totalOf(board, indicator.code, year);
+    const { sum, known, expected } = total;
+    const label = periodLabel(indicator, year);
+    if (sum === null) return { label, text: sumSaid(null, indicator, lang), value: null, note: '' };
+    const all = formatNumber(coverageBase(board, total), lang);
+    const covered = isFunds ? w.raisedBy(known) : w.coverage(known, formatNumber(known, lang), all);
+    return {
+      label,
+      text: asMinimum(sumShort(sum, indicator.measure, lang), total, lang),
+      value: Number(sum),
+      note: expected === undefined ? covered : `${covered}, ${w.incompleteYear}`,
+    };
+  });
 }
 
 function columnText({ sum, expected, inBrackets }: FigureTotal, { measure }: Indicator, lang: Lang): string {

@@ -22,6 +22,8 @@ const countTowns = memoize(({ companies, perimeter }: DirectoryMeasure): number 
   return new Set(inside.flatMap((one) => one.organisation.communeCode ?? [])).size;
 });
 
+type Reading = Pick<Visit, 'ctx' | 'lang' | 'href'>;
+
 export interface LargeFigure {
   readonly value: string;
   readonly isMinimum?: boolean;
@@ -32,7 +34,7 @@ export interface LargeFigure {
 }
 
 /** Up to four large figures of the territory. None while the directory is empty. */
-export async function headlineFigures(visit: Visit): Promise<LargeFigure[]> {
+export async function headlineFigures(visit: Reading): Promise<LargeFigure[]> {
   const w = inLang(headlineFigureWords, visit.lang);
   const total = (await listedRows(visit.ctx)).length;
   if (total === 0) return [];
@@ -87,7 +89,7 @@ export function LargeFigures({
 }
 
 /** The latest jobs and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
-async function sums({ ctx, lang, href }: Visit, largeLeftOut: number): Promise<LargeFigure[]> {
+async function sums({ ctx, lang, href }: Reading, largeLeftOut: number): Promise<LargeFigure[]> {
   const w = inLang(headlineFigureWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
   const totals = await keyTotals(ctx, localActors, thisYear);

@@ -15,7 +15,15 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/externe/appel': null,
   '/candidatures/:slug/externe/depot': null,
   '/candidatures/:slug/externe/decision': null,
+  '/candidatures/:slug/dossier/questions/:key/ajout':
+    '/candidatures/digital-grenoble-repetition/dossier/questions/directeur/ajout',
+  '/candidatures/:slug/dossier/blocs/:block': '/candidatures/digital-grenoble-repetition/dossier/blocs/map',
+  '/candidatures/:slug/dossier/couverture': '/candidatures/digital-grenoble-repetition/dossier/couverture',
   // Files.
+  '/candidatures/:slug/dossier/images/:image': null,
+  '/candidatures/:slug/depots/:number/images/:image': null,
+  '/expertise/:assignment/images/:image': null,
+  '/lectures/:token/images/:image': null,
   '/candidatures/:slug/externe/decision/document': null,
   '/candidatures/:slug/dossier.pdf': null,
   '/candidatures/:slug/dossier.docx': null,

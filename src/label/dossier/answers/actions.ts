@@ -7,15 +7,19 @@ import { Stop } from '#kit/http/stop.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { Readiness } from '../../model/completeness.rules.ts';
+import type { DossierAsset } from '../../model/rich-answer.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { LabelTables } from '../../model/tables.ts';
 import { lockDraft } from '../draft.actions.ts';
-import { findAnswer, type SavedAnswer } from '../draft.queries.ts';
+import { findAnswer, readAnswers, type SavedAnswer } from '../draft.queries.ts';
+import { storeAssets } from '../embeds/actions.ts';
+import { embedsMax, embedsOf, type LimitFault, limitFault, type WrittenText } from './rules.ts';
 
-export interface AnswerInput {
+export interface AnswerInput extends WrittenText {
   readonly slug: string;
   readonly question: string;
-  readonly text: string;
+  /** What the text shows, if the dossier does not have it yet. */
+  readonly assets?: readonly DossierAsset[];
   /** Null keeps the text; a reason leaves the question blank and the text stays in the revisions. */
   readonly blankReason: string | null;
   readonly readiness: Readiness;
@@ -25,6 +29,7 @@ export interface AnswerInput {
 
 export type SaveAnswerRefusal =
   | { readonly code: 'DRAFT_CLOSED' }
+  | LimitFault
   /** A colleague saved meanwhile: `theirs` is what is kept, and nothing of it was overwritten. */
   | { readonly code: 'STALE'; readonly theirs: SavedAnswer | null };
 
@@ -49,6 +54,8 @@ export async function saveAnswer(
   const before = await findAnswer(ctx, candidature.id, input.question);
   if (before && saysTheSame(before, input)) return ok({ version: before.version, savedAt: before.editedAt });
   if (!mayStillChange(candidature.state)) return refuse({ code: 'DRAFT_CLOSED' });
+  const fault = limitFault(input) ?? (await embedsFault(ctx, candidature.id, input, before));
+  if (fault) return refuse(fault);
   const savedAt = ctx.now();
   const version = input.version + 1;
   const event = {
@@ -65,6 +72,7 @@ export async function saveAnswer(
       await lockDraft(tx, candidature.id);
       const values = {
         text: input.blankReason === null ? input.text : '',
+        syntax: (input.blankReason === null && input.syntax) || null,
         blank_reason: input.blankReason,
         readiness: input.readiness,
         version,
@@ -91,6 +99,7 @@ export async function saveAnswer(
         .insertInto('label.answer_revision')
         .values({ ...key, ...values })
         .execute();
+      await storeAssets(tx, candidature.id, input.assets ?? []);
       return ok(null);
     },
     constraints: { answer_once: 'STALE', answer_revision_once: 'STALE' },
@@ -104,5 +113,17 @@ export async function saveAnswer(
 
 function saysTheSame(before: SavedAnswer, input: AnswerInput): boolean {
   if (before.blankReason !== input.blankReason || before.readiness !== input.readiness) return false;
-  return input.blankReason !== null || before.text === input.text;
+  return input.blankReason !== null || (before.text === input.text && before.syntax === input.syntax);
+}
+
+async function embedsFault(
+  ctx: Ctx,
+  candidatureId: string,
+  input: AnswerInput,
+  before: SavedAnswer | null,
+): Promise<LimitFault | null> {
+  const added = embedsOf(input).length - (before ? embedsOf(before).length : 0);
+  if (added <= 0) return null;
+  const count = (await readAnswers(ctx, candidatureId)).flatMap(embedsOf).length + added;
+  return count > embedsMax ? { code: 'TOO_MANY_EMBEDS', text: String(count) } : null;
 }

@@ -5,6 +5,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { SavedAnswer } from '../draft.queries.ts';
+import { mergeWords } from './messages.ts';
+import { editableText } from './rules.ts';
 
 /** What the writer was about to save. */
 export interface MyAnswer {
@@ -20,16 +22,18 @@ type AnswerConflictProps = {
   readonly mine: MyAnswer;
   readonly theirs: SavedAnswer | null;
   readonly theirName: string;
+  /** Null where both changed the same line. */
+  readonly merged: string | null;
 };
 
 /** Both texts side by side, and three ways out: mine, theirs, or both merged by hand. Nothing is lost before a choice. */
-export function AnswerConflict({ visit, path, mine, theirs, theirName }: AnswerConflictProps) {
+export function AnswerConflict({ visit, path, mine, theirs, theirName, merged }: AnswerConflictProps) {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const version = String(theirs?.version ?? 0);
   const [blank, ready] = [mine.isBlank, mine.isReady ? 'yes' : ''];
   const savedAt = theirs ? formatInstant(theirs.editedAt, lang) : '';
-  const theirText = theirs?.text ?? '';
+  const theirText = editableText(theirs);
   return (
     <section class="conflict" aria-labelledby="conflict">
       <h2 id="conflict">{w.conflict}</h2>
@@ -44,7 +48,7 @@ export function AnswerConflict({ visit, path, mine, theirs, theirName }: AnswerC
             upload={false}
             spec={{
               path,
-              hidden: { version, text: mine.text, reason: mine.reason, ready },
+              hidden: { version, syntax: '2', text: mine.text, reason: mine.reason, ready },
               button: { label: w.keepMine, name: 'act', value: blank ? 'blank' : 'save' },
             }}
           />
@@ -66,9 +70,17 @@ export function AnswerConflict({ visit, path, mine, theirs, theirName }: AnswerC
         spec={{
           path,
           data: { unsaved: '' },
-          hidden: { version, ready },
-          values: { text: [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
-          questions: [{ kind: 'long', name: 'text', label: w.merged, hint: w.mergedHint, lines: 14 }],
+          hidden: { version, syntax: '2', ready },
+          values: { text: merged ?? [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
+          questions: [
+            {
+              kind: 'long',
+              name: 'text',
+              label: w.merged,
+              hint: merged === null ? w.mergedHint : mergeWords.hint[lang],
+              lines: 14,
+            },
+          ],
           button: { label: w.keepMerged, kind: 'secondary', name: 'act', value: 'save' },
         }}
       />

@@ -2,9 +2,9 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { SavedAnswer } from '../draft.queries.ts';
 import type { EarlierAnswers } from './earlier.queries.ts';
+import { AnswerText } from './text.component.tsx';
 
 /** Passages of the last file that the organisation deposited, proposed beside a question. */
 export const earlierWords = {
@@ -39,6 +39,7 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
   if (earlier === null || earlier.answers.length === 0) return null;
   const same = earlier.answers.find((one) => one.question === question);
   const others = earlier.answers.filter((one) => one !== same);
+  const images = `/candidatures/${earlier.slug}/depots/${earlier.number}/images`;
   const free = saved === null || saved.text.trim() === '';
   return (
     <section aria-labelledby="earlier">
@@ -48,13 +49,7 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
           {w.from(earlier.title[lang], earlier.number, formatDay(earlier.at, lang))}
         </a>
       </p>
-      {same ? (
-        <div class="prose">
-          <TypedText text={same.text} />
-        </div>
-      ) : (
-        <p>{w.notAsked}</p>
-      )}
+      {same ? <AnswerText visit={visit} answer={same} images={images} topHeading={3} /> : <p>{w.notAsked}</p>}
       {same && free && (
         <FormView
           visit={visit}
@@ -62,7 +57,11 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
           upload={false}
           spec={{
             path,
-            hidden: { version: String(saved?.version ?? 0), text: same.text },
+            hidden: {
+              version: String(saved?.version ?? 0),
+              text: same.rich?.text ?? same.text,
+              ...(same.rich && { syntax: '2', reused: 'yes' }),
+            },
             button: { label: w.take, kind: 'secondary', name: 'act', value: 'save' },
           }}
         />
@@ -73,7 +72,7 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
           {others.map((one) => (
             <article key={one.question}>
               <h3>{one.ask[lang]}</h3>
-              <TypedText text={one.text} />
+              <AnswerText visit={visit} answer={one} images={images} topHeading={4} />
             </article>
           ))}
         </details>

@@ -4,6 +4,7 @@ import { plainParts } from '#kit/db/plain-texts.ts';
 import { answeredCall } from '../../calls/queries.ts';
 import { withMarkdownAnswers } from '../../candidatures/deposits.queries.ts';
 import { isNotDeleted } from '../../candidatures/queries.ts';
+import type { RichAnswer } from '../../model/rich-answer.rules.ts';
 import type { LabelTables } from '../../model/tables.ts';
 
 /** What an organisation answered in the last file it deposited for another candidature. */
@@ -12,7 +13,12 @@ export interface EarlierAnswers {
   readonly title: Said;
   readonly number: number;
   readonly at: Date;
-  readonly answers: readonly { readonly question: string; readonly ask: Said; readonly text: string }[];
+  readonly answers: readonly {
+    readonly question: string;
+    readonly ask: Said;
+    readonly text: string;
+    readonly rich?: RichAnswer;
+  }[];
 }
 
 /** The last deposit of the same organisation outside this candidature, with its written answers; null when there is none. */
@@ -39,9 +45,9 @@ export async function earlierAnswers(
   const questions = new Map(asked.flatMap((one) => one.questions).map((one) => [one.key, one.ask]));
   return {
     ...{ slug: row.slug, title: { fr: row.fr, en: row.en }, number: row.number, at: row.at },
-    answers: answers.flatMap(({ question, answer }) => {
+    answers: answers.flatMap(({ question, answer, rich }) => {
       const ask = questions.get(question);
-      return ask && 'given' in answer ? [{ question, ask, text: answer.given }] : [];
+      return ask && 'given' in answer ? [{ question, ask, text: answer.given, rich }] : [];
     }),
   };
 }

@@ -4,8 +4,11 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import { photoLimits } from '#kit/fields/image-fields.ts';
+import { mergeTexts } from '#kit/formats/merge-texts.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import { acceptsJson } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -21,13 +24,27 @@ import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts'
 import { Cited } from '../../core/citation.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { savedAnswer } from '../../core/saved-answer.page.ts';
+import { assetsOf } from '../../model/rich-answer.rules.ts';
+import { plainAnswer } from '../../model/rich-answer-text.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { findAnswer, type SavedAnswer } from '../draft.queries.ts';
+import { findAnswer, findAnswerText, type SavedAnswer } from '../draft.queries.ts';
+import { embedWords } from '../embeds/messages.ts';
+import { blockChoices } from '../embeds/resolve.queries.ts';
 import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.ts';
 import { AnswerConflict, type MyAnswer } from './conflict.component.tsx';
 import { EarlierPassages } from './earlier.component.tsx';
 import { earlierAnswers } from './earlier.queries.ts';
-import { answerMax, type QuestionPlace, questionPlace, reasonMax } from './rules.ts';
+import { limitRefusals } from './messages.ts';
+import {
+  answerMax,
+  draftImages,
+  editableText,
+  type LimitFault,
+  postedText,
+  type QuestionPlace,
+  questionPlace,
+  reasonMax,
+} from './rules.ts';
 
 interface Answering {
   readonly candidature: Candidature;
@@ -36,6 +53,8 @@ interface Answering {
   readonly saved: SavedAnswer | null;
   /** That of the text which the writer was shown. A refused form keeps it, and meets the conflict when it is sent again. */
   readonly version: string;
+  /** False for a post without `syntax=2`, whose text is stored as it comes, in syntax 1. */
+  readonly isRich: boolean;
 }
 
 async function load(visit: Visit): Promise<Answering> {
@@ -43,7 +62,8 @@ async function load(visit: Visit): Promise<Answering> {
   const place = found(questionPlace(candidature.call.content, visit.params['key'] ?? ''));
   const saved = await findAnswer(visit.ctx, candidature.id, place.question.key);
   const version = (await hiddenField(visit, 'version')) || String(saved?.version ?? 0);
-  return { candidature, place, path: questionPath(candidature, place.question.key), saved, version };
+  const isRich = (await hiddenField(visit, 'syntax')) === '2';
+  return { candidature, place, path: questionPath(candidature, place.question.key), saved, version, isRich };
 }
 
 function questionPath({ slug }: Candidature, key: string): string {
@@ -51,17 +71,12 @@ function questionPath({ slug }: Candidature, key: string): string {
 }
 
 const words = dossierWords;
-const { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, TEXT_TOO_LONG, VERSION_REQUIRED } =
-  words;
+const { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, VERSION_REQUIRED } = words;
 
 const answerFields = ask
   .group({
-    act: ask.hidden().check((act) => !['', 'save', 'next', 'blank'].includes(act) && 'ACT_UNKNOWN'),
-    text: ask
-      .markdown(words.answer, { lines: 14, max: answerMax, isUntrimmed: true })
-      .codes({ TOO_LONG: 'TEXT_TOO_LONG' })
-      .check((text) => text.length > answerMax && 'TEXT_TOO_LONG')
-      .ifBlank(''),
+    act: ask.hidden().check((act) => !['', 'save', 'next', 'blank', 'insert'].includes(act) && 'ACT_UNKNOWN'),
+    text: ask.markdown(words.answer, { lines: 14, max: Infinity, isUntrimmed: true }).ifBlank(''),
     ready: ask
       .tick(words.ready, { hint: words.readyHint })
       .asText()
@@ -85,16 +100,20 @@ const answerFields = ask
     ({ act, reason }) => act === 'blank' && reason === '' && { field: 'reason', code: 'REASON_REQUIRED' },
   );
 
-function store(
-  { ctx, viewer }: Visit,
-  { candidature, place }: Answering,
+async function store(
+  visit: Visit,
+  { candidature, place, saved, isRich }: Answering,
   { text, reason, isBlank, isReady }: MyAnswer,
   version: number,
 ): Promise<Result<AnswerSaved, SaveAnswerRefusal>> {
+  const { ctx, viewer } = visit;
+  const earlier = (await hiddenField(visit, 'reused')) === '' ? null : await earlierAnswers(ctx, candidature);
+  const reused = earlier?.answers.find((one) => one.question === place.question.key)?.rich;
   return saveAnswer(ctx, viewer, {
     slug: candidature.slug,
     question: place.question.key,
-    text,
+    ...(isRich ? postedText(text, saved) : { text }),
+    assets: reused && assetsOf(reused),
     blankReason: isBlank ? reason : null,
     readiness: isReady ? 'ready' : 'in_progress',
     version,
@@ -110,14 +129,13 @@ async function autosave(
   visit: Visit,
   answering: Answering,
   { text = '', reason: typedReason = '', ready = '', version = '' }: Readonly<Record<string, string>>,
-): Promise<Result<Autosaved, string>> {
+): Promise<Result<Autosaved, FormRefusal<string>>> {
   const reason = typedReason.trim();
   if (!/^\d{1,9}$/.test(version)) return refuse('VERSION_REQUIRED');
-  if (text.length > answerMax) return refuse('TEXT_TOO_LONG');
   if (reason.length > reasonMax) return refuse('REASON_TOO_LONG');
   const mine = { text, reason, isBlank: hasOnlyReason(text, reason), isReady: ready === 'yes' };
   const done = await store(visit, answering, mine, Number(version));
-  if (!done.ok) return refuse(...done.refusals.map((one) => one.code));
+  if (!done.ok) return refuse(...done.refusals);
   const stored = { text, ready, reason: mine.isBlank ? reason : '' };
   return ok({ stored, hidden: { version: String(done.value.version) } });
 }
@@ -126,7 +144,14 @@ async function autosave(
 const answerForm = fieldForm({
   load,
   fields: answerFields,
-  refusals: { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, TEXT_TOO_LONG, VERSION_REQUIRED },
+  refusals: {
+    ACT_UNKNOWN,
+    DRAFT_CLOSED,
+    REASON_REQUIRED,
+    REASON_TOO_LONG,
+    VERSION_REQUIRED,
+    ...limitRefusals,
+  },
   refusesInJson: true,
   autosave: {
     save: autosave,
@@ -134,24 +159,37 @@ const answerForm = fieldForm({
   },
   form: ({ lang }, { path, saved, version }) => ({
     path,
-    hidden: { version },
-    values: { text: saved?.text, ready: saved?.readiness === 'ready', reason: saved?.blankReason },
+    hidden: { version, syntax: '2' },
+    values: { text: editableText(saved), ready: saved?.readiness === 'ready', reason: saved?.blankReason },
     button: [
       { label: words.saveNext[lang], name: 'act', value: 'next' },
       { label: words.save[lang], kind: 'secondary', name: 'act', value: 'save' },
       { label: words.blankButton[lang], kind: 'secondary', name: 'act', value: 'blank' },
     ],
+    intro: <p class="field-hint without-editor">{embedWords.tableHint[lang]}</p>,
+    beside: (
+      <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="insert">
+        {embedWords.saveAndInsert[lang]}
+      </button>
+    ),
   }),
-  act: async (visit, answering, { values }): Promise<Result<string | Response, 'DRAFT_CLOSED'>> => {
+  act: async (
+    visit,
+    answering,
+    { values },
+  ): Promise<Result<string | Response, FormRefusal<'DRAFT_CLOSED' | LimitFault['code']>>> => {
     const { act, text, reason, ready, version } = values;
     const { candidature, place, path } = answering;
     const mine = { text, reason, isBlank: act === 'blank' || hasOnlyReason(text, reason), isReady: ready };
     const done = await store(visit, answering, mine, version);
     if (!done.ok) {
+      const fault = done.refusals.find((one) => 'text' in one);
+      if (fault) return refuse({ ...fault, field: 'text' });
       const stale = done.refusals.find((one) => one.code === 'STALE');
       return stale ? ok(await answerConflict(visit, answering, mine, stale.theirs)) : refuse('DRAFT_CLOSED');
     }
     if (acceptsJson(visit)) return ok(savedAnswer(visit.lang, done.value));
+    if (act === 'insert') return ok(`${path}/ajout`);
     if (act !== 'next') return ok(path);
     return ok(
       place.next ? questionPath(candidature, place.next.key) : `/candidatures/${candidature.slug}/dossier`,
@@ -167,9 +205,24 @@ async function answerConflict(
   mine: MyAnswer,
   theirs: SavedAnswer | null,
 ): Promise<Response> {
-  if (acceptsJson(visit))
-    return json({ theirs: { text: theirs?.text ?? '', version: theirs?.version ?? 0 } }, 409);
-  const conflict = { path: answering.path, mine, theirs, theirName: await writerOf(visit, theirs) };
+  const { candidature, place, path, version, isRich } = answering;
+  if (acceptsJson(visit)) {
+    const plain = theirs?.syntax ? plainAnswer({ text: theirs.text, blocks: [] }) : (theirs?.text ?? '');
+    return json(
+      { theirs: { text: isRich ? editableText(theirs) : plain, version: theirs?.version ?? 0 } },
+      409,
+    );
+  }
+  const base = await findAnswerText(visit.ctx, candidature.id, place.question.key, Number(version));
+  const text = isRich ? mine.text : editableText(mine);
+  const merged = mergeTexts(editableText(base), text, editableText(theirs));
+  const conflict = {
+    path,
+    mine: { ...mine, text },
+    merged,
+    theirs,
+    theirName: await writerOf(visit, theirs),
+  };
   return drawPage(visit, answering, <AnswerConflict visit={visit} {...conflict} />, 422);
 }
 
@@ -190,7 +243,16 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
     visit,
     answering,
     <>
-      <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
+      <div
+        data-rich-text
+        data-limit={answerMax}
+        data-images={visit.href(draftImages(candidature.slug))}
+        data-image-bytes={photoLimits.maxBytes}
+        data-blocks={JSON.stringify(await blockChoices(ctx, candidature, lang))}
+        data-block-previews={visit.href(`/candidatures/${candidature.slug}/dossier/blocs`)}
+      >
+        <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
+      </div>
       <EarlierPassages
         visit={visit}
         path={path}

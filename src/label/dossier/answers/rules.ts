@@ -1,7 +1,15 @@
+import { cleanPlainText } from '#kit/formats/clean-text.ts';
+import { type Embed, richParts, toSyntax2, visibleLength } from '#kit/formats/rich-text.ts';
 import type { CallContent, CallCriterion, CallQuestion } from '../../model/call-content.rules.ts';
 
-/** The longest answer, in characters: about twenty pages. */
+/** The longest answer, in characters that a reader sees: about twenty pages. */
 export const answerMax = 50_000;
+/** The same with its marks. It is the most that an office on release 0.7 imports. */
+export const sourceMax = 2 * answerMax;
+/** In one answer's tables. */
+const cellsMax = 3_000;
+/** Pictures and data blocks in a whole dossier, whose PDF a small host must be able to make. */
+export const embedsMax = 60;
 /** The longest reason for a blank. */
 export const reasonMax = 2_000;
 
@@ -30,4 +38,50 @@ export function questionPlace(call: CallContent, key: string): QuestionPlace | n
     previous: all[index - 1]?.question ?? null,
     next: all[index + 1]?.question ?? null,
   };
+}
+
+export interface WrittenText {
+  readonly text: string;
+  /** Absent for syntax 1. */
+  readonly syntax?: 2 | undefined;
+}
+
+/** In syntax 2, as the question's form shows it. */
+export function editableText(saved: WrittenText | null): string {
+  return saved?.syntax === 2 ? saved.text : toSyntax2(saved?.text ?? '');
+}
+
+/** What to store of a text that was posted in syntax 2. Left as it was shown, it stays as it was stored. */
+export function postedText(posted: string, saved: WrittenText | null): WrittenText {
+  const lines = (text: string): string => text.replace(/\r\n?/g, '\n').replace(/^\n/, '');
+  if (saved && lines(posted) === lines(editableText(saved)))
+    return { text: saved.text, syntax: saved.syntax };
+  if (posted.length > sourceMax) return { text: posted };
+  const text = cleanPlainText(posted, 2);
+  return richParts(text).some(({ kind }) => kind !== 'text') ? { text, syntax: 2 } : { text };
+}
+
+export function embedsOf({ text, syntax }: WrittenText): Embed[] {
+  return syntax === 2 ? richParts(text).flatMap((part) => ('id' in part ? part : [])) : [];
+}
+
+/** `text` is the count that is over its limit. */
+export interface LimitFault {
+  readonly code: 'TEXT_TOO_LONG' | 'TOO_MANY_CELLS' | 'TOO_MANY_EMBEDS';
+  readonly text: string;
+}
+
+export function limitFault({ text, syntax }: WrittenText): LimitFault | null {
+  if (text.length > sourceMax) return { code: 'TEXT_TOO_LONG', text: String(text.length) };
+  const cells = (syntax === 2 ? richParts(text) : []).flatMap((part) =>
+    part.kind === 'table' ? part.rows.flat() : [],
+  );
+  if (cells.length > cellsMax) return { code: 'TOO_MANY_CELLS', text: String(cells.length) };
+  const length = text.length > answerMax ? visibleLength(text, syntax) : 0;
+  return length > answerMax ? { code: 'TEXT_TOO_LONG', text: String(length) } : null;
+}
+
+/** Where a draft's writers find its pictures. */
+export function draftImages(slug: string): string {
+  return `/candidatures/${slug}/dossier/images`;
 }

@@ -1,0 +1,114 @@
+// A dossier's own blocks in a word processor's file.
+import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
+import type { MarkdownNode } from '../formats/markdown-tree.ts';
+import type { Picture } from './brochure.ts';
+import {
+  type DocxBlock,
+  markdownParts,
+  markdownRuns,
+  packDocx,
+  paragraph,
+  small,
+  textWidth,
+} from './docx-layout.ts';
+import type { DataContent, Dossier, DossierBlock, WrittenCell, WrittenTable } from './dossier.ts';
+import type { Letterhead } from './pdf-document.ts';
+import { settable } from './pdf-text.ts';
+
+export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
+  const blocks = [...dossier.opening, ...dossier.blocks].flatMap(docxBlocks);
+  const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
+  return packDocx({ ...dossier, subtitle, blocks, font: 'Calibri' }, letterhead);
+}
+
+function docxBlocks(block: DossierBlock): DocxBlock[] {
+  switch (block.kind) {
+    case 'writtenText':
+      return block.nodes.map(textBlock);
+    case 'writtenTable':
+      return [{ kind: 'parts', make: ({ deep }) => [writtenTable(block, deep), paragraph('')] }];
+    case 'writtenPicture':
+      return [pictureBlock(block.picture, block.caption)];
+    case 'data': {
+      const options = { keepNext: true, spacing: { before: 240, after: 100 } };
+      return [
+        { kind: 'parts', make: ({ deep }) => [paragraph(block.title, options, { bold: true, color: deep })] },
+        ...contentBlocks(block.content),
+        { kind: 'paragraph', text: block.source, muted: true },
+      ];
+    }
+    default:
+      return [block];
+  }
+}
+
+function textBlock(node: MarkdownNode): DocxBlock {
+  if (node.kind !== 'heading')
+    return { kind: 'parts', make: (_, numberings) => markdownParts(node, numberings, -1, undefined) };
+  const text = node.runs.map((run) => run.text).join('');
+  const heading = node.level === 1 ? 'Heading3' : 'Heading4';
+  return { kind: 'parts', make: () => [paragraph(text, { heading, keepNext: true }, { color: '12232B' })] };
+}
+
+function contentBlocks(content: DataContent): DocxBlock[] {
+  if (content.kind !== 'map') return [content];
+  return [
+    ...(content.picture ? [pictureBlock(content.picture, content.credit)] : []),
+    { kind: 'chart', caption: '', bars: content.places },
+  ];
+}
+
+/** Sizes are in pixels, and are those of `dossier.typ`. */
+function pictureBlock({ jpeg, width, height, alt }: Picture, caption: string): DocxBlock {
+  const scale = Math.min(1, textWidth / 15 / width, (width < height ? 490 : 360) / height);
+  const image = new ImageRun({
+    type: 'jpg',
+    data: jpeg,
+    transformation: { width: width * scale, height: height * scale },
+    altText: { name: 'Image', description: settable(alt, new Set()) },
+  });
+  return {
+    kind: 'parts',
+    make: () => [
+      new Paragraph({ keepNext: true, alignment: 'center', children: [image] }),
+      paragraph(caption, { alignment: 'center' }, small),
+    ],
+  };
+}
+
+const line = { style: 'single', size: 4, color: 'CBD6D8' } as const;
+const borders = { top: line, bottom: line, left: line, right: line };
+
+/** Word lists a merged cell again in each row that it covers. */
+function writtenTable({ cells, widths, headerRows, fontSize }: WrittenTable, headerColour: string): Table {
+  const rows: WrittenCell[][] = [];
+  for (const cell of cells)
+    for (let y = cell.y; y < cell.y + cell.rowspan; y += 1) rows[y] = [...(rows[y] ?? []), cell];
+  const tableCell = (cell: WrittenCell, y: number): TableCell => {
+    const isHeader = y < headerRows;
+    const look = { size: fontSize * 2, ...(isHeader && { bold: true, color: 'FFFFFF' }) };
+    const children = y === cell.y ? cell.runs.flatMap((run) => markdownRuns(run, undefined, look)) : [];
+    return new TableCell({
+      borders,
+      ...(cell.colspan > 1 && { columnSpan: cell.colspan }),
+      ...(cell.rowspan > 1 && { verticalMerge: y === cell.y ? 'restart' : 'continue' }),
+      ...(isHeader && { shading: { fill: headerColour } }),
+      children: [
+        new Paragraph({ children, spacing: { after: 0 }, alignment: cell.isNumber ? 'right' : 'left' }),
+      ],
+    });
+  };
+  return new Table({
+    width: { size: textWidth, type: 'dxa' },
+    layout: 'fixed',
+    columnWidths: widths.map((share) => Math.floor(textWidth * share)),
+    margins: { top: 60, bottom: 60, left: fontSize * 10, right: fontSize * 10 },
+    rows: rows.map(
+      (row, y) =>
+        new TableRow({
+          ...(y < headerRows && { tableHeader: true }),
+          children: row.sort((a, b) => a.x - b.x).map((cell) => tableCell(cell, y)),
+        }),
+    ),
+  });
+}

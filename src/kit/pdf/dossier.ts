@@ -1,0 +1,63 @@
+// A long document that people wrote, with their tables and pictures, in the style of a brochure.
+import type { MarkdownNode, MarkdownRun } from '../formats/markdown-tree.ts';
+import type { Picture, Profile } from './brochure.ts';
+import type { PdfBar, PdfBlock, PdfDocument } from './pdf-document.ts';
+
+export interface WrittenCell {
+  readonly x: number;
+  readonly y: number;
+  readonly colspan: number;
+  readonly rowspan: number;
+  readonly runs: readonly MarkdownRun[];
+  /** Aligned right. */
+  readonly isNumber: boolean;
+}
+
+export interface WrittenTable {
+  readonly kind: 'writtenTable';
+  readonly headerRows: number;
+  /** Each column's share of the width. They add up to 1. */
+  readonly widths: readonly number[];
+  /** In points: smaller where there are many columns. */
+  readonly fontSize: number;
+  /** Row by row. */
+  readonly cells: readonly WrittenCell[];
+}
+
+/** A PDF takes `svg` if there is one. A DOCX takes `picture`. */
+export interface DossierMap {
+  readonly kind: 'map';
+  readonly svg: string | null;
+  readonly picture: Picture | null;
+  readonly alt: string;
+  readonly credit: string;
+  readonly places: readonly PdfBar[];
+}
+
+export type DataContent =
+  | Extract<PdfBlock, { kind: 'figures' | 'chart' }>
+  | { readonly kind: 'profiles'; readonly items: readonly Profile[] }
+  | DossierMap;
+
+export type DossierBlock =
+  | PdfBlock
+  /** Its headings come below the second level. */
+  | { readonly kind: 'writtenText'; readonly nodes: readonly MarkdownNode[] }
+  | WrittenTable
+  | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }
+  | { readonly kind: 'data'; readonly title: string; readonly content: DataContent; readonly source: string };
+
+export interface Dossier extends Omit<PdfDocument, 'blocks'> {
+  readonly layout: 'dossier';
+  readonly subtitle: string;
+  /** Below the title. */
+  readonly coverText: string;
+  readonly coverPicture: Picture | null;
+  /** Comes before the contents in a PDF. */
+  readonly opening: readonly PdfBlock[];
+  readonly blocks: readonly DossierBlock[];
+}
+
+export function isDossier(document: object): document is Dossier {
+  return 'layout' in document && document.layout === 'dossier';
+}

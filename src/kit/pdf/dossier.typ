@@ -1,0 +1,113 @@
+// The layout of a dossier (`dossier.ts`). It follows `brochure-parts.typ`.
+#show heading.where(level: 1): set text(size: 21pt)
+#show heading.where(level: 2): set text(size: 13.5pt)
+#show heading.where(level: 2): it => block(
+  sticky: true, width: 100%, above: 0.9cm, below: 0.5cm, stroke: (left: 3pt + own), inset: (left: 0.35cm, y: 3pt), it,
+)
+#show heading.where(level: 3): set text(size: 12.5pt, fill: ink)
+#show heading.where(level: 3): set block(above: 0.7cm, below: 0.35cm)
+#show heading.where(level: 4): set text(size: 11pt, weight: "semibold", fill: soft)
+#show heading.where(level: 4): set block(above: 0.55cm, below: 0.3cm)
+
+#let paragraphs(body) = for each in body.split(regex("\n{2,}")) { par(text(each)) }
+#let block-title(body) = if body != "" {
+  block(sticky: true, above: 0.7cm, below: 0.35cm, par(leading: 0.45em, text(size: 11.5pt, weight: "bold", fill: deep, body)))
+}
+
+#let cards(items) = {
+  let columns = if items.len() in (2, 4) { 2 } else { calc.min(3, items.len()) }
+  let longest = calc.max(..items.map(item => item.value.clusters().len()))
+  let size = if longest * columns > 54 { 14pt } else if longest * columns > 30 or items.len() > 6 { 19pt } else { 27pt }
+  let card(item) = grid.cell(breakable: false, fill: wash, inset: 0.45cm, {
+    set par(leading: 0.4em, spacing: 0.24cm)
+    par(text(size: size, weight: "bold", fill: deep, item.value))
+    v(0.06cm)
+    par(text(weight: "semibold", item.label))
+    small((item.note,))
+  })
+  block(breakable: items.len() > 6, grid(columns: (1fr,) * columns, gutter: 0.2cm, ..items.map(card)))
+}
+
+#let chart(it) = {
+  block-title(it.caption)
+  let rows = it.bars.map(bar => (note: "", ..bar))
+  let columns = if rows.len() > column-bars { rows.chunks(calc.ceil(rows.len() / 2)) } else { (rows,) }
+  block(breakable: rows.len() > 30, width: 100%, grid(columns: (1fr,) * columns.len(), column-gutter: 1cm, ..columns.map(bars)))
+}
+
+#let written-table(it) = {
+  set text(size: it.fontSize * 1pt)
+  set par(leading: 0.5em)
+  let cell(each) = table.cell(
+    x: each.x, y: each.y, colspan: each.colspan, rowspan: each.rowspan, breakable: each.isLong,
+    align: top + if each.isNumber { right } else { left },
+    fill: if each.y < it.headerRows { deep },
+    {
+      set text(fill: white, weight: "semibold") if each.y < it.headerRows
+      if each.runs.len() == 0 { v(0.65em) } else { draw-text((kind: "runs", runs: each.runs)) }
+    },
+  )
+  let header = it.cells.filter(each => each.y < it.headerRows)
+  let is-long(cells) = cells.any(each => each.isLong)
+  block(above: 0.55cm, below: 0.65cm, breakable: it.cells.last().y > 6 or is-long(it.cells), table(
+    columns: it.widths.map(share => share * 1fr),
+    stroke: 0.6pt + line-colour,
+    inset: 0.6em,
+    ..if header.len() > 0 { (table.header(repeat: it.headerRows < 4 and not is-long(header), ..header.map(cell)),) },
+    ..it.cells.slice(header.len()).map(cell),
+  ))
+}
+
+// A small picture is not enlarged beyond its size on a screen.
+#let written-picture(it) = block(breakable: false, width: 100%, above: 0.6cm, below: 0.7cm, {
+  let height = if it.picture.ratio < 1 { 13cm } else { 9.5cm }
+  set align(center)
+  photo(it.picture, width: calc.min(21cm - 2 * margin, height * it.picture.ratio, it.pixels * 0.75pt))
+  if it.caption != "" { block(above: 0.25cm, small((it.caption,))) }
+})
+
+#let draw(it) = {
+  draw-text(it)
+  if it.kind in ("paragraph", "note") { paragraphs(it.text) }
+  if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
+  if it.kind == "list" { list(..it.items.map(item => text(item))) }
+  if it.kind == "facts" { terms(..it.rows.map(row => terms.item(text(row.label), text(row.value)))) }
+  if it.kind == "quote" { block(stroke: (left: 2pt + line-colour), inset: (left: 0.4cm, y: 2pt), emph(it.text)) }
+  if it.kind == "hash" { block(breakable: false, above: 0.9cm, small((it.label + "\n" + it.value,), size: 8.5pt)) }
+  if it.kind == "figures" { cards(it.items) }
+  if it.kind == "chart" { chart(it) }
+  if it.kind == "table" { block-title(it.caption); draw-table(it) }
+  if it.kind == "map" { map(it) }
+  if it.kind == "profiles" { profiles(it.items) }
+  if it.kind == "writtenTable" { written-table(it) }
+  if it.kind == "writtenPicture" { written-picture(it) }
+  if it.kind == "data" {
+    let is-long = it.blocks.any(each => each.at("items", default: ()).len() > 6)
+    block(breakable: is-long, above: 0.7cm, below: 0.8cm, width: 100%, {
+      block-title(it.title)
+      for each in it.blocks { draw(each) }
+      block(above: 0.3cm, small((it.source,), size: 8.5pt))
+    })
+  }
+}
+
+#cover(front: {
+  let it = cover-picture
+  if it != none {
+    place(dx: -margin, dy: -cover-top, box(width: 21cm, height: picture-height, clip: true, photo(it, width: 21cm, height: picture-height, fit: "cover")))
+    place(right, dy: picture-height - cover-top + 0.3cm, small((it.credit,), size: 7.5pt, fill: white))
+    v(picture-height - cover-top + 1.5cm)
+  }
+  let length = data.title.clusters().len()
+  show title: set text(size: if length > 130 { 18pt } else if length > 60 { 27pt } else { 40pt }, weight: "bold")
+  show title: set block(above: 0.9cm, below: 0.9cm)
+  par(text(size: 18pt, weight: "semibold", data.subtitle))
+  title(data.title)
+  par(leading: 0.5em, text(size: 14pt, data.coverText))
+})
+
+// The first chapters share a page with the contents.
+#for it in data.opening { draw(it) }
+#contents()
+#pagebreak(weak: true)
+#for it in data.blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }

@@ -1,0 +1,106 @@
+import type { VNode } from 'preact';
+import type { Visit } from '#kit/http/visit.ts';
+import { barLengths } from '#kit/pdf/pdf-document.ts';
+import { Logo } from '#register/parts.tsx';
+import { type AnswerBlock, fileId } from '../../model/rich-answer.rules.ts';
+import { sourceLine } from '../../model/rich-answer-text.rules.ts';
+import { colouredMap } from './map.rules.ts';
+import { embedWords } from './messages.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly block: AnswerBlock;
+  /** The path below which this reader finds the dossier's pictures. */
+  readonly images: string;
+}
+
+/** A block's values, then their date and source. */
+export function BlockContent(props: Props): VNode {
+  const { visit, block } = props;
+  const Display = { figures: Figures, chart: Bars, map: TownMap, champions: Champions }[block.kind];
+  return (
+    <div class="answer-block">
+      <Display {...props} />
+      <p class="answer-note">{sourceLine(block, visit.lang)}</p>
+      <details class="answer-note">
+        <summary>{embedWords.definition[visit.lang]}</summary>
+        <p>{block[visit.lang].definition}</p>
+      </details>
+    </div>
+  );
+}
+
+function Figures({ visit, block }: Props): VNode {
+  const { items } = block[visit.lang];
+  return (
+    <ul class="answer-figures" data-count={items.length}>
+      {items.map(({ text, label, note }) => (
+        <li key={label}>
+          <strong>{text}</strong> <b>{label}</b> <span class="answer-note">{note}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Bars({ visit, block }: Props): VNode {
+  const { items } = block[visit.lang];
+  const lengths = barLengths(items);
+  return (
+    <ul class="answer-bars">
+      {items.map(({ label, text, note }, rank) => (
+        <li key={label}>
+          <span>{label}</span>{' '}
+          <span>
+            <strong>{text}</strong> {note && <span class="answer-note">({note})</span>}
+          </span>
+          <svg aria-hidden="true" width="100%" height="8">
+            <rect width={`${(100 * (lengths[rank] ?? 0)).toFixed(1)}%`} height="8" rx="4" />
+          </svg>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function TownMap(props: Props): VNode {
+  const { visit, block, images } = props;
+  const svg = block.svg && Buffer.from(colouredMap(block.svg, visit.site.identity.colour)).toString('base64');
+  const src = block.picture
+    ? visit.href(`${images}/${fileId(block.picture)}`)
+    : svg && `data:image/svg+xml;base64,${svg}`;
+  return (
+    <div class="answer-map">
+      {src && (
+        <div>
+          <img src={src} alt={embedWords.mapAlt[visit.lang]} />
+          <p class="answer-note">{block.credit}</p>
+        </div>
+      )}
+      <Bars {...props} />
+    </div>
+  );
+}
+
+function Champions({ visit, block, images }: Props): VNode {
+  return (
+    <ul class="answer-champions">
+      {block[visit.lang].items.map(({ label, text, note }, rank) => {
+        const logo = block.logos?.[rank];
+        return (
+          <li key={label}>
+            <Logo
+              name={label}
+              logo={null}
+              size="medium"
+              src={logo ? visit.href(`${images}/${fileId(logo)}`) : null}
+            />
+            <p>
+              <strong>{label}</strong> <span>{text}</span> <span class="answer-note">{note}</span>
+            </p>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,53 @@
+export const embedWords = {
+  table: { fr: (rank: number) => `Tableau ${rank}`, en: (rank: number) => `Table ${rank}` },
+  picture: { fr: 'Illustration', en: 'Illustration' },
+  missingImage: { fr: 'Image manquante', en: 'Missing picture' },
+  missingBlock: { fr: 'Données non disponibles', en: 'No data available' },
+  fillDirectory: {
+    fr: 'Rien à afficher pour l’instant. Ce bloc se remplira quand l’annuaire public du territoire aura ces données.',
+    en: 'Nothing to show yet. This block will fill in once the territory’s public directory has this data.',
+  },
+  publishChampions: {
+    fr: 'Rien à afficher pour l’instant. Ce bloc se remplira quand le territoire aura publié ses champions.',
+    en: 'Nothing to show yet. This block will fill in once the territory has published its champions.',
+  },
+  follows: {
+    fr: 'Ces données suivent l’annuaire public. Elles sont figées au dépôt du dossier.',
+    en: 'This data follows the public directory. It is frozen when you submit.',
+  },
+  definition: { fr: 'Définition', en: 'Definition' },
+  mapAlt: {
+    fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
+    en: 'Map of the number of companies in each town. The list that follows gives the main ones.',
+  },
+  saveAndInsert: {
+    fr: 'Enregistrer et ajouter une image ou des données',
+    en: 'Save and add a picture or data',
+  },
+  tableHint: {
+    fr: 'Pour un tableau, collez des cellules, ou séparez-les par des barres : | Filière | Emplois |',
+    en: 'For a table, paste cells, or separate them with bars: | Sector | Jobs |',
+  },
+  insertTitle: { fr: 'Ajouter une image ou des données', en: 'Add a picture or data' },
+  insertLead: {
+    fr: 'Une ligne est ajoutée à la fin de la réponse : vous pourrez la déplacer ou l’effacer. Une image prend d’abord la place d’une image manquante.',
+    en: 'A line is added at the end of the answer, and you can move or delete it. A picture takes the place of a missing one first.',
+  },
+  block: { fr: 'Données du territoire', en: 'The territory’s data' },
+  description: { fr: 'Description de l’image', en: 'Description of the picture' },
+  insert: { fr: 'Ajouter à la réponse', en: 'Add to the answer' },
+  cover: { fr: 'Photo de couverture', en: 'Cover picture' },
+  coverLead: {
+    fr: 'Choisissez une photo au format paysage : ses bords peuvent être rognés. La couverture reprend aussi le logo et la couleur de votre site.',
+    en: 'Choose a landscape photo: its edges may be cropped. The cover also takes your site’s logo and colour.',
+  },
+  removeCover: { fr: 'Retirer la photo', en: 'Remove the picture' },
+} as const;
+
+export const embedRefusals = {
+  NOTHING_CHOSEN: { fr: 'Choisissez une image ou des données.', en: 'Choose a picture or some data.' },
+  ANSWER_CHANGED: {
+    fr: 'Quelqu’un vient de modifier cette réponse. Renvoyez le formulaire.',
+    en: 'Somebody has just changed this answer. Send the form again.',
+  },
+} as const;

@@ -1,0 +1,76 @@
+// Receives a dossier's pictures, and serves each to the readers of a text that shows it.
+import { photoRefusals } from '#kit/fields/image.messages.ts';
+import { photoLimits } from '#kit/fields/image-fields.ts';
+import { imageRefusals } from '#kit/files/images.ts';
+import { readUpload } from '#kit/files/multipart.ts';
+import { refusedInBackground } from '#kit/forms/autosave.ts';
+import { faultsOf } from '#kit/forms/faults.ts';
+import { json } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { ownDossier } from '../../candidatures/access.page.ts';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { dossierWords } from '../../core/dossier.messages.ts';
+import { filesOfAssets, filesOfBlock, type ShownFile } from '../../model/rich-answer.rules.ts';
+import { embedsOf } from '../answers/rules.ts';
+import { readAnswers } from '../draft.queries.ts';
+import { addPicture } from './actions.ts';
+import { championsId } from './champions.queries.ts';
+import { readAssets } from './queries.ts';
+import { findBlock } from './resolve.queries.ts';
+
+export const pictureRefusals = {
+  ...photoRefusals,
+  ...imageRefusals,
+  DRAFT_CLOSED: dossierWords.DRAFT_CLOSED,
+};
+
+/** The one of these files that the address names. */
+export async function pictureResponse(
+  { ctx, params }: Visit,
+  files: readonly ShownFile[],
+): Promise<Response> {
+  const { sha256, format } = found(files.find(({ id }) => id === params['image']));
+  return new Response(found(await ctx.files.get(sha256)), {
+    headers: {
+      'content-type': `image/${format}`,
+      'cache-control': 'private, no-store',
+      'x-robots-tag': 'noindex',
+    },
+  });
+}
+
+/** A guest gets what the draft shows now. Its writers also get the pictures of unsaved texts and of earlier versions. */
+export async function draftPicture(
+  visit: Visit,
+  candidature: Candidature,
+  reader: 'writer' | 'guest',
+): Promise<Response> {
+  const { ctx, params } = visit;
+  const used = reader === 'guest' ? (await readAnswers(ctx, candidature.id)).flatMap(embedsOf) : null;
+  const isShown = (kind: string, id: string): boolean =>
+    used?.some((one) => one.kind === kind && one.id === id) ?? true;
+  const assets = await readAssets(ctx, candidature.id);
+  const files = filesOfAssets(
+    assets.filter(({ kind, content }) => !('id' in content) || isShown(kind, content.id)),
+  );
+  if (files.some(({ id }) => id === params['image']) || !isShown('block', championsId))
+    return pictureResponse(visit, files);
+  return pictureResponse(visit, filesOfBlock(found(await findBlock(ctx, candidature, [], championsId))));
+}
+
+export const showDraftPicture: Screen = async (visit) =>
+  draftPicture(visit, await ownDossier(visit), 'writer');
+
+/** For the editor, which gets `{id}` or `{message}`. */
+export const postPicture: Screen = async (visit) => {
+  const { ctx, lang, request } = visit;
+  const candidature = await ownDossier(visit);
+  const read = await readUpload(request, { file: photoLimits }, new URLSearchParams());
+  const [file] = read.ok ? read.value.files('file') : [];
+  const done = file ? await addPicture(ctx, candidature, file).finally(() => file.discard()) : null;
+  if (done?.ok) return json({ id: done.value });
+  const refusals = done?.refusals ?? (read.ok ? ['FILE_TYPE_NOT_ALLOWED'] : read.refusals);
+  const faults = faultsOf(refusals, pictureRefusals, { lang, fields: [], values: {} });
+  return refusedInBackground(faults.map((one) => one.code).join(' '), 422);
+};

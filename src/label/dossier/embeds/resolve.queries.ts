@@ -1,0 +1,73 @@
+// Finds the pictures and counts the blocks that a draft's answers name. An id means something within its own dossier only.
+import type { Lang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { findScope } from '#people/public.ts';
+import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
+import type { Candidature } from '../../candidatures/queries.ts';
+import type { AnswerBlock, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
+import { embedsOf, type WrittenText } from '../answers/rules.ts';
+import { championsBlock, championsId, championsWords } from './champions.queries.ts';
+import { readAssets } from './queries.ts';
+
+type Dossier = Pick<Candidature, 'id' | 'organisationId'>;
+
+export interface BlockChoice {
+  readonly id: string;
+  readonly label: string;
+}
+
+async function inTerritory(ctx: Ctx, { organisationId }: Dossier): Promise<Ctx | null> {
+  const territory = await findScope(ctx, 'territory', organisationId);
+  return territory ? { ...ctx, territory } : null;
+}
+
+export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): Promise<BlockChoice[]> {
+  const ctx = await inTerritory(reader, dossier);
+  if (!ctx) return [];
+  const champions = hasArea(ctx, 'champions') ? [{ id: championsId, label: championsWords.title[lang] }] : [];
+  return (await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions);
+}
+
+export async function findBlock(
+  reader: Ctx,
+  dossier: Dossier,
+  assets: readonly DossierAsset[],
+  id: string,
+): Promise<AnswerBlock | null> {
+  const imported = assets.filter((one) => one.kind === 'block').find((one) => one.content.id === id);
+  if (imported) return imported.content;
+  const ctx = await inTerritory(reader, dossier);
+  if (!ctx) return null;
+  if (id === championsId) return championsBlock(ctx);
+  const block = await directoryBlock(ctx, id);
+  return block && { ...block, id };
+}
+
+/** Adds `rich` to each text of syntax 2. */
+export async function withEmbeds<Text extends WrittenText>(
+  ctx: Ctx,
+  dossier: Dossier,
+  texts: readonly Text[],
+): Promise<(Text & { readonly rich?: RichAnswer })[]> {
+  if (texts.every(({ syntax }) => syntax !== 2)) return [...texts];
+  const assets = await readAssets(ctx, dossier.id);
+  const images = new Map(
+    assets.filter((one) => one.kind === 'image').map(({ content }) => [content.id, content]),
+  );
+  const idsIn = (text: Text, kind: string): string[] => [
+    ...new Set(embedsOf(text).flatMap((one) => (one.kind === kind ? one.id : []))),
+  ];
+  const blocks = new Map<string, AnswerBlock | null>();
+  for (const id of new Set(texts.flatMap((text) => idsIn(text, 'block'))))
+    blocks.set(id, await findBlock(ctx, dossier, assets, id));
+  return texts.map((one) => {
+    if (one.syntax !== 2) return one;
+    const rich = {
+      text: one.text,
+      images: idsIn(one, 'image').flatMap((id) => images.get(id) ?? []),
+      blocks: idsIn(one, 'block').flatMap((id) => blocks.get(id) ?? []),
+    };
+    return { ...one, rich };
+  });
+}

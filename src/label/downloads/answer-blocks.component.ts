@@ -1,0 +1,86 @@
+// An answer's text, tables, pictures and data, for a PDF or a DOCX.
+import type { Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import type { ImageFile } from '#kit/files/stored-image.ts';
+import { markdownTree } from '#kit/formats/markdown-tree.ts';
+import type { Picture } from '#kit/pdf/brochure.ts';
+import type { DataContent, DossierBlock } from '#kit/pdf/dossier.ts';
+import { richTextBlocks } from '#kit/pdf/rich-text-blocks.ts';
+import { monogramOf } from '#register/public.ts';
+import { missingText } from '../dossier/answers/text.component.tsx';
+import { colouredMap } from '../dossier/embeds/map.rules.ts';
+import { embedWords } from '../dossier/embeds/messages.ts';
+import type { AnswerBlock, Look, RichAnswer } from '../model/rich-answer.rules.ts';
+import { blockTitle, sourceLine } from '../model/rich-answer-text.rules.ts';
+
+export interface Printing {
+  readonly lang: Lang;
+  readonly look: Look;
+  /** By hash. A lost file is absent. */
+  readonly files: ReadonlyMap<string, Buffer>;
+}
+
+export function pictureOf(image: ImageFile | undefined, alt: string, { files }: Printing): Picture | null {
+  const jpeg = image && files.get(image.sha256);
+  return image && jpeg ? { jpeg, width: image.width, height: image.height, alt, credit: '' } : null;
+}
+
+/** A map as a JPEG. */
+export function mapImage({ picture, svg }: AnswerBlock, { maps }: Look): ImageFile | undefined {
+  return svg ? maps.find(({ id }) => id === sha256(svg)) : picture;
+}
+
+export function writtenBlocks(
+  text: string,
+  rich: RichAnswer | undefined,
+  printing: Printing,
+): DossierBlock[] {
+  if (!rich) return [{ kind: 'writtenText', nodes: markdownTree(text) }];
+  const { lang } = printing;
+  return richTextBlocks(rich.text, (embed): DossierBlock => {
+    const { kind, id, label } = embed;
+    const block = kind === 'block' && rich.blocks.find((one) => one.id === id);
+    if (block) {
+      const title = blockTitle(embed, block, lang);
+      return { kind: 'data', title, content: contentOf(block, printing), source: sourceLine(block, lang) };
+    }
+    const image = rich.images.find((one) => kind === 'image' && one.id === id);
+    const picture = pictureOf(image, label || embedWords.picture[lang], printing);
+    if (picture) return { kind: 'writtenPicture', picture, caption: label };
+    return { kind: 'paragraph', muted: true, text: missingText(embed, lang) };
+  });
+}
+
+function contentOf(block: AnswerBlock, printing: Printing): DataContent {
+  const { lang, look, files } = printing;
+  const { items } = block[lang];
+  switch (block.kind) {
+    case 'figures':
+      return { kind: 'figures', items: items.map(({ label, text, note }) => ({ label, value: text, note })) };
+    case 'chart':
+      return { kind: 'chart', caption: '', bars: items };
+    case 'map': {
+      const alt = embedWords.mapAlt[lang];
+      return {
+        kind: 'map',
+        svg: block.svg ? colouredMap(block.svg, look.colour) : null,
+        picture: pictureOf(mapImage(block, look), alt, printing),
+        alt,
+        credit: block.credit ?? '',
+        places: items,
+      };
+    }
+    case 'champions': {
+      const profiles = items.map(({ label, text, note }, rank) => ({
+        name: label,
+        logo: files.get(block.logos?.[rank]?.sha256 ?? '') ?? null,
+        initials: monogramOf(label).letters,
+        badge: '',
+        detail: text,
+        text: note,
+        lang,
+      }));
+      return { kind: 'profiles', items: profiles };
+    }
+  }
+}

@@ -1,0 +1,71 @@
+// Adds a dossier's tables, pictures and data to dossier.json, in a way that every release can import.
+
+import { sourceMax } from '../dossier/answers/rules.ts';
+import type { Frozen } from '../model/deposit-content.rules.ts';
+import { blocksOf, type LogoFile, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
+import { pictureName } from '../model/rich-answer-text.rules.ts';
+import { mapImage, type Printing } from './answer-blocks.component.ts';
+import type { Attachment, DossierFile } from './dossier-file.rules.ts';
+import { type FilePicture, type Illustrations, picturesIn, typesetKey } from './illustrations.rules.ts';
+import { downloadWords } from './messages.ts';
+
+/** Undefined for a dossier of plain answers without a cover. */
+export function illustrationsOf(content: Frozen, { look, files }: Printing): Illustrations | undefined {
+  const answers = content.answers.flatMap(({ question, rich }) => (rich ? { key: question, ...rich } : []));
+  const { cover } = content;
+  if (answers.length === 0 && !cover) return undefined;
+  const named = (
+    file: LogoFile | null | undefined,
+    format: ShownFile['format'],
+    id?: string,
+  ): FilePicture | null =>
+    file && files.has(file.sha256)
+      ? { filename: pictureName(shownFile(file, format, id)), sha256: file.sha256 }
+      : null;
+  const coverPicture = named(cover, 'jpeg');
+  return {
+    answers: answers.map(({ key, text }) => ({ key, text })),
+    images: answers
+      .flatMap((one) => one.images)
+      .flatMap((image) => {
+        const picture = named(image, 'jpeg', image.id);
+        return picture ? { id: image.id, picture } : [];
+      }),
+    blocks: blocksOf(content).map((block) => ({
+      id: block.id,
+      kind: block.kind,
+      day: block.day,
+      fr: { ...block.fr, items: [...block.fr.items] },
+      en: { ...block.en, items: [...block.en.items] },
+      credit: block.credit ?? '',
+      picture: named(mapImage(block, look), 'jpeg'),
+      logos: (block.logos ?? []).map((logo) => named(logo, 'png')),
+    })),
+    cover: cover && coverPicture ? { picture: coverPicture, alt: cover.alt, credit: cover.credit } : null,
+    colour: look.colour,
+    logo: named(look.logo, 'png'),
+  };
+}
+
+/** `typeset` is the PDF, unless it is too large to be an attachment. */
+export function withIllustrations(
+  file: DossierFile,
+  illustrations: Illustrations,
+  typeset: Attachment | null,
+): DossierFile {
+  const photos = picturesIn(illustrations).filter(({ filename }) => filename.endsWith('.jpg'));
+  const files = [...(typeset ? [typeset] : []), ...photos];
+  const ending = `…\n\n${downloadWords.continuedInPdf.fr}`;
+  // As a list, a table repeats its columns' names.
+  const fitted = (text: string): string =>
+    text.length <= sourceMax ? text : text.slice(0, sourceMax - ending.length).toWellFormed() + ending;
+  return {
+    ...file,
+    answers: file.answers.map((one) => ({ ...one, text: fitted(one.text) })),
+    documents: [
+      ...file.documents,
+      { key: typesetKey, name: downloadWords.typeset, blankReason: null, files },
+    ],
+    illustrations,
+  };
+}

@@ -1,0 +1,72 @@
+// The member `illustrations` of dossier.json: the answers of syntax 2, and what they show. Release 0.7 ignores it.
+import { z } from 'zod';
+import { embedsMax, embedsOf, limitFault, sourceMax } from '../dossier/answers/rules.ts';
+
+/** The key of the entry of `documents` that gives release 0.7 the typeset PDF and the pictures. Later releases skip it. */
+export const typesetKey = 'totem-typeset-dossier';
+
+const line = z.string().max(2000);
+const text = z.string().max(20_000);
+const id = z.string().regex(/^[\w-]{1,80}$/);
+const picture = z.object({
+  filename: z.string().regex(/^[\w-]{1,100}\.(jpg|png)$/),
+  sha256: z.string().regex(/^[0-9a-f]{64}$/),
+});
+
+const texts = z.object({
+  title: line,
+  items: z
+    .array(z.object({ label: line, text: line, value: z.number().nullable(), note: line }))
+    .min(1)
+    .max(200),
+  definition: text,
+  perimeter: text,
+  source: text,
+});
+
+const block = z.object({
+  id,
+  kind: z.enum(['figures', 'chart', 'map', 'champions']),
+  day: z.iso.date(),
+  fr: texts,
+  en: texts,
+  credit: line,
+  picture: picture.nullable(),
+  logos: z.array(picture.nullable()).max(200),
+});
+
+const answer = z
+  .object({ key: line, text: z.string().max(sourceMax) })
+  .refine((one) => limitFault({ ...one, syntax: 2 }) === null);
+
+export const illustrationsShape = z.object({
+  answers: z
+    .array(answer)
+    .max(1000)
+    .refine((all) => all.flatMap((one) => embedsOf({ ...one, syntax: 2 })).length <= embedsMax),
+  images: z.array(z.object({ id, picture })).max(embedsMax),
+  blocks: z.array(block).max(embedsMax),
+  cover: z.object({ picture, alt: z.object({ fr: line, en: line }), credit: line.nullable() }).nullable(),
+  colour: z
+    .string()
+    .regex(/^#[0-9a-f]{6}$/i)
+    .nullable(),
+  logo: picture.nullable(),
+});
+
+export type Illustrations = z.output<typeof illustrationsShape>;
+export type FilePicture = z.output<typeof picture>;
+
+export function picturesIn(illustrations: Illustrations | undefined): FilePicture[] {
+  if (!illustrations) return [];
+  const { images, blocks, cover, logo } = illustrations;
+  const all = [
+    ...images.map((one) => one.picture),
+    ...blocks.flatMap((one) => [one.picture, ...one.logos]),
+    cover?.picture,
+    logo,
+  ];
+  return [
+    ...new Map(all.flatMap((one) => (one ? [[one.sha256 + one.filename, one] as const] : []))).values(),
+  ];
+}

@@ -1,0 +1,18 @@
+export const printWarningWords = {
+  title: { fr: 'À corriger avant l’envoi', en: 'To fix before you send it' },
+  status: {
+    fr: 'Tout est rempli, mais certaines réponses s’imprimeraient mal.',
+    en: 'Everything is filled in, but some answers would not print well.',
+  },
+  IMAGE_MISSING: { fr: 'Une image attend son fichier.', en: 'A picture still needs its file.' },
+  IMAGE_UNDESCRIBED: { fr: 'Une image n’a pas de description.', en: 'A picture has no description.' },
+  BLOCK_EMPTY: { fr: 'Un bloc de données est vide.', en: 'A data block is empty.' },
+  SIGNS_UNPRINTABLE: {
+    fr: 'Le PDF ne peut pas imprimer certains caractères. Remplacez-les, ou collez de nouveau ce passage.',
+    en: 'The PDF cannot print some characters. Replace them, or paste the passage again.',
+  },
+  TABLE_FLATTENED: {
+    fr: 'Un tableau s’imprimerait sans ses colonnes. Collez-le de nouveau.',
+    en: 'A table would print without its columns. Paste it again.',
+  },
+} as const;

@@ -1,0 +1,23 @@
+// An imported dossier's answers of syntax 2. Its blocks keep the values that its own site counted.
+import { sha256 } from '#kit/base/ids.ts';
+import type { Illustrations } from '../downloads/illustrations.rules.ts';
+import { importedPrefix } from '../model/rich-answer.rules.ts';
+
+/** Other values get another id, so that an earlier version of an answer keeps its own. */
+export function importedId(block: Illustrations['blocks'][number]): string {
+  return importedPrefix + sha256(JSON.stringify(block)).slice(0, 16);
+}
+
+/** A block that had no values there is not counted here either. */
+export function importedText(illustrations: Illustrations | undefined, key: string): string | undefined {
+  const answer = illustrations?.answers.find((one) => one.key === key);
+  return answer?.text.replace(/^(!\[.*\]\(block:)([\w-]*)(?=\)[ \t]*$)/gm, (_, start: string, id: string) => {
+    const block = illustrations?.blocks.find((one) => one.id === id);
+    return start + (block ? importedId(block) : importedPrefix);
+  });
+}
+
+/** Changes with the cover, the colour or the logo. */
+export function brandingHash({ cover, colour, logo }: Illustrations): string {
+  return sha256(JSON.stringify([cover, colour, logo]));
+}

@@ -1,0 +1,43 @@
+// An answer of syntax 2 in words, for exports, comparisons and sites that read syntax 1.
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
+import { asSyntax1, type Embed } from '#kit/formats/rich-text.ts';
+import type { AnswerBlock, RichAnswer, ShownFile } from './rich-answer.rules.ts';
+
+export function pictureName({ id, format }: Omit<ShownFile, 'sha256'>): string {
+  return `image-${id}.${format === 'jpeg' ? 'jpg' : format}`;
+}
+
+export function sourceLine(block: AnswerBlock, lang: Lang): string {
+  const { source, perimeter } = block[lang];
+  const day = formatPartialDate(block.day, lang);
+  return lang === 'fr'
+    ? `${perimeter}, au ${day}. Source\u00a0: ${source}.`
+    : `${perimeter}, as of ${day}. Source: ${source}.`;
+}
+
+/** A caption that was left as proposed follows the reader's language. */
+export function blockTitle({ label }: Embed, block: AnswerBlock, lang: Lang): string {
+  return ['', block.fr.title, block.en.title].includes(label) ? block[lang].title : label;
+}
+
+/** What Totem adds is in French, like the rest of a filed version. */
+export function plainAnswer({ text, blocks }: Omit<RichAnswer, 'images'>): string {
+  const literal = (line: string): string => asMarkdown(line, 'plain');
+  return asSyntax1(text, (embed) => {
+    const { kind, id, label } = embed;
+    if (kind === 'image')
+      return literal(`${label || 'Image'} (${id ? pictureName({ id, format: 'jpeg' }) : 'image manquante'})`);
+    const block = blocks.find((one) => one.id === id);
+    if (!block) return literal(label || id);
+    const items = block.fr.items.map(({ label: name, text: value, note }) =>
+      literal(name + (value && `\u00a0: ${value}`) + (note && ` (${note})`)),
+    );
+    return [
+      literal(blockTitle(embed, block, 'fr')),
+      items.map((item) => `- ${item}`).join('\n'),
+      literal(sourceLine(block, 'fr')),
+    ].join('\n\n');
+  });
+}

@@ -1,0 +1,192 @@
+// Reads each block as the public sees it, with the functions of the home page, the map and the dashboard.
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { documentColours } from '#kit/pdf/document-colours.ts';
+import { mapPicture } from '../charts/map-picture.component.tsx';
+import { isClosedOn } from '../core/closure.rules.ts';
+import { countIn } from '../core/listed.queries.ts';
+import { publicReader } from '../core/visibility.queries.ts';
+import { type Chart, dashboardCharts } from '../dashboards/charts.component.tsx';
+import { readBoard } from '../dashboards/dashboard.queries.ts';
+import { keyTotals } from '../dashboards/key-totals.queries.ts';
+import { leadingLines } from '../dashboards/leading.queries.ts';
+import { dashboardWords } from '../dashboards/messages.ts';
+import { figureTotals } from '../dashboards/totals.queries.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
+import { perimeterName } from '../figures/territory-totals.rules.ts';
+import { type FigureTotal, quoted } from '../figures/totals.rules.ts';
+import type { Indicator } from '../model/indicator.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
+import { localRows } from '../places/local-rows.queries.ts';
+import { headlineFigures } from '../profile/headline-figures.component.tsx';
+import { blockWords } from './messages.ts';
+import type { BlockItem, BlockTexts, DirectoryBlock } from './rules.ts';
+
+const sourcesMax = 4;
+const townsMax = 8;
+const sectorsMax = 9;
+const namesMax = 6;
+const href = (path: string): string => path;
+
+/** The blocks that this territory's directory can fill. */
+export async function directoryBlockChoices(
+  reader: Ctx,
+  lang: Lang,
+): Promise<{ id: string; label: string }[]> {
+  const ctx = publicReader(reader);
+  const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
+  return [
+    ...(['figures', 'map', 'landscape'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
+    ...charts.map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
+  ];
+}
+
+/** Null for an unknown id, and where the directory has nothing to show. */
+export async function directoryBlock(reader: Ctx, id: string): Promise<DirectoryBlock | null> {
+  const ctx = publicReader(reader);
+  const measured = await measureTerritory(ctx, civilDay(ctx.now()));
+  if (id === 'figures') return figuresBlock(ctx, measured);
+  if (id === 'map') return mapBlock(ctx, measured);
+  if (id === 'landscape') return landscapeBlock(ctx, measured);
+  return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : null;
+}
+
+function blockOf(
+  kind: DirectoryBlock['kind'],
+  { day, perimeter }: DirectoryMeasure,
+  totals: readonly FigureTotal[],
+  texts: (lang: Lang) => Omit<BlockTexts, 'perimeter' | 'source'>,
+): DirectoryBlock | null {
+  const sources = [...new Set(totals.flatMap((one) => one.sources))];
+  const others = sources.splice(sourcesMax).length;
+  const whole = (lang: Lang): BlockTexts => ({
+    ...texts(lang),
+    perimeter: perimeterName(perimeter)[lang],
+    source: [blockWords.directory[lang], ...sources, others > 0 && dashboardWords.otherGroups[lang](others)]
+      .filter(Boolean)
+      .join(' · '),
+  });
+  const block = { kind, day, fr: whole('fr'), en: whole('en') };
+  return block.fr.items.length === 0 ? null : block;
+}
+
+function countItem(label: string, count: number, lang: Lang, note = ''): BlockItem {
+  return { label, text: formatNumber(count, lang), value: count, note };
+}
+
+function definitionOf({ definition, counted }: Indicator, lang: Lang): string {
+  return `${definition[lang]} ${counted[lang]}`;
+}
+
+async function figuresBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
+  const figures = {
+    fr: await headlineFigures({ ctx, href, lang: 'fr' }),
+    en: await headlineFigures({ ctx, href, lang: 'en' }),
+  };
+  const all = await keyTotals(ctx, localActors, Number(measured.day.slice(0, 4)));
+  const shown = all.filter((one) => one.isHeadline && one.indicator.type !== null);
+  const totals = shown.map((one) => one.total);
+  return blockOf('figures', measured, totals, (lang) => ({
+    title: blockWords.figures[lang],
+    items: figures[lang].map(({ label, value, isMinimum, note }) => ({
+      label,
+      text: isMinimum ? `${lowerBoundWords.atLeast[lang]} ${value}` : value,
+      value: null,
+      note,
+    })),
+    definition: [
+      territoryWords.companiesDefinition[lang],
+      ...shown.map(({ indicator }) => definitionOf(indicator, lang)),
+    ].join('\n'),
+  }));
+}
+
+async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
+  const counts = new Map<string, number>();
+  const towns = measured.companies.flatMap((one) => one.organisation.communeCode ?? []);
+  for (const code of towns) countIn(counts, code);
+  const picture = await mapPicture(ctx, counts, { ...documentColours(undefined), deep: 'currentColor' });
+  if (!picture) return null;
+  const all = measured.companies.length;
+  const listed = picture.towns.slice(0, townsMax);
+  const others = listed.reduce((rest, town) => rest - town.count, towns.length);
+  const block = blockOf('map', measured, [], (lang) => {
+    const w = inLang(blockWords, lang);
+    const coverage = w.onMap(formatNumber(picture.shown, lang), formatNumber(all, lang));
+    return {
+      title: w.map,
+      items: [
+        ...listed.map(({ name, count }) => countItem(name, count, lang)),
+        countItem(w.otherTowns, others, lang),
+        countItem(w.unknownTown, all - towns.length, lang),
+      ].filter(({ value }) => value !== 0),
+      definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
+    };
+  });
+  return block && { ...block, svg: picture.svg, credit: picture.credit };
+}
+
+async function landscapeBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
+  const jobs = new Map(measured.companies.map((one) => [one.organisation.id, one.jobs?.value ?? 0]));
+  const rows = (await localRows(ctx))
+    .filter((row) => !isClosedOn(row.activeUntil, measured.day))
+    .sort((a, b) => (jobs.get(b.id) ?? -1) - (jobs.get(a.id) ?? -1));
+  const { sectors: lines } = await leadingLines(ctx, localActors);
+  const sectors = lines
+    .filter(
+      ({ key, unknown, filters }) =>
+        filters && !unknown && !lines.some((one) => key.startsWith(`${one.key}.`)),
+    )
+    .slice(0, sectorsMax)
+    .map(({ key, label, count }) => {
+      const named = rows
+        .filter((row) => row.domains.includes(key) || row.subdomains.includes(key))
+        .slice(0, namesMax);
+      return {
+        label,
+        count,
+        names: named.map((row) => row.name).join(', ') + (count > named.length ? '…' : ''),
+      };
+    });
+  return blockOf('figures', measured, [], (lang) => ({
+    title: blockWords.landscape[lang],
+    items: sectors.map(({ label, count, names }) => countItem(label[lang], count, lang, names)),
+    definition: `${blockWords.organisationsDefinition[lang]} ${blockWords.landscapeDefinition[lang]}`,
+  }));
+}
+
+async function readCharts(ctx: Ctx): Promise<Said<Chart[]>> {
+  const board = await readBoard(ctx, new URLSearchParams(), localActors, civilDay(ctx.now()));
+  const shared = { board, leading: await leadingLines(ctx, board.filters), href };
+  return { fr: dashboardCharts({ ...shared, lang: 'fr' }), en: dashboardCharts({ ...shared, lang: 'en' }) };
+}
+
+function chartId({ key }: Chart): string {
+  return `chart-${key}`;
+}
+
+function chartTitle({ title, isYearly }: Chart, lang: Lang): string {
+  if (isYearly) return blockWords.yearly[lang](title);
+  return /^(Par|By) /.test(title) ? blockWords.organisations[lang](title) : title;
+}
+
+async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Promise<DirectoryBlock | null> {
+  const charts = await readCharts(ctx);
+  const [fr, en] = [charts.fr, charts.en].map((all) => all.find((one) => chartId(one) === id));
+  if (!fr || !en) return null;
+  const totals = (await figureTotals(ctx, localActors)).filter((one) => one.code === fr.indicator?.code);
+  return blockOf('chart', measured, totals.map(quoted), (lang) => {
+    const chart = { fr, en }[lang];
+    return {
+      title: chartTitle(chart, lang),
+      items: chart.values(),
+      definition: chart.indicator
+        ? definitionOf(chart.indicator, lang)
+        : `${blockWords.organisationsDefinition[lang]} (${chart.note})`,
+    };
+  });
+}

@@ -1,0 +1,28 @@
+export const blockWords = {
+  figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
+  map: { fr: 'Carte des entreprises', en: 'Map of companies' },
+  landscape: {
+    fr: 'Paysage de l’écosystème, par domaine',
+    en: 'The ecosystem’s main sectors and their leaders',
+  },
+  organisations: {
+    fr: (by: string) => `Organisations ${by.toLowerCase()}`,
+    en: (by: string) => `Organisations ${by.toLowerCase()}`,
+  },
+  yearly: { fr: (name: string) => `${name}, par année`, en: (name: string) => `${name}, by year` },
+  directory: { fr: 'Annuaire du territoire', en: 'The territory’s directory' },
+  organisationsDefinition: {
+    fr: 'Organisations publiées dans l’annuaire et situées dans le territoire, de tous types. L’annuaire n’est pas un recensement.',
+    en: 'Organisations of every type that the directory lists in the territory. The directory is not a census.',
+  },
+  landscapeDefinition: {
+    fr: 'Chacune est comptée dans chacun de ses domaines. Celles qui ont le plus d’emplois connus sont citées en premier.',
+    en: 'Each is counted in each of its sectors. Those with the most known jobs are named first.',
+  },
+  onMap: {
+    fr: (shown: string, all: string) => `La carte en montre ${shown} sur ${all}.`,
+    en: (shown: string, all: string) => `The map shows ${shown} out of ${all}.`,
+  },
+  otherTowns: { fr: 'Autres communes', en: 'Other towns' },
+  unknownTown: { fr: 'Commune non renseignée', en: 'Town not known' },
+} as const;

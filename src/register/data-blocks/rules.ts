@@ -1,0 +1,30 @@
+// A part of a territory's public data as plain values, which a document can keep.
+
+export interface BlockItem {
+  readonly label: string;
+  /** The value as it is printed. */
+  readonly text: string;
+  /** The length of its bar. Null where it is unknown, or has no bar. */
+  readonly value: number | null;
+  readonly note: string;
+}
+
+/** In one language. */
+export interface BlockTexts {
+  readonly title: string;
+  readonly items: readonly BlockItem[];
+  readonly definition: string;
+  readonly perimeter: string;
+  readonly source: string;
+}
+
+export interface DirectoryBlock {
+  readonly kind: 'figures' | 'chart' | 'map';
+  /** When it was counted. */
+  readonly day: string;
+  readonly fr: BlockTexts;
+  readonly en: BlockTexts;
+  /** Of a map. Its discs are in `currentColor`. */
+  readonly svg?: string;
+  readonly credit?: string;
+}
