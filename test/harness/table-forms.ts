@@ -19,8 +19,7 @@ export function textOf(rows: readonly (readonly string[])[], form: TextForm): Bu
     quoted: form.quoteAll,
     quoted_match: /[\r\n]/,
   });
-  // The library's Mac Roman table predates the euro.
-  return iconv.encode(form.encoding === 'macintosh' ? text.replaceAll('€', '¤') : text, form.encoding, {
+  return iconv.encode(text, form.encoding, {
     addBOM: form.mark,
   });
 }

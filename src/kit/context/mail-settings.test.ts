@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { defaultSender, mailWarnings } from './mail-settings.ts';
+import { defaultSender, mailWarnings, readSender } from './mail-settings.ts';
 
 test('the default sender is at the public host', () => {
   const cases = [
@@ -26,4 +26,16 @@ test('a start warns about SMTP without a public address, and about a password wi
   const both = warned('smtp://u:hunter2@host:587', null);
   assert.match(both, /without PUBLIC_URL.*\n.*does not require TLS/);
   assert.doesNotMatch(both, /hunter2/);
+});
+
+test('a sender is read despite stray quotes, an @ in its name, or a name after its address', () => {
+  const address = 'totem@example.org';
+  assert.equal(readSender(`"${address}"`), address);
+  for (const from of [
+    `Tech@Alpes <${address}>`,
+    `"Tech@Alpes" <${address}>`,
+    `'Tech@Alpes <${address}>'`,
+    `<${address}> Tech@Alpes`,
+  ])
+    assert.deepEqual(readSender(from), { name: 'Tech@Alpes', address });
 });

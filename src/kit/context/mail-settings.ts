@@ -8,6 +8,14 @@ export function defaultSender(publicUrl: string | null): string {
   return `totem@${host === '' || isIP(host) !== 0 ? 'localhost' : host}`;
 }
 
+/** Reads `MAIL_FROM`. Nodemailer refuses quotes around the whole, an `@` in a bare name and text after the address, which hosts have set. */
+export function readSender(from: string): string | { name: string; address: string } {
+  const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/, '$2');
+  const whole = unquoted(from);
+  const [, before = '', address, after = ''] = /^(.*)<([^<>\s@]+@[^<>\s]+)>(.*)$/.exec(whole) ?? [];
+  return address ? { name: unquoted(before.trim() || after).replace(/\\(.)/g, '$1'), address } : whole;
+}
+
 /** The name to greet the mail server with (RFC 5321 §4.1.3): the public host. Null when that names only this machine. */
 export function greetingName(publicUrl: string | null): string | null {
   const host = hostOf(publicUrl ?? '');

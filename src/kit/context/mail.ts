@@ -1,7 +1,7 @@
 import { createTransport, type Transporter } from 'nodemailer';
 import { classify, type MailFailure, type SmtpError } from './mail-failures.ts';
 import { type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
-import { greetingName, isLocalUrl } from './mail-settings.ts';
+import { greetingName, isLocalUrl, readSender } from './mail-settings.ts';
 
 export interface Mail {
   /** One address, as data: a comma or a bracket in it never makes it two. */
@@ -86,7 +86,7 @@ export function smtpMailer(
       const { signal, clear } = runningTimeout(waitMs);
       await transport
         .sendMail({
-          from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : from,
+          from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : readSender(from),
           to: { name: '', address: to },
           ...(replyTo && oneAddress.test(replyTo) && { replyTo: { name: '', address: replyTo } }),
           ...(id && { messageId: `<${id}@${domain}>` }),

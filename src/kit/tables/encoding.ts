@@ -22,9 +22,10 @@ export async function decoderFor(encoding: Encoding): Promise<Decoder> {
   }
   const { default: iconv } = await import('iconv-lite');
   const decoder = iconv.getDecoder(encoding);
-  // Mac Roman has had the euro sign in place of ¤ since 1998; the library keeps the older table.
-  const current = (text: string): string => (encoding === 'macintosh' ? text.replaceAll('¤', '€') : text);
-  return { write: (bytes) => current(decoder.write(bufferOf(bytes))), end: () => decoder.end() ?? '' };
+  // The library reads the five bytes that Windows-1252 leaves undefined as control characters.
+  const marked = (text: string): string =>
+    encoding === 'windows-1252' ? text.replace(/[\x80-\x9f]/g, '\ufffd') : text;
+  return { write: (bytes) => marked(decoder.write(bufferOf(bytes))), end: () => decoder.end() ?? '' };
 }
 
 /** The UTF-8 bytes of what `decoderFor` would give. Valid UTF-8 is not copied. */

@@ -22,6 +22,9 @@ export interface Holder {
 /** A well-signed answer. Its challenge has still to be looked up. */
 export type Verified<T> = T & { readonly challenge: string };
 
+/** EdDSA, ES256 and RS256. The library's default depends on Node's version, and a passkey must outlive a move to another. */
+const supportedAlgorithmIDs = [-8, -7, -257];
+
 const idsOf = (credentials: readonly Credential[]): { id: string }[] =>
   credentials.map((one) => ({ id: one.credential_id }));
 
@@ -37,6 +40,7 @@ export async function registrationOptions(
     userID: new TextEncoder().encode(holder.id),
     userName: holder.email,
     userDisplayName: holder.name,
+    supportedAlgorithmIDs,
     excludeCredentials: idsOf(existing),
     // A discoverable key signs in without an address, so the sign-in page tells nobody who has an account.
     authenticatorSelection: { residentKey: 'required', userVerification: 'required' },
@@ -90,6 +94,7 @@ export async function verifyRegistration(
     const { challenge } = decodeClientDataJSON(response.response.clientDataJSON);
     const { registrationInfo } = await verifyRegistrationResponse({
       response,
+      supportedAlgorithmIDs,
       ...expected(publicUrl, challenge),
     });
     if (!registrationInfo || !isCredentialId(registrationInfo.credential.id)) return null;
