@@ -13,6 +13,7 @@ import { benchContactSheet } from './contact-sheet.ts';
 import { benchCrash } from './crash.ts';
 import { benchDatabaseRestarts } from './database-restarts.ts';
 import { benchDev } from './dev.ts';
+import { benchDossier } from './dossier.ts';
 import { benchFailover } from './failover.ts';
 import { benchHall } from './hall.ts';
 import { benchHouse } from './house.ts';
@@ -53,6 +54,7 @@ const benches = {
   'real-lists': benchRealLists,
   'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
+  dossier: benchDossier,
   site: benchSite,
   'contact-sheet': benchContactSheet,
   campaign: benchCampaign,

@@ -3,6 +3,7 @@ import { record, recordAsOne } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { illustrateRehearsal } from '#label/example/dossier.example.ts';
 import { addOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -54,6 +55,9 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   added += await loadOnce(loader, 'network/example', addOwnTerritory);
   if (!(await isUnused(loader))) return added;
   added += await loadOnce(loader, 'network/example/labels', (joined) => addLabels({ ...year, ctx: joined }));
+  added += await loadOnce(ctx, 'register/example-year/dossier', (joined) =>
+    illustrateRehearsal(joined, lead),
+  );
   added += await addPaymentOrder(loader);
   return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }

@@ -1,4 +1,5 @@
 // A dossier's own blocks in a word processor's file.
+
 import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
@@ -11,14 +12,26 @@ import {
   small,
   textWidth,
 } from './docx-layout.ts';
-import type { DataContent, Dossier, DossierBlock, WrittenCell, WrittenTable } from './dossier.ts';
+import {
+  type DataContent,
+  type Dossier,
+  type DossierBlock,
+  pictureFileName,
+  pictureFiles,
+  type WrittenCell,
+  type WrittenTable,
+} from './dossier.ts';
 import type { Letterhead } from './pdf-document.ts';
 import { settable } from './pdf-text.ts';
+import { withStyledTable } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
-  const blocks = [...dossier.opening, ...dossier.blocks].flatMap(docxBlocks);
+  const blocks = [...dossier.opening, ...dossier.blocks].map(withStyledTable).flatMap(docxBlocks);
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
-  return packDocx({ ...dossier, subtitle, blocks, font: 'Calibri' }, letterhead);
+  return packDocx(
+    { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier) },
+    letterhead,
+  );
 }
 
 function docxBlocks(block: DossierBlock): DocxBlock[] {
@@ -26,20 +39,31 @@ function docxBlocks(block: DossierBlock): DocxBlock[] {
     case 'writtenText':
       return block.nodes.map(textBlock);
     case 'writtenTable':
-      return [{ kind: 'parts', make: ({ deep }) => [writtenTable(block, deep), paragraph('')] }];
-    case 'writtenPicture':
-      return [pictureBlock(block.picture, block.caption)];
-    case 'data': {
-      const options = { keepNext: true, spacing: { before: 240, after: 100 } };
       return [
-        { kind: 'parts', make: ({ deep }) => [paragraph(block.title, options, { bold: true, color: deep })] },
+        ...titleBlocks(block.caption),
+        { kind: 'parts', make: ({ deep }) => [writtenTable(block, deep), paragraph('')] },
+      ];
+    case 'writtenPicture':
+      return [
+        pictureBlock({ ...block.picture, jpeg: Buffer.from(pictureFileName(block.picture)) }, block.caption),
+      ];
+    case 'data':
+      return [
+        ...titleBlocks(block.title),
         ...contentBlocks(block.content),
         { kind: 'paragraph', text: block.source, muted: true },
       ];
-    }
+    case 'chart':
+      return [...titleBlocks(block.caption), { ...block, caption: '' }];
     default:
       return [block];
   }
+}
+
+function titleBlocks(title: string | undefined): DocxBlock[] {
+  if (!title) return [];
+  const options = { keepNext: true, spacing: { before: 240, after: 100 } };
+  return [{ kind: 'parts', make: ({ deep }) => [paragraph(title, options, { bold: true, color: deep })] }];
 }
 
 function textBlock(node: MarkdownNode): DocxBlock {

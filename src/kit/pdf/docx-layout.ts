@@ -47,6 +47,8 @@ export type DocxBlock =
 type DocxDocument = Omit<PdfDocument, 'blocks'> & {
   readonly blocks: readonly DocxBlock[];
   readonly font?: string;
+  /** For `withStableBytes`. */
+  readonly files?: ReadonlyMap<string, Buffer>;
   readonly coverPicture?: Picture | null;
 };
 type Part = Paragraph | Table;
@@ -110,7 +112,7 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
       },
     ],
   });
-  return withStableBytes(await Packer.toBuffer(file), document.at);
+  return withStableBytes(await Packer.toBuffer(file), document.at, document.files);
 }
 
 function titleParts({ title, subtitle, subtitleLang, centered, meta }: DocxDocument): Part[] {

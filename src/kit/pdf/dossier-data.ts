@@ -1,7 +1,7 @@
 // What `dossier.typ` reads of a dossier's own blocks.
-import type { BrochureBlock } from './brochure.ts';
+import type { BrochureBlock, Picture } from './brochure.ts';
 import { asSvg } from './brochure-data.ts';
-import type { DataContent, WrittenTable } from './dossier.ts';
+import { type DataContent, pictureFileName, type WrittenTable } from './dossier.ts';
 import type { PdfBlock } from './pdf-document.ts';
 import { cellPadding, charactersPerLine } from './rich-text-blocks.ts';
 
@@ -20,7 +20,15 @@ export function writtenTableData(table: WrittenTable, set: (text: string, limit:
       isLong: cell.rowspan > 1 || lines > unbrokenLinesMax,
     };
   });
-  return { ...table, cells };
+  return { ...table, cells, caption: set(table.caption ?? '', 60) };
+}
+
+/** Inside an SVG, the compiler copies a JPEG without decoding it, which takes a third of the memory. */
+export function linkedPicture(picture: Picture, alt: string): object {
+  const { width, height } = picture;
+  const size = `width="${width}" height="${height}"`;
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="${pictureFileName(picture)}"/></svg>`;
+  return { svg, ratio: width / height, alt };
 }
 
 export function contentBlock(content: DataContent): PdfBlock | BrochureBlock {

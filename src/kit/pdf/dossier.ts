@@ -1,4 +1,5 @@
 // A long document that people wrote, with their tables and pictures, in the style of a brochure.
+import { sha256 } from '../base/ids.ts';
 import type { MarkdownNode, MarkdownRun } from '../formats/markdown-tree.ts';
 import type { Picture, Profile } from './brochure.ts';
 import type { PdfBar, PdfBlock, PdfDocument } from './pdf-document.ts';
@@ -15,6 +16,7 @@ export interface WrittenCell {
 
 export interface WrittenTable {
   readonly kind: 'writtenTable';
+  readonly caption?: string;
   readonly headerRows: number;
   /** Each column's share of the width. They add up to 1. */
   readonly widths: readonly number[];
@@ -60,4 +62,14 @@ export interface Dossier extends Omit<PdfDocument, 'blocks'> {
 
 export function isDossier(document: object): document is Dossier {
   return 'layout' in document && document.layout === 'dossier';
+}
+
+export function pictureFileName({ jpeg }: Picture): string {
+  return `${sha256(jpeg)}.jpg`;
+}
+
+/** The pictures of its texts, by file name. They are most of its size, so they are kept out of JSON and XML. */
+export function pictureFiles({ blocks }: Dossier): Map<string, Buffer> {
+  const pictures = blocks.flatMap((block) => (block.kind === 'writtenPicture' ? block.picture : []));
+  return new Map(pictures.map((picture) => [pictureFileName(picture), picture.jpeg]));
 }

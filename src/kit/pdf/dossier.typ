@@ -49,7 +49,7 @@
   )
   let header = it.cells.filter(each => each.y < it.headerRows)
   let is-long(cells) = cells.any(each => each.isLong)
-  block(above: 0.55cm, below: 0.65cm, breakable: it.cells.last().y > 6 or is-long(it.cells), table(
+  block(above: 0.45cm, below: 0.65cm, breakable: it.cells.last().y > 6 or is-long(it.cells), table(
     columns: it.widths.map(share => share * 1fr),
     stroke: 0.6pt + line-colour,
     inset: 0.6em,
@@ -76,17 +76,16 @@
   if it.kind == "hash" { block(breakable: false, above: 0.9cm, small((it.label + "\n" + it.value,), size: 8.5pt)) }
   if it.kind == "figures" { cards(it.items) }
   if it.kind == "chart" { chart(it) }
-  if it.kind == "table" { block-title(it.caption); draw-table(it) }
   if it.kind == "map" { map(it) }
   if it.kind == "profiles" { profiles(it.items) }
-  if it.kind == "writtenTable" { written-table(it) }
+  if it.kind == "writtenTable" { block-title(it.caption); written-table(it) }
   if it.kind == "writtenPicture" { written-picture(it) }
   if it.kind == "data" {
     let is-long = it.blocks.any(each => each.at("items", default: ()).len() > 6)
     block(breakable: is-long, above: 0.7cm, below: 0.8cm, width: 100%, {
       block-title(it.title)
       for each in it.blocks { draw(each) }
-      block(above: 0.3cm, small((it.source,), size: 8.5pt))
+      block(above: 0.4cm, small((it.source,), size: 8.5pt))
     })
   }
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { NodeCompiler, type NodeTypstDocument } from '@myriaddreamin/typst-ts-node-compiler';
 import { typefacePath } from '../files/typeface-path.ts';
 import type { PdfStandard } from './pdf-document.ts';
@@ -8,6 +9,8 @@ import { titleShown } from './pdf-title-shown.ts';
 export interface PrintJob {
   readonly layout: 'document' | 'brochure' | 'dossier';
   readonly data: string;
+  /** By name, the pictures that `data` refers to. */
+  readonly files?: ReadonlyMap<string, Buffer>;
   readonly standard: PdfStandard;
   readonly at: number;
 }
@@ -42,6 +45,7 @@ process.on('message', (job: PrintJob) => process.send?.(print(job)));
 function print(job: PrintJob): Printed {
   const compiler = compilerFor(job.layout === 'dossier' ? 'brochure' : job.layout);
   try {
+    for (const [name, bytes] of job.files ?? []) compiler.mapShadow(join(import.meta.dirname, name), bytes);
     const compiled = compiler.compile({
       mainFileContent: layouts[job.layout],
       inputs: { document: job.data },
@@ -58,6 +62,7 @@ function print(job: PrintJob): Printed {
   } catch (error) {
     return { ok: false, message: String(error) };
   } finally {
-    compiler.evictCache(5);
+    if (job.files) compiler.resetShadow();
+    compiler.evictCache(job.files ? 0 : 5);
   }
 }

@@ -3,8 +3,8 @@ import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
-import { type Dossier, type DossierBlock, isDossier } from './dossier.ts';
-import { contentBlock, writtenTableData } from './dossier-data.ts';
+import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
+import { contentBlock, linkedPicture, writtenTableData } from './dossier-data.ts';
 import {
   barLengths,
   columnWeight,
@@ -18,6 +18,7 @@ import {
 } from './pdf-document.ts';
 import { PressFell, press } from './pdf-press.ts';
 import { breakable, type Care, settable } from './pdf-text.ts';
+import { withStyledTable } from './rich-text-blocks.ts';
 
 /**
  * What the layout (`pdf-document.typ`, `brochure.typ` or `dossier.typ`) reads, every text through `settle` first. Long runs get places to break: a line
@@ -53,7 +54,7 @@ export function pageData(
     onePage: document.onePage,
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
-    blocks: blocksData(document.blocks, set),
+    blocks: blocksData(isDossier(document) ? document.blocks.map(withStyledTable) : document.blocks, set),
     ...(isDossier(document) && dossierData(document, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
     footer: set(document.footer.slice(0, 300)),
@@ -181,7 +182,7 @@ function insertedData(
   if (kind === 'writtenPicture')
     return {
       kind,
-      picture: pictureData(block.picture, set),
+      picture: linkedPicture(block.picture, set(block.picture.alt, Infinity).trim()),
       pixels: block.picture.width,
       caption: set(block.caption),
     };
@@ -250,13 +251,14 @@ export async function renderPdf(
   head: PageHead,
 ): Promise<Uint8Array> {
   const layout = 'layout' in document ? document.layout : 'document';
+  const files = isDossier(document) ? pictureFiles(document) : undefined;
   const unshown = new Set<string>();
   let care: Care = 'usual';
   for (;;) {
     const data = JSON.stringify(pageData(document, head, (text) => settable(text, unshown, care)));
     try {
       const at = Math.floor(document.at.getTime() / 1000);
-      const printed = await press({ layout, data, standard: document.standard, at });
+      const printed = await press({ layout, data, files, standard: document.standard, at });
       if (printed.ok) return printed.bytes;
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
       const before = unshown.size;

@@ -1,5 +1,5 @@
 // A text of syntax 2 as the blocks of a dossier.
-import { inlineRuns, markdownTree } from '../formats/markdown-tree.ts';
+import { inlineRuns, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
 import { headerRows, type RichTable } from '../formats/rich-table.ts';
 import { type Embed, richParts } from '../formats/rich-text.ts';
 import { alignedCells, highestHeadingOf } from '../formats/rich-text-layout.ts';
@@ -10,8 +10,19 @@ export function richTextBlocks(text: string, embedded: (embed: Embed) => Dossier
   const highest = highestHeadingOf(parts);
   return parts.map((part) => {
     if (part.kind === 'text') return { kind: 'writtenText', nodes: markdownTree(part.source, highest) };
-    return part.kind === 'table' ? writtenTable(part) : embedded(part);
+    return part.kind === 'table' ? writtenTable(part, inlineRuns) : embedded(part);
   });
+}
+
+/** Gives a table of plain texts the look of a written one. */
+export function withStyledTable(block: DossierBlock): DossierBlock {
+  if (block.kind !== 'table') return block;
+  const rows = [block.head, ...block.rows].map((row) =>
+    row.map((text) => ({ text, colspan: 1, rowspan: 1 })),
+  );
+  const plain = (text: string): MarkdownRun[] =>
+    text ? [{ text, bold: false, italic: false, link: null }] : [];
+  return { ...writtenTable({ hasHeader: true, rows }, plain), caption: block.caption };
 }
 
 /** How many characters fit across the page at a size of one point. */
@@ -22,9 +33,9 @@ export const cellPadding = 2.5;
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** Each column gets room for its longest word, and what is left goes to the longer texts. */
-function writtenTable(table: RichTable): WrittenTable {
+function writtenTable(table: RichTable, runsOf: (text: string) => MarkdownRun[]): WrittenTable {
   const cells = alignedCells(table).flatMap((row, y) =>
-    row.map(({ text, column, ...cell }): WrittenCell => ({ ...cell, x: column, y, runs: inlineRuns(text) })),
+    row.map(({ text, column, ...cell }): WrittenCell => ({ ...cell, x: column, y, runs: runsOf(text) })),
   );
   const needed: number[] = [];
   const weights: number[] = [];

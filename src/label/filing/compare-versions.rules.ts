@@ -12,6 +12,7 @@ import type {
   Frozen,
 } from '../model/deposit-content.rules.ts';
 import type { GovernanceContent } from '../model/governance.rules.ts';
+import type { Cover } from '../model/rich-answer.rules.ts';
 import { differenceBudget, type TextPart, textDifference } from './text-difference.rules.ts';
 
 /** One thing before and after; null where it was not there. */
@@ -32,6 +33,7 @@ export interface VersionDifference {
   readonly commitments: readonly Changed<DepositCommitment>[];
   readonly governance: Changed<GovernanceContent> | null;
   readonly replies: readonly Difference[];
+  readonly covers: readonly Changed<Cover>[];
 }
 
 /** Compares two versions, filed or not, item by item: a text by its words, all the rest as it stood before and after. */
@@ -55,6 +57,7 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
     letters: changes(before.letters, after.letters, (one) => structureKey(one.structure)),
     commitments: changes(before.commitments, after.commitments, (one) => one.id),
     governance: governance ?? null,
+    covers: changes(before.cover ? [before.cover] : [], after.cover ? [after.cover] : [], () => 'cover'),
     replies: asked
       ? answerDifferences(asked, before.questionnaire?.answers ?? {}, after.questionnaire?.answers ?? {})
       : [],

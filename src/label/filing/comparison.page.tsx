@@ -17,6 +17,7 @@ import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
+import { embedWords } from '../dossier/embeds/messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { GovernanceSeats } from '../dossier/governance/governance.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -179,6 +180,18 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
               }
             />
           </article>
+        ))}
+      </Kind>
+      <Kind name={embedWords.cover[lang]} id="cover" count={difference.covers.length}>
+        {difference.covers.map((one) => (
+          <Both
+            key={one.key}
+            visit={visit}
+            change={one}
+            say={({ alt, credit, sha256 }) => (
+              <Hashed name={`${alt[lang]} ${credit ?? ''}`} sha256={sha256} />
+            )}
+          />
         ))}
       </Kind>
       <Kind name={w.governance} id="governance" count={governance === null ? 0 : 1}>

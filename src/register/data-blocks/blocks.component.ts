@@ -122,8 +122,8 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
       items: [
         ...listed.map(({ name, count }) => countItem(name, count, lang)),
         countItem(w.otherTowns, others, lang),
-        countItem(w.unknownTown, all - towns.length, lang),
-      ].filter(({ value }) => value !== 0),
+        { ...countItem(w.unknownTown, all - towns.length, lang), value: null },
+      ].filter(({ text }) => text !== '0'),
       definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
     };
   });
@@ -181,12 +181,13 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
   const totals = (await figureTotals(ctx, localActors)).filter((one) => one.code === fr.indicator?.code);
   return blockOf('chart', measured, totals.map(quoted), (lang) => {
     const chart = { fr, en }[lang];
+    const note = chart.note === dashboardWords.organisations[lang] ? '' : ` (${chart.note})`;
     return {
       title: chartTitle(chart, lang),
       items: chart.values(),
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
-        : `${blockWords.organisationsDefinition[lang]} (${chart.note})`,
+        : blockWords.organisationsDefinition[lang] + note,
     };
   });
 }

@@ -2,8 +2,8 @@ export const blockWords = {
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   map: { fr: 'Carte des entreprises', en: 'Map of companies' },
   landscape: {
-    fr: 'Paysage de l’écosystème, par domaine',
-    en: 'The ecosystem’s main sectors and their leaders',
+    fr: 'Paysage : les organisations des principaux domaines',
+    en: 'Landscape: organisations in the main sectors',
   },
   organisations: {
     fr: (by: string) => `Organisations ${by.toLowerCase()}`,
@@ -12,8 +12,8 @@ export const blockWords = {
   yearly: { fr: (name: string) => `${name}, par année`, en: (name: string) => `${name}, by year` },
   directory: { fr: 'Annuaire du territoire', en: 'The territory’s directory' },
   organisationsDefinition: {
-    fr: 'Organisations publiées dans l’annuaire et situées dans le territoire, de tous types. L’annuaire n’est pas un recensement.',
-    en: 'Organisations of every type that the directory lists in the territory. The directory is not a census.',
+    fr: 'Organisations publiées dans l’annuaire et situées dans le territoire, de tous types, y compris celles qui ont fermé. L’annuaire n’est pas un recensement.',
+    en: 'Organisations of every type that the directory lists in the territory, including those that have closed. The directory is not a census.',
   },
   landscapeDefinition: {
     fr: 'Chacune est comptée dans chacun de ses domaines. Celles qui ont le plus d’emplois connus sont citées en premier.',

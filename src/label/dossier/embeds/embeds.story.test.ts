@@ -1,0 +1,166 @@
+import assert from 'node:assert/strict';
+import { strFromU8, unzipSync } from 'fflate';
+import { imageRefusals } from '#kit/files/images.ts';
+import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
+import { addFact } from '../../../../test/harness/fact-steps.ts';
+import { rehearsalFile as file, fileRehearsal } from '../../../../test/harness/filed-candidature.ts';
+import { assertStaysAsIssued } from '../../../../test/harness/issued.ts';
+import { addJury, expertMandate } from '../../../../test/harness/jury-rows.ts';
+import { pdfText } from '../../../../test/harness/pdf-text.ts';
+import {
+  cellsOn,
+  pictureFile,
+  picturesOn,
+  uploadPicture,
+} from '../../../../test/harness/rich-answer-steps.ts';
+import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
+import { story } from '../../../../test/harness/world.ts';
+import { dossierWords } from '../../core/dossier.messages.ts';
+import { printWarningWords } from '../../filing/print-warnings.messages.ts';
+import { limitRefusals } from '../answers/messages.ts';
+import { embedWords as w } from './messages.ts';
+
+const question = `${file}/dossier/questions/directeur`;
+const table = 'Filière\tEntreprises\tEmplois\nLogiciel\t12\t450\nÉnergie\t\t210';
+const cells = ['Logiciel', '12', '450', 'Énergie', '', '210'];
+const stored = (world) => storedRow(world, 'label.answer', { question: 'directeur' });
+const figuresOn = (page) => page.root.querySelectorAll('.answer-figures strong').map((one) => one.text);
+
+story(
+  'without scripts, a table, a picture, data and a cover reach the filed page and both files',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const text = `${table}\n\n![](image:)\n\n![](block:map)\n\n![](block:champions)\n\n![](block:chart-par-type)`;
+    const inserting = await lead.send((await lead.get(question)).form(w.saveAndInsert), { text });
+    (await lead.get(`${file}/dossier/verification`)).shows(printWarningWords.IMAGE_MISSING);
+    const added = { block: 'figures', description: 'Plan <du> totem', files: await pictureFile() };
+    assert.equal((await lead.send(inserting.form(w.insert), added)).path, question);
+    (await lead.get(`${file}/dossier/verification`)).lacks(printWarningWords.title);
+    const coverForm = (await lead.get(`${file}/dossier/couverture`)).form(dossierWords.save);
+    const cover = await lead.send(coverForm, {
+      altFr: 'Vue',
+      credit: 'Photo fictive',
+      files: await pictureFile('red'),
+    });
+    await fileRehearsal(world);
+
+    const office = await world.enter('mandate/programme-office');
+    const filed = await office.get(`${file}/depots/1`);
+    assert.deepEqual(cellsOn(filed), cells);
+    for (const src of picturesOn(filed).filter((one) => !one.startsWith('data:')))
+      assert.equal((await office.raw(src)).headers.get('cache-control'), 'private, no-store');
+    const onHome = (await office.get('/')).root
+      .querySelectorAll('.territory-figures strong')
+      .map((one) => one.text);
+    assert.ok(onHome.length > 0);
+    assert.deepEqual(figuresOn(filed), onHome);
+    const docx = unzipSync(await office.download(`${file}/depots/1/dossier.docx`));
+    assert.equal(Object.values(docx).filter((bytes) => bytes[0] === 0xff && bytes[1] === 0xd8).length, 3);
+    assert.match(strFromU8(docx['word/document.xml']), />450<.*Plan &lt;du&gt; totem/s);
+
+    const path = `${file}/depots/1/dossier.pdf`;
+    const meanwhile = () => lead.send(cover.form(w.removeCover));
+    await assertStaysAsIssued(world, lead, { path, pageWords: dossierWords, meanwhile });
+    assert.deepEqual(await storedRows(world, 'label.dossier_asset', { kind: 'cover' }), []);
+    assert.match(pdfText(await office.download(path)), /Photo fictive.*Logiciel.*Plan <du> totem.*Lumivane/);
+  },
+);
+
+story('a block follows public figures in the draft, and is frozen at filing', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await writeAnswer(lead, file, 'directeur', '![](block:chart-emplois-salaries)');
+  await fileRehearsal(world);
+  const barsOn = (page) => page.root.querySelectorAll('.answer-bars strong').map((one) => one.text);
+  const now = async () => barsOn(await lead.get(`${file}/dossier/blocs/chart-emplois-salaries`));
+  const before = await now();
+  const staff = { date: '2026', value: '444' };
+  (await addFact(lead, 'lumivane-fictive', 'headcount', { ...staff, confidential: 'yes' })).withStatus(200);
+  assert.deepEqual(await now(), before);
+  (await addFact(lead, 'kalray', 'headcount', staff)).withStatus(200);
+  assert.notDeepEqual(await now(), before);
+  assert.deepEqual(barsOn(await lead.get(`${file}/depots/1`)), before);
+});
+
+story('a picture is served only to the readers of a text that shows it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const used = await uploadPicture(lead, file, await pictureFile());
+  const unused = await uploadPicture(lead, file, await pictureFile('red'));
+  const cut = new File([(await pictureFile()).slice(0, 70)], 'plan.png');
+  assert.deepEqual(await uploadPicture(lead, file, cut), {
+    status: 422,
+    message: imageRefusals.IMAGE_BROKEN.fr,
+  });
+  await writeAnswer(lead, file, 'directeur', `${table}\n\n![Plan](image:${used.id})`);
+  const lent = await lead.submit(
+    await lead.get(`${file}/dossier/equipe`),
+    'Envoyer un lien en lecture seule',
+    {
+      Destinataire: 'CCI',
+      'Adresse électronique': 'cci@example.org',
+    },
+  );
+  const link = lent.root.querySelector('.notice a').getAttribute('href');
+  const review = `/expertise/${(await addJury(world, [[1, 1]])).assignment(1, 1)}`;
+  const [office, expert] = [
+    await world.enter('mandate/programme-office'),
+    await world.enter(expertMandate(1)),
+  ];
+  assert.deepEqual(cellsOn(await expert.get(review)), cells);
+  for (const [who, folder, statuses] of [
+    [lead, `${file}/dossier`, [200, 200]],
+    [office, `${file}/dossier`, [404, 404]],
+    [office, `${file}/depots/1`, [200, 404]],
+    [expert, review, [200, 404]],
+    [await world.enter(expertMandate(2)), review, [404, 404]],
+    [world.visitor(), link, [200, 404]],
+  ])
+    for (const [rank, { id }] of [used, unused].entries())
+      assert.equal((await who.raw(`${folder}/images/${id}`)).status, statuses[rank], folder);
+});
+
+story(
+  'a post without a syntax keeps its bars, and saving its form unchanged stores nothing',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const text = `| a | b |\n\n![Plan](image:1)\n\n\uf0d8 Flèche\n\n${table}`;
+    await lead.post(question, { text, version: '0' });
+    await lead.send((await lead.get(question)).form(dossierWords.save));
+    assert.partialDeepStrictEqual(await stored(world), { text, syntax: null, version: 1 });
+    assert.deepEqual(cellsOn(await lead.get(`${file}/depot`)), []);
+    (await lead.get(`${file}/dossier/verification`)).shows(
+      printWarningWords.SIGNS_UNPRINTABLE,
+      printWarningWords.TABLE_FLATTENED,
+    );
+  },
+);
+
+story('limits count what a reader sees, and a refused text comes back', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const form = (await lead.get(question)).form(dossierWords.save);
+  for (const [code, text] of Object.entries({
+    TEXT_TOO_LONG: 'a'.repeat(50_001),
+    TOO_MANY_CELLS: '|1|2|\n'.repeat(1501),
+    TOO_MANY_EMBEDS: '![](block:map)\n'.repeat(61),
+  })) {
+    const refused = await lead.send(form, { text });
+    assert.deepEqual(refused.refusals(limitRefusals), { text: code });
+    assert.equal(refused.form(dossierWords.save).fields.text.trim(), text.trim());
+  }
+  await lead.send(form, { text: `**${'a'.repeat(50_000)}**` });
+  assert.equal((await stored(world)).version, 1);
+});
+
+story('without scripts, the conflict page proposes both writers’ changes', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await writeAnswer(lead, file, 'directeur', 'Un\n\nDeux\n\n| a | b |');
+  const form = (await lead.get(question)).form(dossierWords.save);
+  await writeAnswer(
+    await world.enter('mandate/territory-editor'),
+    file,
+    'directeur',
+    'Un\n\nDeux\n\n| a | c |',
+  );
+  const conflict = await lead.send(form, { text: 'Premier\n\nDeux\n\n| a | b |' });
+  await lead.send(conflict.form(dossierWords.keepMerged));
+  assert.partialDeepStrictEqual(await stored(world), { text: 'Premier\n\nDeux\n\n| a | c |', syntax: 2 });
+});
