@@ -2,11 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { routes } from '#app/routes.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { type Role, roles } from '#kit/context/viewer.ts';
+import type { Role } from '#kit/context/viewer.ts';
 import type { Route } from '#kit/http/route.ts';
 import { samplesToday } from '../test/browser/samples-today.ts';
 import { visitorAt } from '../test/harness/http-visitor.ts';
-import { exampleMandate, readersOf } from '../test/harness/readers.ts';
+import { exampleMandate, exampleRoles, readersOf } from '../test/harness/readers.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import type { World } from '../test/harness/world.ts';
 
@@ -86,7 +86,7 @@ export async function signIn(url: string, emptyUrl: string): Promise<Site> {
     await person.raw('/entrer-comme', { method: 'POST', body });
     return person;
   };
-  for (const role of roles) visitors.set(role, await enter(exampleMandate(role)));
+  for (const role of exampleRoles) visitors.set(role, await enter(exampleMandate(role)));
   const as = (reader: Reader): Visitor => visitors.get(reader) ?? visitor();
   return Object.assign(as, { url, world: { enter, visitor } as World });
 }

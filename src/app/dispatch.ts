@@ -25,6 +25,7 @@ import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
 import { frenchTextsOn, isKeptFromIndex, withinAreas } from '#site/public.ts';
 import { withOwnSite } from './own-sites.ts';
 import type { MenuReader } from './workspace-menu.ts';
+import { withWriterLimits } from './writer-access.ts';
 
 export interface DispatchParts {
   readonly log: Log;
@@ -83,10 +84,9 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     kind && (slug !== null || route.gate.kind === 'public') ? await parts.findScope(kind, slug) : null;
   if (slug !== null && fixed === null)
     return refuseVisit({ ...request, site: await parts.frame(request) }, 'NOT_FOUND');
+  const limited = withWriterLimits(route, request.viewer);
   const person =
-    kind && fixed && (kind === 'territory' || slug !== null)
-      ? within(request.viewer, kind, fixed)
-      : request.viewer;
+    kind && fixed && (kind === 'territory' || slug !== null) ? within(limited, kind, fixed) : limited;
   const attempt = async (viewer: Viewer): Promise<Response> => {
     const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);

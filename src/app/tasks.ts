@@ -9,6 +9,7 @@ import { siteMay } from '#kit/context/site-mode.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
 import { conflictsTask } from '#label/jury/tasks.ts';
+import { closingLabelDrafts } from '#label/public.ts';
 import { awardTerritoriesTask } from '#network/awards/tasks.ts';
 import { networkTask } from '#network/territory/tasks.ts';
 import { closingPlaceDrafts } from '#outreach/public.ts';
@@ -71,7 +72,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     deadlinesTask,
     conflictsTask,
     duesTask,
-    withAreas(draftsTask([closingGrantDrafts, closingPlaceDrafts])),
+    withAreas(draftsTask([closingGrantDrafts, closingPlaceDrafts, closingLabelDrafts])),
     endingsTask,
     membershipsTask,
     withAreas(duesRemindersTask, 'members'),

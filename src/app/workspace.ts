@@ -14,6 +14,7 @@ import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import type { HomeCard, SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { HomeLine, Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import { draftingWorkspace } from '#label/drafting/workspace.page.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
 import { awardTerritoriesWorkspace } from '#network/awards/workspace.page.ts';
 import { networkWorkspace } from '#network/workspace/workspace.page.ts';
@@ -42,6 +43,7 @@ export const sources: readonly SourceWithCards[] = [
   forHosted(reports),
   forHosted(callsMenu),
   label,
+  draftingWorkspace,
   council,
   convocationWorkspace,
   funding,

@@ -71,7 +71,7 @@ export {
 export type { TemplateTables } from './letters/tables.ts';
 export { letterWords } from './letters/words.rules.ts';
 export { listNotes } from './notes/queries.ts';
-export type { NotedApplication, NoteStore } from './notes/rules.ts';
+export { type NotedApplication, type NoteStore, noteMax } from './notes/rules.ts';
 export { messageMails } from './requests/mail.rules.ts';
 export { listRequests, requestRows } from './requests/queries.ts';
 export {

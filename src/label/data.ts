@@ -8,6 +8,8 @@ import { committeeData } from './committee/data.ts';
 import { conflictsData } from './conflicts/data.ts';
 import { decisionsData } from './decisions/data.ts';
 import { dossierData } from './dossier/data.ts';
+import { writingData } from './dossier/writing/data.ts';
+import { draftingData } from './drafting/data.ts';
 import { examinationData } from './examination/data.ts';
 import { externalData } from './external/data.ts';
 import { filingData } from './filing/data.ts';
@@ -40,6 +42,8 @@ export const labelData: readonly DataDeclaration[] = [
   decisionsData,
   followUpData,
   externalData,
+  writingData,
+  draftingData,
   dossierImportData,
   auditsData,
   pastData,

@@ -13,10 +13,13 @@ export {
   type Standing,
 } from './candidatures/queries.ts';
 export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
+export { isWriterPage } from './candidatures/writer-pages.rules.ts';
 export { examinerPermissions } from './core/permissions.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
+export { closingLabelDrafts } from './drafting/closing-drafts.queries.ts';
+export { firstApplication } from './drafting/drafts.queries.ts';
 export { type TerritoryCommitment, territoryCommitments } from './external/commitments.queries.ts';
 export { publishedLabelCalls } from './external/office-call.queries.ts';
 export { labelCallsShape } from './external/office-call.rules.ts';

@@ -11,6 +11,8 @@ import { deadlinesRoutes } from './deadlines/routes.ts';
 import { decisionsRoutes } from './decisions/routes.ts';
 import { dossierRoutes } from './dossier/routes.ts';
 import { downloadsRoutes } from './downloads/routes.ts';
+import { withDossierBar } from './drafting/frame.page.tsx';
+import { draftingRoutes } from './drafting/routes.ts';
 import { examinationRoutes } from './examination/routes.ts';
 import { externalRoutes } from './external/routes.ts';
 import { filingRoutes } from './filing/routes.ts';
@@ -28,8 +30,7 @@ import { signUpRoutes } from './sign-up/routes.ts';
 import { siteVisitsRoutes } from './site-visits/routes.ts';
 import { teamRoutes } from './team/routes.ts';
 
-/** Every route of the module. Behind a `signedIn` gate, the page checks whose record it is and answers 404 to anybody else. */
-export const labelRoutes: readonly Route[] = guarded([
+const routes: readonly Route[] = [
   ...assignmentRoutes,
   ...auditsRoutes,
   ...callEditorRoutes,
@@ -41,6 +42,7 @@ export const labelRoutes: readonly Route[] = guarded([
   ...decisionsRoutes,
   ...dossierRoutes,
   ...downloadsRoutes,
+  ...draftingRoutes,
   ...examinationRoutes,
   ...externalRoutes,
   ...filingRoutes,
@@ -57,4 +59,7 @@ export const labelRoutes: readonly Route[] = guarded([
   ...signUpRoutes,
   ...siteVisitsRoutes,
   ...teamRoutes,
-]);
+];
+
+/** Every route of the module. Behind a `signedIn` gate, the page checks whose record it is and answers 404 to anybody else. */
+export const labelRoutes: readonly Route[] = guarded(routes.map(withDossierBar));

@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
+import { writingWords } from '#label/dossier/writing/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 
@@ -85,4 +86,22 @@ test('with scripts off, everything missing is left blank with a reason, then fil
   assert.deepEqual(await axeViolations(reader), []);
   const wide = await reader.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   assert.ok(wide <= 0, `scrolls sideways by ${wide} px at 320 px`);
+});
+
+test('a comment loses nothing of an unsaved answer, with or without scripts', async () => {
+  for (const javaScriptEnabled of [true, false]) {
+    const page = await enter('territory-editor', { javaScriptEnabled });
+    await page.goto(`${app.url}${file}/dossier/questions/projet`, { waitUntil: 'networkidle' });
+    const [text, said] = [`Texte ${javaScriptEnabled}`, `Remarque ${javaScriptEnabled}`];
+    await page.getByRole('textbox', { name: 'Votre réponse' }).fill(text);
+    assert.equal(await page.getByLabel(writingWords.newComment.fr).isVisible(), javaScriptEnabled);
+    const [tab] = javaScriptEnabled
+      ? [page]
+      : await Promise.all([page.context().waitForEvent('page'), page.locator('.teamwork a[target]').click()]);
+    await tab.getByLabel(writingWords.newComment.fr).fill(said);
+    await tab.getByRole('button', { name: writingWords.add.fr, exact: true }).click();
+    await tab.locator('.question-comment', { hasText: said }).waitFor();
+    assert.equal(await page.locator('textarea[name=text]').inputValue(), text);
+    if (javaScriptEnabled) assert.deepEqual(await axeViolations(page), []);
+  }
 });

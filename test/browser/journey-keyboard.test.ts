@@ -79,7 +79,7 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
 
   const missing = page.locator('section[aria-labelledby^=missing] a');
   for (let left = 12; left > 0; left -= 1) {
-    await keys.enters('link', 'Vérification');
+    await keys.enters('link', 'Vérifier et déposer');
     await walker.heading('Vérification du dossier');
     await walker.reads(left === 1 ? 'Il manque 1 élément.' : `Il manque ${left} éléments.`);
     const name = ((await missing.first().textContent()) ?? '').trim();
@@ -87,7 +87,7 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
     await page.keyboard.press('Enter');
     await leaveBlank(walker, keys, name);
   }
-  await keys.enters('link', 'Vérification');
+  await keys.enters('link', 'Vérifier et déposer');
   await keys.enters('link', 'Passer au dépôt');
   await walker.heading('Déposer le dossier');
   await keys.ticks('checkbox', /^J’atteste/);

@@ -1,11 +1,13 @@
 // On the example as a first start loads it, each role does what its card suggests: alone, by links, in three submissions at most.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Locator } from 'playwright-core';
 import { loadExampleYear } from '#app/example-year/example.ts';
-import { type Role, roles } from '#kit/context/viewer.ts';
+import type { Role } from '#kit/context/viewer.ts';
 import { peopleWords } from '#people/core/messages.ts';
 import { demoWords, suggestions } from '#people/sign-in/demo.messages.ts';
+import { type ExampleRole, exampleRoles } from '../harness/readers.ts';
 import { lastEntries } from '../harness/stored.ts';
 import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
 import { startWorld } from './start-world.ts';
@@ -56,7 +58,7 @@ interface Card {
   play(who: Walker): Promise<void>;
 }
 
-const cards: Readonly<Record<Role, Card>> = {
+const cards: Readonly<Record<ExampleRole, Card>> = {
   territory_lead: {
     events: ['follow_ups.changed', 'survey.answers_accepted'],
     async play(who) {
@@ -213,7 +215,7 @@ async function eventsOf(role: Role): Promise<string[]> {
   return entries.filter((one) => one.role === role).map((one) => one.event);
 }
 
-for (const role of roles)
+for (const role of exampleRoles)
   test(`the card of ${role} is done within three submissions`, async (t) => {
     t.after(() => closeWindows(browser));
     const who = await street.passerBy({ viewport: { width: 1440, height: 900 } });

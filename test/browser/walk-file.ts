@@ -126,7 +126,7 @@ export async function leadFiles(street: Street): Promise<void> {
     'Questions sans réponse ni explication',
     'Indicateurs sans chiffre ni explication',
   );
-  await lead.follows('Dépôt', lead.page.locator('.view-tabs'));
+  await lead.follows('Dépôt', lead.page.locator('.dossier-pages'));
   await lead.reads('Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.');
   assert.equal(await leaveTheRestBlank(lead), 9);
   await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une explication.');

@@ -1,6 +1,10 @@
 import { type Role, roles } from '#kit/context/viewer.ts';
 import type { Route } from '#kit/http/route.ts';
 
+/** The example has no outside writer: tests invite one. */
+export type ExampleRole = Exclude<Role, 'territory_writer'>;
+export const exampleRoles: readonly ExampleRole[] = roles.filter((role) => role !== 'territory_writer');
+
 const numbered: Partial<Record<Role, string>> = { council_member: '-7', beneficiary: '-1' };
 
 /** The name of a mandate of the example with this role. */
@@ -17,7 +21,7 @@ export function readersOf({ path, gate }: Route): Role[] {
       : path.startsWith('/international')
         ? ['programme_office']
         : ['territory_lead', 'programme_office'];
-  return [...new Set([...first, ...roles])].filter((role) => {
+  return [...new Set([...first, ...exampleRoles])].filter((role) => {
     const acting = { id: 'm', role, organisationId: 'o', organisationSlug: 'o', organisationName: 'O' };
     return (
       gate.kind !== 'permission' || gate.admits({ personId: 'p', name: 'P', acting, mandates: [acting] })

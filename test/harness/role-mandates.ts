@@ -1,7 +1,8 @@
-import type { CompanyRole, Role } from '#kit/context/viewer.ts';
+import type { CompanyRole } from '#kit/context/viewer.ts';
+import type { ExampleRole } from './readers.ts';
 
 /** A mandate of the example for each role that works in the side menu. */
-export const roleMandates: Readonly<Record<Exclude<Role, CompanyRole>, string>> = {
+export const roleMandates: Readonly<Record<Exclude<ExampleRole, CompanyRole>, string>> = {
   territory_lead: 'territory-lead',
   territory_editor: 'territory-editor',
   council_secretariat: 'council-secretariat',

@@ -225,6 +225,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'decisions',
     'follow-up',
     'external',
+    'drafting',
     'audits',
     'import',
     'network',

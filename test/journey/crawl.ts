@@ -23,6 +23,9 @@ interface Link {
 const exampleText =
   /grenobl|\bis[eè]re\b|french[\s_-]?tech|minalogic|inovall[eé]e|gr[eé]sivaudan|voironnais|\bmeylan\b|\bcrolles\b|bpifrance|caisse des d[eé]p[oô]ts|investissements d.avenir|\b200\sM€|(?<![\w.-]|\b[xy]=")2014(?!\w|-\d{3}|\/|\.\d)|charge[rz] l.exemple|load the example|totem example load|exemple\.invalid/gi;
 
+// The templates ship with every instance, and name the call that they follow.
+const templateOrigin = /\((d’après l’appel French Tech de \d{4}|based on the \d{4} French Tech call)\)/g;
+
 // Links are resolved against this origin, which is never requested.
 const base = 'http://site.invalid';
 const patterns = routes
@@ -146,7 +149,7 @@ function linksOf(elements: readonly HTMLElement[]): [href: string, label: string
 
 /** The first occurrence of each word of the example, in its context. */
 function exampleExcerpts(text: string, ownText?: RegExp): string[] {
-  const spaced = text.replace(/\s+/g, ' ');
+  const spaced = text.replace(/\s+/g, ' ').replace(templateOrigin, '');
   const plain = ownText ? spaced.replace(new RegExp(ownText, 'gi'), '') : spaced;
   const excerpts = new Map<string, string>();
   for (const { 0: word, index } of plain.matchAll(exampleText))

@@ -32,7 +32,7 @@ export async function prepareCandidature(
     await anna.submit('Enregistrer', { 'Votre réponse': answer, 'Cette réponse est prête': true });
   }
   await anna.follow('Liste des tâches', 'Acteurs recensés');
-  await anna.submit('Ajouter aux chiffres disponibles');
+  await anna.submit('Utiliser ce chiffre');
   await anna.submit('Enregistrer');
   await anna.follow('Emplois de l’écosystème', 'Saisir un chiffre');
   await anna.submit('Enregistrer le chiffre', {
@@ -45,7 +45,7 @@ export async function prepareCandidature(
 
 export async function fileCandidature(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
-  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Dépôt');
+  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Vérifier et déposer', 'Dépôt');
   await anna.submit('Déposer', { 'J’atteste': true });
   anna.sees(/\d+ acteurs/, 'Compté dans l’annuaire', '1 250 emplois', 'Enquête auprès des adhérents');
 }

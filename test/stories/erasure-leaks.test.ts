@@ -4,8 +4,10 @@ import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import { declaredLinks, declaredReferences } from '#kit/context/declared-tables.ts';
+import { writingWords } from '#label/dossier/writing/messages.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { askLink, newestLink } from '../harness/claim-steps.ts';
+import { outsideWriter } from '../harness/dossier-writers.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
 import { tablesWith } from '../harness/tables-with.ts';
 import { onEmpty, story, type World } from '../harness/world.ts';
@@ -147,4 +149,18 @@ story('what an earlier release left of an erased person goes with the upgrade', 
   assert.deepEqual(await tablesWith(world, 'Quenardel'), []);
   assert.deepEqual(await tablesWith(world, 'Autre lectrice'), ['label.reading_link']);
   await assertIntact(world);
+});
+
+story('an erased writer owns no question, and their comment stays without their name', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const writer = await outsideWriter(world, lead, rehearsal, email);
+  const page = await writer.get(`${rehearsal}/dossier/questions/projet/commentaires`);
+  const [person] = await rowsOf(world, `select id from people.person where email = '${email}'`);
+  await writer.send(page.form(writingWords.assign), { owner: person?.id ?? '' });
+  await writer.send(page.form(writingWords.add), { said: 'À relire.' });
+  const owned = `select from label.question_owner where person_id = '${person?.id}'`;
+  assert.equal((await rowsOf(world, owned)).length, 1);
+  await erase(world, email);
+  assert.deepEqual([await rowsOf(world, owned), await tablesWith(world, 'Quenardel')], [[], []]);
+  (await lead.get(page.path)).shows('À relire.').shows(writingWords.erased);
 });

@@ -15,6 +15,7 @@ export interface Stranger {
 const organisationKinds: Readonly<Record<Role, string>> = {
   territory_lead: 'territory',
   territory_editor: 'territory',
+  territory_writer: 'territory',
   council_secretariat: 'council',
   council_president: 'council',
   council_member: 'council',

@@ -72,7 +72,7 @@ async function mailReminders(
     const { title, closing, organisationId, roles, path, office, replyTo } = draft;
     const mail = translatedMail((lang) => ({
       subject: callMailSubject('draftReminder', title)[lang],
-      body: `${worded(draftReminder, { text: closingText(closing, lang) }, lang)}\n${publicUrl}${addressIn(lang, path)}`,
+      body: `${worded(draftReminder, { text: draft.closingText?.[lang] ?? closingText(closing, lang) }, lang)}\n${publicUrl}${addressIn(lang, path)}`,
     }));
     const team = (byOrganisation.get(organisationId) ?? []).filter((one) => roles.includes(one.role));
     const recipients = [...new Set(team.map((one) => one.email))];

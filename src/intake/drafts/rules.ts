@@ -16,6 +16,8 @@ export interface ClosingDraft {
   readonly topic: MailTopic;
   readonly title: Said;
   readonly closing: Closing;
+  /** Replaces the usual wording of `closing`, which assumes an hour. */
+  readonly closingText?: Said;
   readonly organisationId: string;
   readonly roles: readonly Role[];
   /** Where the draft is continued. */

@@ -195,6 +195,8 @@ export const nouns: Phrases = {
   public_role: ['une fonction publique d’une personne', 'a person’s public role'],
   purchase: ['un rachat', 'an acquisition'],
   question: ['une recherche de SIREN', 'a SIREN search'],
+  question_comment: ['un commentaire sur un brouillon', 'a comment on a draft'],
+  question_owners: ['la répartition des questions d’un brouillon', 'the assignment of a draft’s questions'],
   questionnaire: ['un questionnaire', 'a questionnaire'],
   records: ['des données', 'records'],
   reference: ['une proposition du répertoire Sirene', 'a suggestion from the Sirene register'],

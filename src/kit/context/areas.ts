@@ -72,7 +72,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       ...applications,
       ...meetings,
     ],
-    roles: ['expert', 'deciding_authority', ...meetingRoles],
+    roles: ['expert', 'deciding_authority', 'territory_writer', ...meetingRoles],
   },
   funding: {
     needs: 'programme',
@@ -153,7 +153,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     roles: ['beneficiary'],
   },
   reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },
-  applying: { paths: ['/candidatures/externes', ...applications] },
+  applying: { paths: ['/candidatures/externes', ...applications], roles: ['territory_writer'] },
   posts: { paths: ['/actualites', '/api/v1/posts'] },
 };
 

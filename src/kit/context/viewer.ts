@@ -17,6 +17,7 @@ export const roles = [
   'administrator',
   'company_manager',
   'company_member',
+  'territory_writer',
 ] as const;
 export type Role = (typeof roles)[number];
 
@@ -87,6 +88,7 @@ export function mayWithAny<T extends PermissionTable>(
 export const roleNames: Readonly<Record<Role, Said>> = {
   territory_lead: { fr: 'responsable de l’équipe', en: 'territory team lead' },
   territory_editor: { fr: 'membre de l’équipe', en: 'territory team member' },
+  territory_writer: { fr: 'rédacteur du dossier', en: 'application writer' },
   council_secretariat: { fr: 'secrétariat de l’assemblée', en: 'council clerk' },
   council_president: { fr: 'président de l’assemblée', en: 'council president' },
   council_member: { fr: 'membre de l’assemblée', en: 'council member' },

@@ -15,6 +15,8 @@ export interface UploadRefusal {
   readonly code: FileRefusal | 'TOO_MANY_FILES' | 'FORM_UNREADABLE';
   /** The type was refused, and the file is a zip or another archive. */
   readonly isArchive?: true;
+  /** The type was refused, and the file is a HEIC or TIFF picture, which this field would take once converted. */
+  readonly convertTo?: 'jpeg' | 'pdf' | 'jpegOrPdf';
 }
 
 export interface UploadedForm {
@@ -170,11 +172,13 @@ class Reading {
     } else if (received.refusals.includes('FILE_TOO_LARGE')) this.#stop(field, 'FILE_TOO_LARGE');
     else {
       const isArchive = /\.(zip|7z|rar|tar|t?gz)$/i.test(name) || undefined;
+      const convertTo = conversionFor(name, limits);
       for (const code of received.refusals)
         this.#refusals.push({
           field,
           code,
           ...(isArchive && code === 'FILE_TYPE_NOT_ALLOWED' && { isArchive }),
+          ...(convertTo && code === 'FILE_TYPE_NOT_ALLOWED' && { convertTo }),
         });
       bytes.resume();
     }
@@ -186,4 +190,10 @@ class Reading {
     this.#refusals.push({ field, code });
     this.#abort.abort();
   }
+}
+
+function conversionFor(name: string, { allowed }: FileFields[string]): 'jpeg' | 'pdf' | 'jpegOrPdf' | null {
+  if (!/\.(hei[cf]|tiff?)$/i.test(name)) return null;
+  if (allowed.includes('jpeg')) return allowed.includes('pdf') ? 'jpegOrPdf' : 'jpeg';
+  return allowed.includes('pdf') ? 'pdf' : null;
 }

@@ -3,7 +3,7 @@ import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
 import type { Conflict } from './form-version.ts';
-import { formWords, valueRefusals } from './messages.ts';
+import { conversionWords, formWords, valueRefusals } from './messages.ts';
 import type { Question } from './questions.tsx';
 import { isAmbiguousDate } from './typed-answers.ts';
 
@@ -54,6 +54,8 @@ export function faultsOf(
       return { field: field?.name ?? null, code: refusal.sentence };
     if ('sentence' in refusal) return labelled(field, refusal.sentence);
     if ('isArchive' in refusal) return labelled(field, formWords.unpackArchive[lang]);
+    const advice = 'convertTo' in refusal && conversionWords[String(refusal.convertTo)];
+    if (advice) return labelled(field, advice[lang]);
     const sentence = known[refusal.code];
     return labelled(field, sentence ? worded(sentence, refusal, lang) : refusal.code);
   });

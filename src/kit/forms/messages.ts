@@ -1,3 +1,4 @@
+import type { Said } from '../base/i18n.ts';
 export const formWords = {
   optional: { fr: '(facultatif)', en: '(optional)' },
   choose: { fr: 'Choisissez', en: 'Choose' },
@@ -234,3 +235,19 @@ export const valueRefusals = {
     en: 'Enter a valid IBAN, as it appears on your bank statement.',
   },
 } as const;
+
+/** For a HEIC or TIFF picture, by what its field takes. */
+export const conversionWords: Readonly<Record<string, Said>> = {
+  jpeg: {
+    fr: 'Les images HEIC et TIFF ne sont pas acceptées. Ouvrez l’image dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG.',
+    en: 'HEIC and TIFF pictures are not accepted. Open the picture in Photos or Preview, then choose “Save as” or “Export”, in JPEG format.',
+  },
+  pdf: {
+    fr: 'Les images HEIC et TIFF ne sont pas acceptées. Ouvrez l’image, choisissez « Imprimer », puis l’enregistrement en PDF.',
+    en: 'HEIC and TIFF pictures are not accepted. Open the picture, choose “Print”, then save it as a PDF.',
+  },
+  jpegOrPdf: {
+    fr: 'Envoyez un JPEG ou un PDF à la place de cette image HEIC ou TIFF. Ouvrez-la dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG. Pour un scan de plusieurs pages, choisissez « Imprimer », puis l’enregistrement en PDF.',
+    en: 'Send a JPEG or a PDF instead of this HEIC or TIFF picture. Open it in Photos or Preview, then choose “Save as” or “Export”, in JPEG format. For a scan of several pages, choose “Print”, then save it as a PDF.',
+  },
+};

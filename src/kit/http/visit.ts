@@ -94,6 +94,13 @@ export interface SiteFrame {
   readonly publicPages?: readonly PublicPages[];
   /** Set on a signed-in person's working pages, which are drawn in the shell. */
   readonly menu?: WorkspaceMenu | undefined;
+  /** Set on all the pages of one record, such as a dossier. */
+  readonly record?: {
+    /** Drawn under the heading. */
+    readonly bar: VNode;
+    /** Whether the reader may follow a crumb. */
+    opens(path: string): boolean;
+  };
   /** Set on public English pages: the texts to mark as French. */
   readonly frenchTexts?: readonly FrenchTexts[] | undefined;
   readonly identity: SiteIdentity;

@@ -50,3 +50,6 @@ export const hostSections: Readonly<Partial<Record<SectionName, SectionName>>> =
   ownApplications: 'calls',
   figures: 'annualReports',
 };
+
+/** The entry of `calls` where it also holds the team's own applications. */
+export const callsAndApplications: Said = { fr: 'Appels et candidatures', en: 'Calls and applications' };

@@ -29,8 +29,17 @@ export interface SettingTool extends Link {
   readonly covers?: readonly string[];
 }
 
+/** A page of a record that only the search lists. */
+interface SearchedTool extends Link {
+  readonly kind: 'searched';
+  /** The record's name. */
+  readonly place: Said;
+  /** What people come there for, in both languages. */
+  readonly words: string;
+}
+
 /** Shortcuts and guides are listed on the first page. */
-export type Tool = TabTool | SettingTool | (Link & { readonly kind: 'shortcut' | 'guide' });
+export type Tool = TabTool | SettingTool | SearchedTool | (Link & { readonly kind: 'shortcut' | 'guide' });
 
 export function tab(
   section: SectionName,

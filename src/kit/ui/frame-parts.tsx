@@ -39,7 +39,7 @@ export function ActingAs({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   const { viewer } = visit;
   if (viewer.personId === null) return null;
-  const { acting } = viewer;
+  const acting = viewer.acting ?? visit.person?.mandates.find((one) => one.role === 'territory_writer');
   return (
     <p class="acting-as">
       {w.actingAs} <strong>{viewer.name}</strong>,{' '}

@@ -268,6 +268,7 @@ function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): V
       {(heading || actions) && (
         <PageHead visit={visit} title={title} heading={heading ?? {}} actions={actions ?? []} />
       )}
+      {heading && visit.site.record?.bar}
       {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
       {options.confirmed?.isShown && <Notice kind="success" text={options.confirmed.text} />}
       {notice && <Notice {...notice} />}
@@ -340,7 +341,7 @@ function Breadcrumb({ visit, crumbs, title }: { visit: Visit; crumbs: readonly C
     <nav class="breadcrumb" aria-label={inLang(frameWords, visit.lang).breadcrumb}>
       <ol>
         {crumbs
-          .filter((crumb) => isOffered(visit.site, crumb))
+          .filter((crumb) => isOffered(visit.site, crumb) && (visit.site.record?.opens(crumb.path) ?? true))
           .map((crumb) => (
             <li key={crumb.path}>
               <a href={visit.href(crumb.path)}>{crumb.label}</a>

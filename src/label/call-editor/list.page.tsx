@@ -24,9 +24,9 @@ async function loadStarts({ ctx, viewer, lang }: Visit): Promise<Starts> {
   assertPreparesCalls(viewer);
   return {
     calls: (await listCalls(ctx)).map((one) => ({ value: one.slug, label: one.name[lang] })),
-    templates: (await callTemplates()).map(({ key, file }) => ({
+    templates: (await callTemplates()).map(({ key, label }) => ({
       value: key,
-      label: `${draftCallWords.template[lang]} ${file.name[lang]}`,
+      label: `${draftCallWords.template[lang]} ${label[lang]}`,
     })),
   };
 }

@@ -47,18 +47,37 @@ export async function findEditionDraft(ctx: Pick<Ctx, 'db'>, slug: string): Prom
 const names = ['scored', 'short', 'ecosystems', 'networks', 'governance', 'communities'];
 const folder = new URL('../../../templates/calls/', import.meta.url);
 
+/** The year of the French Tech call that a template follows. */
+const followedCalls: Readonly<Record<string, number>> = {
+  ecosystems: 2014,
+  networks: 2016,
+  governance: 2019,
+  communities: 2023,
+};
+
+function templateLabel({ fr, en }: Said, year: number | undefined): Said {
+  if (year === undefined) return { fr, en };
+  return {
+    fr: `${fr} (d’après l’appel French Tech de ${year})`,
+    en: `${en} (based on the ${year} French Tech call)`,
+  };
+}
+
 interface CallTemplate {
   /** Holds a colon, so it is never the slug of a published call. */
   readonly key: string;
+  readonly label: Said;
   readonly file: JsonObject & { readonly name: Said };
 }
 
 /** The shipped templates: call files without an address, dates or history, whose items cite the new call's own regulation. */
 export function callTemplates(): Promise<CallTemplate[]> {
   return Promise.all(
-    names.map(async (name) => ({
-      key: `template:${name}`,
-      file: JSON.parse(await readFile(new URL(`${name}.json`, folder), 'utf8')) as CallTemplate['file'],
-    })),
+    names.map(async (name) => {
+      const file = JSON.parse(
+        await readFile(new URL(`${name}.json`, folder), 'utf8'),
+      ) as CallTemplate['file'];
+      return { key: `template:${name}`, label: templateLabel(file.name, followedCalls[name]), file };
+    }),
   );
 }

@@ -9,6 +9,8 @@ type Reading = Pick<Ctx, 'db' | 'now'>;
 
 export const isTeamRole = (role: Role): boolean => role === 'territory_lead' || role === 'territory_editor';
 
+export const writesDossier = (role: Role): boolean => isTeamRole(role) || role === 'territory_writer';
+
 /** Everybody who was in the team since the candidature was opened: ending one's mandate does not end the conflict of interest. */
 export async function teamMemberIds(ctx: Reading, candidatureId: string): Promise<string[]> {
   const row = await ctx.db
@@ -18,7 +20,7 @@ export async function teamMemberIds(ctx: Reading, candidatureId: string): Promis
     .where('id', '=', candidatureId)
     .executeTakeFirstOrThrow();
   const held = await teamBetween(ctx, row.organisation_id, civilDay(row.added_at), civilDay(ctx.now()));
-  return held.filter((one) => isTeamRole(one.role)).map((one) => one.personId);
+  return held.filter((one) => writesDossier(one.role)).map((one) => one.personId);
 }
 
 export interface TeamCandidature {

@@ -4,7 +4,6 @@ import { isOffered } from '#kit/context/areas.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
 import type { Candidature } from './queries.ts';
@@ -30,29 +29,6 @@ export function publicCrumbs(lang: Lang, slug: string, title: Said): Crumb[] {
   ];
 }
 
-const places = [
-  ['dossier', 'tasks'],
-  ['dossier/pieces', 'pieces'],
-  ['dossier/lettres', 'letters'],
-  ['dossier/engagements', 'commitments'],
-  ['dossier/verification', 'check'],
-  ['depot', 'file'],
-  ['decision', 'decision'],
-  ['fil', 'thread'],
-  ['dossier/echanges', 'exchanges'],
-  ['dossier/gouvernance', 'governance'],
-  ['dossier/equipe', 'team'],
-  ['dossier/recusations', 'challenge'],
-] as const;
-
-/** The tabs of a team's file, the same on each of its pages. */
-export function dossierTabs(lang: Lang, slug: string): Tab[] {
-  return places.map(([place, word]) => ({
-    path: `/candidatures/${slug}/${place}`,
-    label: dossierNavWords[word][lang],
-  }));
-}
-
 export const externalCallsPath = '/candidatures/externes';
 
 export const importPath = '/candidatures/import';
@@ -71,39 +47,18 @@ export function ImportLink({ visit, call }: { readonly visit: Visit; readonly ca
   );
 }
 
-const externalPlaces = [
-  ['dossier', 'tasks'],
-  ['dossier/pieces', 'pieces'],
-  ['dossier/lettres', 'letters'],
-  ['dossier/engagements', 'commitments'],
-  ['dossier/gouvernance', 'governance'],
-  ['dossier/equipe', 'team'],
-  ['dossier/verification', 'check'],
-  ['externe', 'outcome'],
-  ['suivi', 'progress'],
-] as const;
-
-/** The crumbs and tabs of a page of the editor, whoever runs the call. */
+/** The crumbs of a page of the editor, whoever runs the call. */
 export function dossierFrame(
   lang: Lang,
   { slug, title, isExternal }: Candidature,
-): { readonly crumbs: Crumb[]; readonly tabs: Tab[] } {
-  if (!isExternal) return { crumbs: fileCrumbs(lang, slug, title), tabs: dossierTabs(lang, slug) };
+): { readonly crumbs: Crumb[] } {
+  if (!isExternal) return { crumbs: fileCrumbs(lang, slug, title) };
   return {
     crumbs: [
       { path: externalCallsPath, label: dossierNavWords.externalCalls[lang] },
       { path: `/candidatures/${slug}/dossier`, label: title[lang] },
     ],
-    tabs: externalPlaces.map(([place, word]) => ({
-      path: `/candidatures/${slug}/${place}`,
-      label: dossierNavWords[word][lang],
-    })),
   };
-}
-
-/** The same tabs, for a page that draws its own heading. */
-export function DossierNav({ visit, slug }: { visit: Visit; slug: string }) {
-  return <Tabs visit={visit} tabs={dossierTabs(visit.lang, slug)} />;
 }
 
 interface Props {

@@ -12,7 +12,9 @@ import {
   isTeamRole,
   sessionConflicts,
   teamCandidatures,
+  writesDossier,
 } from './membership.queries.ts';
+import { isWriterPage } from './writer-pages.rules.ts';
 
 const programmeRoles: readonly Role[] = ['programme_office', 'deciding_authority', 'expert'];
 
@@ -37,7 +39,8 @@ const externalPages =
   /^\/candidatures\/:slug($|\/(externe|suivi)\b|(\/depots\/:number)?(\/dossier(\.\w+)?|\/images\/:image)?$|\/dossier\/(questions|images|blocs|couverture|questionnaire|chiffres|pieces|lettres|engagements|gouvernance|equipe|assemblee|deliberations|verification)\b)/;
 
 function programmeOnly(route: Route): Route {
-  if (externalPages.test(route.path) || !route.path.startsWith('/candidatures/')) return route;
+  if (externalPages.test(route.path) || isWriterPage(route.path) || !route.path.startsWith('/candidatures/'))
+    return route;
   const screen: Screen = async (visit) => {
     if (await isExternalSlug(visit.ctx, visit.params['slug'] ?? '')) throw new Stop('NOT_FOUND');
     return route.screen(visit);
@@ -70,11 +73,15 @@ function sharedScreen(route: Route): Screen {
     const own = (await teamCandidatures(ctx, viewer)).find((one) => one.slug === params['slug']);
     if (!own) return route.screen(withRole(visit, route, ['programme_office', 'deciding_authority']));
     const mandates = viewer.mandates.filter(
-      (one) => one.organisationId === own.organisationId && isTeamRole(one.role),
+      (one) => one.organisationId === own.organisationId && writesDossier(one.role),
     );
     if (isOfProgramme && mandates.length === 0 && route.gate.kind !== 'public')
       throw new Stop('FORBIDDEN', conflictOfInterest(own.organisationName));
-    const acting = mandates.find((one) => one.role === 'territory_lead') ?? mandates[0] ?? null;
+    const acting =
+      mandates.find((one) => one.role === 'territory_lead') ??
+      mandates.find((one) => isTeamRole(one.role)) ??
+      mandates[0] ??
+      null;
     return route.screen(withViewer(visit, { ...viewer, acting }));
   };
 }

@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { Declarations } from './declarations.page.tsx';
@@ -22,7 +22,7 @@ export async function showChallenges(visit: Visit): Promise<Response> {
     heading: { kicker: candidature.title[visit.lang], lead: w.challengeLead },
     body: (
       <>
-        <DossierNav visit={visit} slug={candidature.slug} />
+        {visit.site.record?.bar}
         <Declarations
           visit={visit}
           under="h2"

@@ -138,10 +138,6 @@ export const dossierWords = {
     fr: 'Choisir parmi les autres chiffres du territoire',
     en: 'Choose from the territory’s other figures',
   },
-  figureNoEvidence: {
-    fr: 'Aucun chiffre n’a encore été recueilli pour cet indicateur. Vous pouvez le laisser vide en indiquant pourquoi.',
-    en: 'There is no figure for this indicator yet. You can leave it blank and explain why.',
-  },
   figureReplaced: {
     fr: 'Le chiffre choisi a été corrigé depuis : choisissez à nouveau.',
     en: 'The figure you chose has been corrected. Choose again.',
@@ -205,6 +201,15 @@ export const dossierWords = {
 
 /** The rooms of the file. */
 export const dossierNavWords = {
+  writing: { fr: 'Rédaction', en: 'Writing' },
+  people: { fr: 'Contributeurs', en: 'Contributors' },
+  support: { fr: 'Soutiens', en: 'Support' },
+  sending: { fr: 'Vérifier et déposer', en: 'Check and submit' },
+  afterwards: { fr: 'Après le dépôt', en: 'After submission' },
+  cover: { fr: 'Couverture', en: 'Cover' },
+  wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
+  owners: { fr: 'Répartir les questions', en: 'Assign questions' },
+  vote: { fr: 'Délibération', en: 'Council resolution' },
   tasks: { fr: 'Liste des tâches', en: 'Task list' },
   pieces: { fr: 'Pièces', en: 'Documents' },
   letters: { fr: 'Lettres de soutien', en: 'Letters of support' },

@@ -6,7 +6,8 @@ import { dossierWords } from './dossier.messages.ts';
 /** The three files of an application, which are served below `folder`. */
 export function DownloadLinks({ visit, folder }: { readonly visit: Visit; readonly folder: string }): VNode {
   const w = inLang(dossierWords, visit.lang);
-  const formats = { pdf: 'PDF', docx: 'DOCX', zip: w.withAttachments };
+  const isWriter = visit.viewer.acting?.role === 'territory_writer';
+  const formats = { pdf: 'PDF', docx: 'DOCX', ...(!isWriter && { zip: w.withAttachments }) };
   return (
     <p class="row no-print">
       <strong>{w.download}</strong>

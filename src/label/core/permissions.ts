@@ -8,7 +8,9 @@ import { Stop } from '#kit/http/stop.ts';
  * and commitments are in `supportPermissions`.
  */
 export const labelPermissions = {
-  'candidature.edit': ['territory_lead', 'territory_editor'],
+  /** A writer has it only on the pages of `isWriterPage`. */
+  'candidature.edit': ['territory_lead', 'territory_editor', 'territory_writer'],
+  'candidature.manage': ['territory_lead', 'territory_editor'],
   'candidature.file': ['territory_lead'],
   'candidature.open': ['territory_lead'],
   /** Lends the draft to somebody who only reads it. */
@@ -69,7 +71,7 @@ export function assertPreparesCalls(viewer: Viewer): void {
 
 /** Who may do what to the pieces, letters and commitments of a candidature, under a mandate on the one that carries it. */
 export const supportPermissions = {
-  'piece.manage': ['territory_lead', 'territory_editor'],
+  'piece.manage': ['territory_lead', 'territory_editor', 'territory_writer'],
   'letter.manage': ['territory_lead', 'territory_editor'],
   'commitment.manage': ['territory_lead', 'territory_editor'],
 } as const satisfies PermissionTable;

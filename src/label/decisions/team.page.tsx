@@ -12,7 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { toAuthority } from '../candidatures/mailed.component.ts';
-import { DossierNav, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
@@ -235,7 +235,7 @@ async function draw(visit: Visit, status: number): Promise<Response> {
     heading: {},
     body: (
       <>
-        <DossierNav visit={visit} slug={slug} />
+        {visit.site.record?.bar}
         {renewal}
         {taken.length === 0 && !intended && !renewal && <EmptyState title={w.none} text={w.noneHint} />}
         {intended && <TeamIntention visit={visit} candidature={candidature} decision={intended} />}

@@ -2,10 +2,14 @@ import assert from 'node:assert/strict';
 import { findCommitment, listSources } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
+import { conversionWords } from '#kit/forms/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { addLabelled, addPromise } from '../../../test/harness/life-steps.ts';
 import { openDraft, territoryLead } from '../../../test/harness/territories.ts';
+import { SeenPage } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
+import { dossierWords } from '../core/dossier.messages.ts';
+import { registerCountWords } from './figures/messages.ts';
 
 story('an event on a commitment cites a source of its own territory', async (world) => {
   const source = present((await listSources(world.ctx))[0], 'the example has sources');
@@ -40,9 +44,36 @@ story('a register count states the perimeter that was counted', async (world) =>
   for (const name of ['Kerlann', 'Sonar', 'Goémon']) await add(name);
   const page = await lead.get(path);
   assert.match(page.text, /annuaire 4 entreprises.*Périmètre : Brest/);
-  const taken = await lead.submit(page, 'Ajouter aux chiffres disponibles');
+  const taken = await lead.submit(page, 'Utiliser ce chiffre');
   const figure =
     taken.root.querySelectorAll('.choice').find((one) => one.text.includes('Annuaire'))?.text ?? '';
   assert.match(figure, /4\sentreprises.*Brest/s);
   assert.doesNotMatch(figure, /tout l’annuaire/);
+});
+
+story('a figure’s page ticks no blank, and takes a typed number in one step', async (world) => {
+  const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
+  const page = await lead.get(`${await openDraft(lead, 'Iroise', '29019')}/dossier/chiffres/entreprises`);
+  assert.equal(page.root.querySelector('[name=figure][checked]'), null);
+  const form = page.form(registerCountWords.useTyped);
+  const refused = await lead.send(form, { value: '412' });
+  assert.equal(refused.status, 422);
+  assert.equal(refused.root.querySelector('[name=value]')?.getAttribute('value'), '412');
+  const saved = await lead.send(form, { value: '412', asOf: '2025', sourceTitleFr: 'Enquête' });
+  saved.shows((lang) => `${dossierWords.figureInDossier[lang]} 412`);
+});
+
+story('a HEIC photograph or a TIFF scan is refused with the way to convert it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const path = '/candidatures/digital-grenoble-repetition/dossier/pieces';
+  const field = (await lead.get(path)).root.querySelector('[type=file]')?.getAttribute('name') ?? '';
+  for (const name of ['IMG_1.HEIC', 'scan.tif']) {
+    const body = new FormData();
+    body.set('slot', 'budget');
+    body.set(field, new File(['picture'], name));
+    const answer = await lead.raw(path, { method: 'POST', body });
+    new SeenPage(answer.status, path, await answer.text(), answer.headers).shows(
+      present(conversionWords['jpegOrPdf'], 'it is worded'),
+    );
+  }
 });

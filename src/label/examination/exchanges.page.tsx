@@ -15,7 +15,7 @@ import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { type DepositStub, listDeposits } from '../candidatures/deposits.queries.ts';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -122,7 +122,6 @@ export async function showExchanges(visit: Visit): Promise<Response> {
   const shown = { visit, candidature, deposits, answers: answers ? 'possible' : 'closed' } as const;
   return page(visit, {
     title: w.exchanges,
-    tabs: dossierTabs(lang, slug),
     heading: { lead: w.exchangesLead },
     crumbs: fileCrumbs(lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },

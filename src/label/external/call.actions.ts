@@ -27,6 +27,8 @@ export interface CallDetails {
   readonly callName: string | Said;
   readonly organiser: string;
   readonly closes: string | null;
+  /** Null removes the call's hour. Left out, it stays. */
+  readonly closesAt?: string | null | undefined;
 }
 
 interface Edition {
@@ -126,7 +128,7 @@ export function editExternalCall(
 ): Promise<Result<null, EditRefusal | Repeated>> {
   const { details, lang } = edit;
   return runAction<null, EditRefusal>(ctx, {
-    allowed: hidden(labelPermissions, 'candidature.edit'),
+    allowed: hidden(labelPermissions, 'candidature.manage'),
     once: keyWithContent(edit.sent),
     events: { event: 'external_call.edited', subject: `label/draft/${id}` },
     work: async (tx) => {
@@ -183,7 +185,11 @@ export async function addPrivateEdition(
   tx: Tx,
   at: Date,
   edition: Edition,
-  { callName, closes }: Pick<CallDetails, 'callName' | 'closes'>,
+  {
+    callName,
+    closes,
+    closesAt = edition.content.closesAt,
+  }: Pick<CallDetails, 'callName' | 'closes' | 'closesAt'>,
 ): Promise<string> {
   const name = typeof callName === 'string' ? { fr: callName, en: callName } : callName;
   const id = newId(at);
@@ -199,7 +205,7 @@ export async function addPrivateEdition(
       name_en: name.en,
       kind: closes === null ? 'permanent' : 'dated',
       closes,
-      content: JSON.stringify(edition.content),
+      content: JSON.stringify({ ...edition.content, closesAt: closesAt ?? undefined }),
       added_at: at,
     })
     .execute();

@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
+import { closingHourFault } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { parseHour } from '#kit/dates/parse-hour.ts';
 import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
@@ -28,6 +30,7 @@ function detailQuestions(lang: Lang): Question[] {
     { kind: 'text', name: 'callName', label: w.callName, maxlength: 200 },
     { kind: 'text', name: 'organiser', label: w.organiser, maxlength: 200, optional: true },
     { kind: 'day', name: 'closes', label: w.closes, optional: true },
+    { kind: 'hour', name: 'closesAt', label: w.closesAt, hint: w.closesAtHint, optional: true },
   ];
 }
 
@@ -38,13 +41,18 @@ function outlineQuestion(lang: Lang, lines: number): Question {
 
 function readDetails({ form }: Sent): Result<CallDetails, Refusal> {
   const read = new FormReader(form);
-  return read.result({
+  const closesAt = parseHour(form.text('closesAt'));
+  if (read.has('closesAt') && closesAt === null) read.object('closesAt', 'HOUR_INVALID');
+  const details = read.result({
     title: read.text('title', 200),
     carrier: read.text('carrier', 200),
     callName: read.text('callName', 200),
     organiser: read.has('organiser') ? read.text('organiser', 200) : '',
     closes: read.optional('day', 'closes'),
+    ...('closesAt' in form.values && { closesAt }),
   });
+  const code = details.ok && closingHourFault({ ...details.value, closesOn: details.value.closes });
+  return code ? refuse({ field: 'closesAt', code }) : details;
 }
 
 async function readContent(
@@ -83,7 +91,7 @@ export const newExternalForm: ActScreens = actScreens({
     const w = inLang(externalWords, lang);
     const when = (source: string): NonNullable<Question['when']> => ({ name: 'source', is: [source] });
     const sources = choicesOf({ typed: w.typed, template: w.template, file: w.file });
-    const choices = templates.map(({ key, file }) => ({ value: key, label: file.name[lang] }));
+    const choices = templates.map(({ key, label }) => ({ value: key, label: label[lang] }));
     return {
       title: w.start,
       lead: w.private,
@@ -116,7 +124,11 @@ export const newExternalForm: ActScreens = actScreens({
       return refuse(...(details.ok ? [] : details.refusals), ...(content.ok ? [] : content.refusals));
     const { slug = null, version = null, closes = null } = content.value;
     return startExternal(ctx, viewer, {
-      details: { ...details.value, closes: details.value.closes ?? closes },
+      details: {
+        ...details.value,
+        closes: details.value.closes ?? closes,
+        closesAt: details.value.closesAt ?? undefined,
+      },
       content: content.value.content,
       origin: { call_slug: slug, call_version: version },
       once: keyWithContent(sent),
@@ -142,6 +154,7 @@ export const editCallForm: ActScreens = actScreens({
         callName: call.name[lang],
         organiser: record.organiser,
         closes: call.closes,
+        closesAt: call.content.closesAt,
         questions: outlineOf(call.content, lang),
       },
       questions: [

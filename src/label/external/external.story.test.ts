@@ -63,11 +63,13 @@ onEmpty(
     for (const tab of [
       'tasks',
       'pieces',
-      'letters',
-      'commitments',
       'governance',
-      'team',
-      'check',
+      'wholeDraft',
+      'support',
+      'commitments',
+      'people',
+      'owners',
+      'sending',
       'outcome',
       'progress',
     ] as const) {

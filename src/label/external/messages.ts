@@ -1,3 +1,4 @@
+import { closingRefusals } from '#intake/public.ts';
 import { pieceRefusals } from '../dossier/pieces/messages.ts';
 
 export const externalWords = {
@@ -13,7 +14,10 @@ export const externalWords = {
   },
   startFirst: { fr: 'Préparer une candidature', en: 'Prepare an application' },
   start: { fr: 'Nouveau dossier', en: 'New application' },
-  shortcut: { fr: 'Répondre à un appel externe', en: 'Apply to an external call' },
+  shortcut: {
+    fr: 'Préparer une candidature à un label (appel externe)',
+    en: 'Prepare a label application (external call)',
+  },
   create: { fr: 'Créer le dossier', en: 'Create the application' },
   application: { fr: 'Dossier', en: 'Application' },
   status: { fr: 'État', en: 'Status' },
@@ -58,7 +62,15 @@ export const externalWords = {
   awarded: { fr: 'Retenu', en: 'Successful' },
   refused: { fr: 'Non retenu', en: 'Unsuccessful' },
   withdrawn: { fr: 'Candidature retirée', en: 'Withdrawn' },
-  dueBy: { fr: (day: string) => `Date limite : ${day}.`, en: (day: string) => `Deadline: ${day}.` },
+  closesAt: { fr: 'Heure limite', en: 'Closing time' },
+  closesAtHint: {
+    fr: 'Par exemple 12:00, dans le fuseau horaire du site.',
+    en: 'For example 12:00, in this site’s time zone.',
+  },
+  filedWithout: {
+    fr: 'Vous pouvez quand même enregistrer le dépôt : la version conservée ici restera incomplète.',
+    en: 'You can still record the submission: the version kept here will stay incomplete.',
+  },
   outcomeLead: {
     fr: 'Totem n’envoie rien à l’organisateur. Enregistrez le dépôt pour obtenir la version à envoyer, sans la mention « Brouillon ».',
     en: 'Totem does not send anything to the organiser. Record the submission to get a version you can send that is not marked “Draft”.',
@@ -120,6 +132,7 @@ export const externalWords = {
 } as const;
 
 export const externalRefusals = {
+  ...closingRefusals,
   ...pieceRefusals,
   NO_QUESTION: { fr: 'Saisissez au moins une question.', en: 'Enter at least one question.' },
   TOO_MANY_LINES: { fr: 'Saisissez {text} lignes au plus.', en: 'Enter no more than {text} lines.' },

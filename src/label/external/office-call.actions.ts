@@ -18,7 +18,7 @@ export function followNewerCall(
   newer: OfficeCall,
 ): Promise<Result<null, Repeated>> {
   return runAction<null, Repeated>(ctx, {
-    allowed: hidden(labelPermissions, 'candidature.edit'),
+    allowed: hidden(labelPermissions, 'candidature.manage'),
     once: null,
     events: { event: 'external_call.edited', subject: `label/draft/${id}` },
     work: async (tx) => {

@@ -12,6 +12,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
@@ -19,12 +20,15 @@ import { listDeposits } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
-import { dossierNavWords } from '../core/dossier.messages.ts';
+import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
+import { readDraft } from '../dossier/draft.queries.ts';
 import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
+import { missingFrom } from '../dossier/tasks.rules.ts';
 import { filingWords } from '../filing/messages.ts';
+import { MissingList } from '../filing/missing-items.component.tsx';
 import { showFollowUp } from '../follow-up/list.page.tsx';
 import { sharingForm } from '../follow-up/sharing.page.tsx';
 import { pieceLimits } from '../model/completeness.rules.ts';
@@ -66,8 +70,13 @@ function crumbsOf(lang: Lang, { candidature, path }: External): Crumb[] {
 
 /** /candidatures/:slug/externe/depot */
 export const filingForm: ActScreens = actScreens({
-  load: loadExternal,
-  page: ({ lang, ctx }, external) => {
+  load: async (visit) => {
+    const external = await loadExternal(visit);
+    const { id, call } = external.candidature;
+    return { ...external, missing: missingFrom(call.content, await readDraft(visit.ctx, id)) };
+  },
+  page: (visit, { missing, ...external }) => {
+    const { lang, ctx } = visit;
     const w = inLang(externalWords, lang);
     const { filed_on: filedOn, reference } = external.record;
     const freeze: Question = { kind: 'tick', name: 'freeze', label: w.freezeAgain, optional: true };
@@ -77,6 +86,16 @@ export const filingForm: ActScreens = actScreens({
         ? { saved: { filedOn, reference } }
         : { lead: w.filingLead, values: { filedOn: civilDay(ctx.now()) } }),
       crumbs: crumbsOf(lang, external),
+      before: missing.length > 0 && (
+        <>
+          <Notice
+            kind="warning"
+            title={dossierWords.missingCount[lang](missing.length)}
+            text={w.filedWithout}
+          />
+          <MissingList visit={visit} slug={external.candidature.slug} missing={missing} />
+        </>
+      ),
       questions: [
         { kind: 'day', name: 'filedOn', label: w.filedOn },
         { kind: 'text', name: 'reference', label: w.reference, optional: true, maxlength: 256 },
@@ -217,7 +236,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
     heading: {
       kicker: candidature.title[lang],
       ...(!isAtOffice && { lead: w.outcomeLead }),
-      details: <ExternalStatus visit={visit} record={record} closes={candidature.call.closes} />,
+      details: <ExternalStatus visit={visit} record={record} />,
     },
     actions: [
       isLead &&

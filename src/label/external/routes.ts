@@ -5,12 +5,12 @@ import { editCallForm, newExternalForm } from './call.page.ts';
 import { postExternalCalls, restoration, showExternalCalls } from './list.page.tsx';
 import { decisionForm, downloadDecision, filingForm, postOutcome, showOutcome } from './outcome.page.tsx';
 
-const team = hidden(labelPermissions, 'candidature.edit');
+const team = hidden(labelPermissions, 'candidature.manage');
 const lead = hidden(labelPermissions, 'candidature.file');
 
 export const externalRoutes: readonly Route[] = [
-  at('GET', '/candidatures/externes', those(labelPermissions, 'candidature.edit'), showExternalCalls),
-  at('POST', '/candidatures/externes', those(labelPermissions, 'candidature.edit'), postExternalCalls),
+  at('GET', '/candidatures/externes', those(labelPermissions, 'candidature.manage'), showExternalCalls),
+  at('POST', '/candidatures/externes', those(labelPermissions, 'candidature.manage'), postExternalCalls),
   ...form('/candidatures/externes/nouveau', those(labelPermissions, 'candidature.open'), newExternalForm),
   at('GET', '/candidatures/:slug/externe', team, showOutcome),
   at('POST', '/candidatures/:slug/externe', lead, postOutcome),

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ExternalRecord } from '../candidatures/external.queries.ts';
 import { stateNames } from '../core/messages.ts';
@@ -39,15 +38,12 @@ export function ExternalBadge({ visit, record }: Props): VNode {
   );
 }
 
-/** The status, the deadline while it matters, and who sees the application. */
-export function ExternalStatus({ visit, record, closes }: Props & { readonly closes: string | null }): VNode {
+/** The status, and who sees the application. */
+export function ExternalStatus({ visit, record }: Props): VNode {
   const w = inLang(externalWords, visit.lang);
-  const isDue =
-    closes !== null && record.filed_on === null && record.decision === null && !isFiledAtOffice(record);
   return (
     <p>
-      <ExternalBadge visit={visit} record={record} />{' '}
-      {isDue && w.dueBy(formatPartialDate(closes, visit.lang))} {w.private}
+      <ExternalBadge visit={visit} record={record} /> {w.private}
     </p>
   );
 }

@@ -65,16 +65,19 @@ story('what the register counts becomes a figure with its source once the team t
     [];
   assert.ok(Number(count) > 0, page.text);
   assert.match(page.text, /Périmètre : Grenoble-Alpes-Métropole \(200040715\)/);
-  const { fields, action } = page.form('Ajouter aux chiffres disponibles');
+  const { fields, action } = page.form('Utiliser ce chiffre');
   const stale = await lead.post(action, { ...fields, seen: '1' });
   assert.equal(stale.status, 422);
   assert.match(stale.text, /L’annuaire a changé entre-temps/);
-  const taken = await lead.post(action, fields);
-  await lead.post(action, fields);
+  const { present, ...released } = fields;
+  const taken = await lead.post(action, released);
+  await lead.post(action, released);
   const offered = taken.root.querySelectorAll('.choice').filter((one) => one.text.includes('Annuaire'));
   assert.equal(offered.length, 1, 'sent twice, added once');
   assert.match(offered[0]?.text ?? '', new RegExp(`${count}\\sentreprises`));
   assert.equal(offered[0]?.querySelector('input')?.hasAttribute('checked'), false, 'known, not chosen');
+  const used = await lead.submit(taken, 'Utiliser ce chiffre');
+  assert.match(used.root.querySelector('.choice:has([checked])')?.text ?? '', /Annuaire/);
   const listed =
     page.root.querySelector('#counted')?.parentNode?.querySelector('a')?.getAttribute('href') ?? '';
   assert.match((await world.visitor().get(listed)).text, new RegExp(`${count} `), 'the list shows as many');
@@ -84,7 +87,7 @@ story('a count tells nobody else where a file is prepared, and is filed like any
   const lead = await world.enter('mandate/territory-lead');
   const secret = await openDraft(lead, 'Secret', '38185');
   const room = '/dossier/chiffres/entreprises';
-  const taken = await lead.submit(await lead.get(secret + room), 'Ajouter aux chiffres disponibles');
+  const taken = await lead.submit(await lead.get(secret + room), 'Utiliser ce chiffre');
   assert.match(taken.text, /Grenoble \(38185\)/);
   for (const path of ['/', '/chiffres/entreprises-numeriques', '/sources'])
     assert.doesNotMatch((await world.visitor().get(path)).text, /38185|Compté dans l’annuaire/, path);

@@ -14,7 +14,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
-import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { embedWords } from '../dossier/embeds/messages.ts';
@@ -308,7 +308,6 @@ export const showComparison: Screen = async (visit) => {
       kicker: title[lang],
       lead: from !== undefined && to !== undefined && w.fromTo(nameOf(from), nameOf(to)),
     },
-    tabs: ours ? dossierTabs(lang, slug) : [],
     body: (
       <>
         {versions.length > 1 && (

@@ -45,7 +45,7 @@ export const showCompleteness: Screen = async (visit) => {
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
         <Notice kind={missing.length + old.length === 0 && !warnings ? 'success' : 'warning'} text={status}>
-          {missing.length === 0 && (
+          {missing.length === 0 && visit.viewer.acting?.role !== 'territory_writer' && (
             <p>
               <a
                 class="button"

@@ -30,6 +30,8 @@ type FrozenAnswersProps = {
   readonly reader?: 'guest';
   /** Where its reader finds a file of it, when that is not where the team does. */
   readonly pieceAt?: (id: string) => string;
+  /** Drawn under a question's title, for those who write the draft. */
+  readonly underQuestion?: (question: CallCriterion['questions'][number]) => VNode;
 };
 
 /** What filing freezes, or froze: every answer, figure and piece in the order of the call, blanks with their reason. */
@@ -76,6 +78,7 @@ export function FrozenCriterion({
         return (
           <article key={question.key}>
             <h3>{question.ask[visit.lang]}</h3>
+            {props.underQuestion?.(question)}
             {answer && 'given' in answer && (
               <AnswerText
                 visit={visit}

@@ -9,7 +9,7 @@ import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { toTeamAndOffice } from '../candidatures/mailed.component.ts';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
@@ -86,7 +86,6 @@ export const showFiling: Screen = async (visit) => {
     title: last ? w.again : w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
     heading: { lead: w.lead },
-    tabs: dossierTabs(lang, slug),
     notice: last && same && { kind: 'info', text: w.unchanged(last.number) },
     body: (
       <>

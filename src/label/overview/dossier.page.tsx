@@ -12,7 +12,7 @@ import { callWords } from '../calls/messages.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
-import { dossierFrame, dossierTabs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
@@ -26,6 +26,9 @@ import { labelPermissions } from '../core/permissions.ts';
 import { questionnaireWords } from '../core/questionnaire.messages.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
+import { visibleTeamwork } from '../dossier/writing/access.page.ts';
+import type { Teamwork } from '../dossier/writing/rules.ts';
+import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
 import { requestWords } from '../examination/messages.ts';
 import { externalWords } from '../external/messages.ts';
 import { noLongerAsked, officeSteps } from '../external/office-steps.page.tsx';
@@ -47,10 +50,11 @@ type Props = {
   readonly slug: string;
   readonly groups: readonly TaskGroup[];
   readonly waivers: readonly Waiver[];
+  readonly work: Teamwork;
 };
 
 /** Everything to fill in, criterion by criterion, each with where it stands. */
-export function TaskList({ visit, slug, groups, waivers }: Props) {
+export function TaskList({ visit, slug, groups, waivers, work }: Props) {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   return (
@@ -77,7 +81,14 @@ export function TaskList({ visit, slug, groups, waivers }: Props) {
             </div>
             <ol class="tasks">
               {group.tasks.map((task) => (
-                <TaskLine key={task.key} visit={visit} slug={slug} task={task} waivers={waivers} />
+                <TaskLine
+                  key={task.key}
+                  visit={visit}
+                  slug={slug}
+                  task={task}
+                  waivers={waivers}
+                  work={work}
+                />
               ))}
             </ol>
           </section>
@@ -87,9 +98,9 @@ export function TaskList({ visit, slug, groups, waivers }: Props) {
   );
 }
 
-type LineProps = Pick<Props, 'visit' | 'slug' | 'waivers'> & { readonly task: Task };
+type LineProps = Pick<Props, 'visit' | 'slug' | 'waivers' | 'work'> & { readonly task: Task };
 
-function TaskLine({ visit, slug, task, waivers }: LineProps) {
+function TaskLine({ visit, slug, task, waivers, work }: LineProps) {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const waiver = waivers.find((one) => one.item === task.key);
@@ -103,6 +114,9 @@ function TaskLine({ visit, slug, task, waivers }: LineProps) {
         {idle ? w.waivedTask : taskNames[task.state][lang]}
       </span>
       {task.reason !== null && task.state === 'blank' && <p class="task-reason">{w.reason(task.reason)}</p>}
+      {task.kind === 'question' && (
+        <TeamworkSummary visit={visit} slug={slug} question={task.key} work={work} />
+      )}
       {waiver && <WaiverNote visit={visit} waiver={waiver} />}
     </li>
   );
@@ -114,10 +128,12 @@ export const showDossier: Screen = async (visit) => {
   const w = inLang(dossierWords, lang);
   const candidature = await ownDossier(visit);
   const { slug, call } = candidature;
+  const isWriter = visit.viewer.acting?.role === 'territory_writer';
   // There is no draft yet: what there is to read and to do is on the page of the summary.
-  if (candidature.state === 'summary_received' || candidature.state === 'invited')
+  if (!isWriter && (candidature.state === 'summary_received' || candidature.state === 'invited'))
     return redirect(visit, `/candidatures/${slug}/synthese`);
   const draft = await readDraft(ctx, candidature.id);
+  if (isWriter) return showToWriter(visit, candidature, draft);
   if (candidature.isExternal) return showExternalDossier(visit, candidature, draft);
   const hiddenIds = await hiddenFromDemo(visit);
   const team = (await teamOf(ctx, candidature.organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
@@ -137,7 +153,6 @@ export const showDossier: Screen = async (visit) => {
         </p>
       ),
     },
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         <StandingNotice visit={visit} candidature={candidature} />
@@ -148,14 +163,7 @@ export const showDossier: Screen = async (visit) => {
         <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, candidature.id)} />
         {open ? (
           <div class="with-aside">
-            <div class="stack">
-              <TaskList
-                visit={visit}
-                slug={slug}
-                groups={tasksOf(call.content, draft)}
-                waivers={draft.waivers}
-              />
-            </div>
+            <div class="stack">{await taskList(visit, candidature, draft)}</div>
             <aside class="aside">
               {await whatIsMissing(visit, candidature, missing.length)}
               {await councilLinks(visit, candidature)}
@@ -180,6 +188,36 @@ export const showDossier: Screen = async (visit) => {
   });
 };
 
+async function taskList(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<VNode> {
+  const groups = tasksOf(candidature.call.content, draft).filter((group) => group.tasks.length > 0);
+  const work = await visibleTeamwork(visit, candidature);
+  return (
+    <TaskList visit={visit} slug={candidature.slug} groups={groups} waivers={draft.waivers} work={work} />
+  );
+}
+
+/** The tasks alone: an outside writer sees nothing of the examination. */
+async function showToWriter(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<Response> {
+  const { lang } = visit;
+  const w = inLang(dossierWords, lang);
+  const { slug, call, title, state } = candidature;
+  return page(visit, {
+    title: w.dossierOf(title[lang]),
+    heading: { kicker: call.name[lang] },
+    body: mayStillChange(state) ? (
+      <div class="with-aside">
+        <div class="stack">{await taskList(visit, candidature, draft)}</div>
+        <aside class="aside">
+          {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
+          <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
+        </aside>
+      </div>
+    ) : (
+      <Notice kind="info" text={w.closed} />
+    ),
+  });
+}
+
 async function showExternalDossier(
   visit: Visit,
   candidature: Candidature,
@@ -188,26 +226,22 @@ async function showExternalDossier(
   const { ctx, lang } = visit;
   const w = inLang(externalWords, lang);
   const { slug, call } = candidature;
-  const { crumbs, tabs } = dossierFrame(lang, candidature);
-  const groups = tasksOf(call.content, draft).filter((group) => group.tasks.length > 0);
+  const { crumbs } = dossierFrame(lang, candidature);
   const deliberations = await citedDeliberations(ctx, `label/candidature/${candidature.id}`);
   return page(visit, {
     title: candidature.title[lang],
     crumbs: crumbs.slice(0, -1),
-    tabs,
     heading: {
       kicker: call.name[lang],
       lead: dossierWords.lead[lang],
-      details: (
-        <ExternalStatus visit={visit} closes={call.closes} record={await externalCall(ctx, candidature.id)} />
-      ),
+      details: <ExternalStatus visit={visit} record={await externalCall(ctx, candidature.id)} />,
     },
     actions: [{ path: `/candidatures/${slug}/externe/appel`, label: w.editCall }],
     notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: w.saved },
     body: (
       <div class="with-aside">
         <div class="stack">
-          <TaskList visit={visit} slug={slug} groups={groups} waivers={[]} />
+          {await taskList(visit, candidature, draft)}
           {await noLongerAsked(visit, candidature)}
           {deliberations.length > 0 && <CouncilSupport visit={visit} deliberations={deliberations} />}
         </div>

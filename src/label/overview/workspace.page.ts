@@ -22,13 +22,12 @@ import { draftName } from '../call-editor/draft.component.tsx';
 import { listEditionDrafts } from '../call-editor/queries.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
-import { lastEdition, listCalls } from '../calls/queries.ts';
+import { listCalls } from '../calls/queries.ts';
 import type { ExpectedAct } from '../candidatures/expected-now.rules.ts';
 import { candidatureConflicts, isTeamRole } from '../candidatures/membership.queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { type FileNow, fileNow, filesInProgress, pastFiles } from '../candidatures/progress.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { silenceDay } from '../decisions/appeal-clock.rules.ts';
@@ -36,6 +35,7 @@ import { chainWords } from '../decisions/messages.ts';
 import { signaturesBy } from '../decisions/queries.ts';
 import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
 import { outcomeNames } from '../decisions/team.messages.ts';
+import { draftDeadline } from '../drafting/deadline.queries.ts';
 import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
 import { sessionOfCandidature } from '../jury/sessions.queries.ts';
@@ -331,14 +331,9 @@ async function recordPath(ctx: Ctx, act: ExpectedAct, { id }: FileNow): Promise<
   return session ? `/jury/${session.slug}/avis/:slug` : undefined;
 }
 
-/** The last day to file a draft: an erratum may give more time, never less. */
 async function filingDay(ctx: Ctx, { slug }: FileNow): Promise<string | null> {
-  const { call, renews } = present(await findCandidature(ctx, slug), 'a listed file exists');
-  const renewalEnd = renews === null ? null : await renewalDeadline(ctx, renews);
-  if (renewalEnd !== null) return renewalEnd;
-  const last = (await lastEdition(ctx, call.slug)) ?? call;
-  if (call.closes === null || last.closes === null) return null;
-  return [lastDay(call.closes), lastDay(last.closes)].sort().at(-1) ?? null;
+  const candidature = present(await findCandidature(ctx, slug), 'a listed file exists');
+  return (await draftDeadline(ctx, candidature))?.closesOn ?? null;
 }
 
 function decisionTasks(

@@ -13,7 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { toContact } from '../candidatures/mailed.component.ts';
-import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { sectionButtonWords } from '../core/messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -120,7 +120,6 @@ export async function showTeamVisit(visit: Visit): Promise<Response> {
   const lead = may(viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   return page(visit, {
     title,
-    tabs: reader === 'team' ? dossierTabs(lang, slug) : [],
     heading: {
       kicker: project[lang],
       details: (

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { signIn, territoryLead } from '../../../test/harness/territories.ts';
 import { story } from '../../../test/harness/world.ts';
+import { accessWords } from './messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';
 const team = `${file}/dossier/equipe`;
@@ -13,7 +14,11 @@ story('a lead invites an editor, sees them come, and ends their mandate', async 
   assert.equal(empty.status, 422);
   assert.match(empty.text, /Saisissez un nom/);
   assert.match(empty.text, /Saisissez une adresse complète/);
-  const invitation = { Nom: 'Nouvelle recrue', 'Adresse électronique': email };
+  const invitation = {
+    Nom: 'Nouvelle recrue',
+    'Adresse électronique': email,
+    [accessWords.territory_editor.name.fr]: 'territory_editor',
+  };
   const invited = await lead.submit(page, 'Envoyer l’invitation', invitation);
   assert.match(invited.text, /Nouvelle recrue nouvelle@example\.org .*Pas encore/);
   assert.equal((await lead.submit(page, 'Envoyer l’invitation', invitation)).status, 200, 'sent twice: once');

@@ -1,20 +1,21 @@
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
-import { ok, present, type Result } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { aboutRole, mayKeepMandate, teamOf } from '#people/public.ts';
+import { aboutRole, invitedTeam, mayKeepMandate, teamOf } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, entrustMandate } from '#people/writes.ts';
+import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { teamWords } from './messages.ts';
-import type { EditorInvited } from './rules.ts';
+import { type EditorInvited, isInvitedRole } from './rules.ts';
 
-export type InviteEditorRefusal = 'ALREADY_HELD';
+export type InviteEditorRefusal = 'ALREADY_HELD' | 'HAS_WIDER_ACCESS';
 
 type Invitation = EditorInvited & {
   readonly slug: string;
@@ -27,15 +28,19 @@ type Invitation = EditorInvited & {
 export async function inviteEditor(
   ctx: Ctx,
   viewer: Viewer,
-  { name, email, slug, once, lang, publicUrl }: Invitation,
+  { name, email, role, slug, once, lang, publicUrl }: Invitation,
 ): Promise<Result<string, InviteEditorRefusal | Repeated>> {
   const { organisationId } = await ownCandidature(ctx, viewer, slug);
-  if (!mayKeepMandate(viewer, 'territory_editor', organisationId)) throw new Stop('FORBIDDEN');
+  if (!mayKeepMandate(viewer, role, organisationId)) throw new Stop('FORBIDDEN');
+  // A narrower role would not take the wider one away.
+  const isMember = (await invitedTeam(ctx, organisationId)).some(
+    (one) => one.email === email && one.endsOn === null && isTeamRole(one.role),
+  );
+  if (role === 'territory_writer' && isMember) return refuse('HAS_WIDER_ACCESS');
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const acting = present(viewer.acting, 'a lead acts under a mandate');
   const at = ctx.now();
   const startsOn = civilDay(at);
-  const role = 'territory_editor';
   const mail = translatedMail((each) => {
     const w = inLang(teamWords, each);
     const href = `${publicUrl}${addressIn(each, '/connexion')}?vers=${encodeURIComponent(`/candidatures/${slug}/dossier`)}`;
@@ -75,7 +80,7 @@ export async function endEditor(
   const { organisationId } = await ownCandidature(ctx, viewer, slug);
   if (!mayKeepMandate(viewer, 'territory_editor', organisationId)) throw new Stop('FORBIDDEN');
   const team = await teamOf(ctx, organisationId);
-  const member = team.find((one) => one.mandateId === mandateId && one.role === 'territory_editor');
+  const member = team.find((one) => one.mandateId === mandateId && isInvitedRole(one.role));
   if (!member) throw new Stop('NOT_FOUND');
   const today = civilDay(ctx.now());
   const event = { event: 'mandate.ended', subject: `people/mandate/${mandateId}`, data: { ends_on: today } };
@@ -84,7 +89,7 @@ export async function endEditor(
     once: null,
     events: event,
     work: async (tx) => {
-      const held = { personId: member.personId, organisationId, roles: ['territory_editor'] as const };
+      const held = { personId: member.personId, organisationId, roles: [member.role] };
       await endMandates(tx, held, today, today);
       return ok(null);
     },

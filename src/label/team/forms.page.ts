@@ -9,10 +9,10 @@ import { hiddenFromDemo, mayInvite } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { carryLetterLink } from '../letters/link-cookie.page.ts';
 import { endEditor, inviteEditor } from './editors.actions.ts';
-import { teamRefusals, teamWords } from './messages.ts';
+import { accessWords, teamRefusals, teamWords } from './messages.ts';
 import { readingAddress } from './reading.page.tsx';
 import { closeReading, lendDraft } from './reading-links.actions.ts';
-import { readingDays } from './rules.ts';
+import { invitedRoles, readingDays } from './rules.ts';
 
 export const teamPath = ({ params }: Visit): string => `/candidatures/${params['slug']}/dossier/equipe`;
 
@@ -37,9 +37,23 @@ export const editorInvitation = fieldForm({
       .text(teamWords.name, { hint: teamWords.nameHint, max: 200 })
       .codes({ default: 'NAME_REQUIRED' }),
     email: emailField(teamWords.emailHint),
+    role: ask
+      .one(
+        teamWords.access,
+        invitedRoles,
+        (value, lang) => ({
+          value,
+          label: accessWords[value].name[lang],
+          hint: accessWords[value].opens[lang],
+        }),
+        { kind: 'radio' },
+      )
+      .named('access')
+      .ifAbsent('territory_editor' as const),
   },
   form: (visit) => ({
     path: teamPath(visit),
+    values: { role: 'territory_writer' as const },
     button: { label: teamWords.invite[visit.lang], name: 'act', value: 'invite' },
   }),
   mails: toOne,

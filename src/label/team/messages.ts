@@ -35,6 +35,12 @@ export const teamWords = {
     fr: 'Sert à lui envoyer l’invitation, puis ses liens de connexion.',
     en: 'Used to send the invitation and sign-in links.',
   },
+  access: { fr: 'Accès', en: 'Access' },
+  getLink: { fr: 'Obtenir son lien d’invitation', en: 'Get their invitation link' },
+  noMail: {
+    fr: 'Invitez la personne, puis choisissez « Obtenir son lien d’invitation » dans le tableau et transmettez-lui ce lien.',
+    en: 'Invite the person, then choose “Get their invitation link” in the table and give them that link.',
+  },
   invite: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   leadOnly: {
     fr: 'Seul le responsable de l’équipe peut inviter ou retirer des membres.',
@@ -107,6 +113,23 @@ export const teamWords = {
   },
 } as const;
 
+export const accessWords = {
+  territory_writer: {
+    name: { fr: 'Le dossier seulement', en: 'The application only' },
+    opens: {
+      fr: 'Lit, rédige et commente vos dossiers de candidature : réponses, chiffres, pièces et gouvernance. Ne voit ni vos contacts, ni les données privées de l’annuaire, ni vos échanges avec le programme.',
+      en: 'Reads, writes and comments on your applications: answers, figures, documents and governance. Cannot see your contacts, the directory’s private data or your messages with the programme.',
+    },
+  },
+  territory_editor: {
+    name: { fr: 'Tout l’espace de l’équipe', en: 'The team’s whole workspace' },
+    opens: {
+      fr: 'En plus du dossier, consulte, modifie et télécharge l’annuaire, les contacts privés, les adhésions, les enquêtes et les événements. Peut publier sur le site.',
+      en: 'Can also read, edit and download the directory, private contacts, memberships, surveys and events, and publish on the site.',
+    },
+  },
+} as const;
+
 export const teamRefusals: Readonly<Record<string, Said>> = {
   NAME_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
   READER_REQUIRED: { fr: 'Indiquez à qui ce lien est destiné.', en: 'Enter the name of the recipient.' },
@@ -118,6 +141,10 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
   DEMO_ADDRESS: {
     fr: 'En démonstration, utilisez une adresse qui se termine par .invalid.',
     en: 'In a demonstration, use an address ending in .invalid.',
+  },
+  HAS_WIDER_ACCESS: {
+    fr: 'Cette personne a déjà accès à tout l’espace de l’équipe. Pour la limiter au dossier, retirez-la de l’équipe, puis invitez-la à nouveau.',
+    en: 'This person already has the team’s whole workspace. To limit them to the application, remove them from the team, then invite them again.',
   },
   ALREADY_HELD: {
     fr: 'Cette personne fait déjà partie de l’équipe. Si vous l’avez retirée aujourd’hui, vous pourrez l’inviter à nouveau demain.',

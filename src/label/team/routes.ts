@@ -1,12 +1,12 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, hidden, signedIn, those } from '#kit/http/route-line.ts';
-import { labelPermissions, supportPermissions } from '../core/permissions.ts';
+import { labelPermissions } from '../core/permissions.ts';
 import { councilRequestForm } from './council-request.page.tsx';
 import { outsideVoteForm, postOutsideWithdrawal } from './outside-vote.page.tsx';
 import { showReading, showReadingPicture } from './reading.page.tsx';
 import { postTeam, showTeam } from './team.page.tsx';
 
-const team = those(supportPermissions, 'piece.manage');
+const team = those(labelPermissions, 'candidature.manage');
 
 export const teamRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/dossier/deliberations', team, outsideVoteForm),

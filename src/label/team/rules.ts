@@ -1,7 +1,18 @@
+import type { Role } from '#kit/context/viewer.ts';
+
 /** How long a reading link may stay open, in days. */
 export const readingDays = [7, 14, 30] as const;
 
+/** The roles that a lead gives from the dossier, the narrower first. */
+export const invitedRoles = ['territory_writer', 'territory_editor'] as const;
+type InvitedRole = (typeof invitedRoles)[number];
+
+export function isInvitedRole(role: Role): role is InvitedRole {
+  return invitedRoles.some((one) => one === role);
+}
+
 export interface EditorInvited {
+  readonly role: InvitedRole;
   readonly name: string;
   readonly email: string;
 }

@@ -4,11 +4,12 @@ import { may, roleNames } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { leaverNotice, MailNotice } from '#people/parts.tsx';
+import { leaverNotice } from '#people/parts.tsx';
 import { hiddenFromDemo, type InvitedMember, invitedTeam, mayKeepMandate } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
@@ -16,9 +17,10 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { takeLetterLink } from '../letters/link-cookie.page.ts';
 import { editorInvitation, editorRemoval, readerInvitation, readerRemoval, teamPath } from './forms.page.ts';
-import { teamWords } from './messages.ts';
+import { accessWords, teamWords } from './messages.ts';
 import { readingAddress } from './reading.page.tsx';
 import { type ReadingLink, readingLinks } from './reading-links.queries.ts';
+import { isInvitedRole } from './rules.ts';
 
 type TeamMembersProps = {
   readonly visit: Visit;
@@ -48,7 +50,7 @@ export function TeamMembers({ visit, team, keeps, warnings }: TeamMembersProps) 
             </>
           ),
         },
-        { head: w.role, cell: (one) => roleNames[one.role][lang] },
+        { head: w.role, cell: (one) => <RoleAndAccess visit={visit} member={one} /> },
         {
           head: w.since,
           cell: ({ startsOn, endsOn }) =>
@@ -57,13 +59,13 @@ export function TeamMembers({ visit, team, keeps, warnings }: TeamMembersProps) 
         },
         keeps === 'yes' && {
           head: w.came,
-          cell: (one) => (one.cameAt === null ? w.notCame : formatDay(new Date(one.cameAt), lang)),
+          cell: (one) => <FirstSignIn visit={visit} member={one} />,
         },
         keeps === 'yes' && {
           head: w.acts,
           // A lead's own role, and one with an end date, are changed on the page of roles.
           cell: (one) =>
-            one.role === 'territory_editor' &&
+            isInvitedRole(one.role) &&
             one.endsOn === null && (
               <editorRemoval.Form
                 visit={visit}
@@ -80,6 +82,38 @@ export function TeamMembers({ visit, team, keeps, warnings }: TeamMembersProps) 
         },
       ]}
     />
+  );
+}
+
+interface MemberProps {
+  readonly visit: Visit;
+  readonly member: InvitedMember;
+}
+
+function RoleAndAccess({ visit: { lang }, member: { role } }: MemberProps): VNode {
+  return (
+    <>
+      {roleNames[role][lang]}
+      {isInvitedRole(role) && <p class="muted">{accessWords[role].name[lang]}</p>}
+    </>
+  );
+}
+
+function FirstSignIn({ visit, member: { cameAt, role, mandateId, name } }: MemberProps): VNode {
+  const w = inLang(teamWords, visit.lang);
+  if (cameAt !== null) return <>{formatDay(new Date(cameAt), visit.lang)}</>;
+  return (
+    <>
+      {w.notCame}
+      {visit.site.mail === 'none' && isInvitedRole(role) && (
+        <p>
+          <a href={visit.href(`/mandats/${mandateId}`)}>
+            {w.getLink}
+            <span class="visually-hidden">, {name}</span>
+          </a>
+        </p>
+      )}
+    </>
   );
 }
 
@@ -127,7 +161,7 @@ export const showTeam: Screen = async (visit) => {
   const team = (await invitedTeam(ctx, organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
   const warnings = new Map<string, VNode | null>();
   for (const { personId, role } of keeps ? team : [])
-    if (role === 'territory_editor')
+    if (isInvitedRole(role))
       warnings.set(personId, await leaverNotice(visit, { personId, organisationId, roles: [role] }));
   const link = takeLetterLink(visit, teamPath(visit));
   return page(visit, {
@@ -137,7 +171,7 @@ export const showTeam: Screen = async (visit) => {
     heading: { kicker: title[lang], lead: w.lead },
     body: (
       <>
-        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+        {visit.site.mail === 'none' && keeps && <MissingMail visit={visit} advice={w.noMail} />}
         {link && (
           <Notice kind="success" title={w.linkOnce}>
             <p>

@@ -79,6 +79,7 @@ test('who keeps which mandates, at home and elsewhere: every pair of roles', () 
   const everywhere = roles.map((role) => `administrator keeps ${role}`);
   const atHome = [
     'territory_lead keeps territory_editor',
+    'territory_lead keeps territory_writer',
     'programme_office keeps expert',
     'council_secretariat keeps council_president',
     'council_secretariat keeps council_member',
@@ -90,6 +91,6 @@ test('who keeps which mandates, at home and elsewhere: every pair of roles', () 
 test('the list is of one’s own organisation, of all for an administrator', () => {
   assert.equal(keptOrganisation(acting('council_secretariat')), here);
   assert.equal(keptOrganisation(acting('administrator')), null);
-  assert.deepEqual(keptRoles(acting('territory_lead')), ['territory_editor']);
+  assert.deepEqual(keptRoles(acting('territory_lead')), ['territory_editor', 'territory_writer']);
   assert.deepEqual(keptRoles(acting('expert')), []);
 });

@@ -27,6 +27,7 @@ const keptAtHome: Partial<Record<Role, keyof typeof peoplePermissions>> = {
   council_president: 'council_mandate.keep',
   council_member: 'council_mandate.keep',
   territory_editor: 'editor_mandate.keep',
+  territory_writer: 'editor_mandate.keep',
 };
 
 /** The role that gives this one in its own organisation; null if only an administrator does. */

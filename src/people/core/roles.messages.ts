@@ -17,6 +17,10 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
     fr: 'Tient l’annuaire et le site avec l’équipe. Ne peut ni inviter, ni déposer un dossier au nom du territoire.',
     en: 'Keeps the directory and the site with the team. Cannot invite people or submit anything in the territory’s name.',
   },
+  territory_writer: {
+    fr: 'Rédige et commente les dossiers de candidature du territoire. N’a accès ni aux contacts, ni aux autres outils de l’équipe.',
+    en: 'Writes and comments on the territory’s applications. Has no access to the team’s contacts or other tools.',
+  },
   council_secretariat: {
     fr: 'Prépare les séances, note les présences et les pouvoirs, tient le registre des délibérations.',
     en: 'Prepares meetings, records attendance and proxies, and publishes resolutions.',
@@ -78,7 +82,10 @@ export const roleGroups: readonly {
   readonly note?: Said;
   readonly roles: readonly Role[];
 }[] = [
-  { title: { fr: 'Le territoire', en: 'The territory' }, roles: ['territory_lead', 'territory_editor'] },
+  {
+    title: { fr: 'Le territoire', en: 'The territory' },
+    roles: ['territory_lead', 'territory_editor', 'territory_writer'],
+  },
   { title: { fr: 'Une entreprise', en: 'A company' }, roles: ['company_manager', 'company_member'] },
   {
     title: { fr: 'Le conseil', en: 'The council' },

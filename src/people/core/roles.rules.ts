@@ -21,6 +21,7 @@ export type OrganisationKind = (typeof organisationKinds)[number] | 'company';
 const kindsOf: Readonly<Record<Role, readonly OrganisationKind[]>> = {
   territory_lead: ['territory'],
   territory_editor: ['territory'],
+  territory_writer: ['territory'],
   // A committee of experts sits on the council's engine: it has its secretariat, its president and its members.
   council_secretariat: ['council', 'jury'],
   council_president: ['council', 'jury'],

@@ -8,6 +8,7 @@ const inviters: Partial<Record<Role, readonly Role[]>> = {
   administrator: ['administrator'],
   territory_lead: ['territory_lead'],
   territory_editor: ['territory_lead', 'territory_editor'],
+  territory_writer: ['territory_lead'],
 };
 
 /** The mandates that a link copied by this viewer would open. None unless the account is unused and they gave it all its roles. */

@@ -22,6 +22,7 @@ export const mandateExportNames = {
       administrator: { fr: 'administrateur du site', en: 'site administrator' },
       company_manager: { fr: 'responsable de l’entreprise', en: 'company manager' },
       company_member: { fr: 'membre de l’entreprise', en: 'company member' },
+      territory_writer: { fr: 'rédacteur du dossier', en: 'application writer' },
     },
   },
   organisation: { fr: 'Organisation', en: 'Organisation' },

@@ -139,6 +139,12 @@ function hasBoxes({ viewer }: Visit, { organisations }: Choices): boolean {
   return organisations.length > 1 && mayWithAny(viewer, peoplePermissions, 'mandate.keep');
 }
 
+/** A lead comes here for a colleague. Outside writers are usually invited from the dossier. */
+function usualRole({ roles: offered }: Choices): Role | undefined {
+  const others = offered.filter((role) => role !== 'territory_writer');
+  return others.length === 1 ? others[0] : undefined;
+}
+
 function grantPage(visit: Visit, choices: Choices): ActPage {
   const { lang } = visit;
   const w = inLang(mandateWords, lang);
@@ -175,7 +181,7 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
       ) : (
         <MailNotice visit={visit} />
       ),
-    values: { starts: civilDay(visit.ctx.now()) },
+    values: { starts: civilDay(visit.ctx.now()), role: usualRole(choices) },
     questions: [
       { kind: 'email', name: 'email', label: w.email },
       { kind: 'text', name: 'name', label: w.name, hint: w.nameHint },

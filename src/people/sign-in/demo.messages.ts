@@ -21,6 +21,10 @@ export const suggestions: Readonly<Record<Role, Said>> = {
     fr: 'Modifiez une cellule du tableau des organisations, ou importez votre propre liste.',
     en: 'Edit a cell in the table of organisations, or import a list of your own.',
   },
+  territory_writer: {
+    fr: 'Répondez à une question du dossier, puis laissez un commentaire.',
+    en: 'Answer a question of the application, then leave a comment.',
+  },
   company_manager: {
     fr: 'Répondez à une demande de mise en relation, puis dites ce que cherche votre entreprise.',
     en: 'Answer a request for an introduction, then say what your company is looking for.',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { roles } from '#kit/context/viewer.ts';
+import { exampleRoles } from '../../../test/harness/readers.ts';
 import { story } from '../../../test/harness/world.ts';
 import { suggestions } from './demo.messages.ts';
 
@@ -49,7 +49,7 @@ story(
     choice.shows(...Object.values(suggestions));
     const mandatesIn = (selector: string) =>
       choice.root.querySelectorAll(`${selector} [name=mandate]`).map((one) => one.getAttribute('value'));
-    assert.equal(choice.root.querySelectorAll('main .card > form').length, roles.length);
+    assert.equal(choice.root.querySelectorAll('main .card > form').length, exampleRoles.length);
     assert.ok(mandatesIn('main .card > form').includes(exampleId('mandate/territory-lead')));
     assert.ok(mandatesIn('main details').includes(exampleId('mandate/expert-8')));
     assert.equal(choice.root.querySelectorAll('main details[open]').length, 0);

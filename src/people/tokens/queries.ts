@@ -86,7 +86,8 @@ export async function findBearer(ctx: Reader, secret: string, demoMode: boolean)
   if (row.demo && !(demoMode && (row.standing === 'fictitious' || (await isDemoAccount(ctx, personId)))))
     return null;
   const today = civilDay(ctx.now());
-  const mandates = row.mandates.filter((one) => holdsOn(one, today));
+  // An outside writer's access stops at the dossier's pages.
+  const mandates = row.mandates.filter((one) => holdsOn(one, today) && one.role !== 'territory_writer');
   return {
     id,
     scope,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type MandateWorkspace, setting, type Task, type Tool, tab } from '#kit/http/workspace.ts';
-import { sections } from '#kit/http/workspace-sections.ts';
+import { callsAndApplications, sections } from '#kit/http/workspace-sections.ts';
 import { menuAt, menuPagesOf, waitingCounts } from './menu.rules.ts';
 
 const said = (text: string) => ({ fr: text, en: text });
@@ -74,6 +74,6 @@ test('a hosted section adds its tabs to its host, and has its own entry without 
     const menu = menuAt(menuPagesOf([held('a', tools)]), { path: '/own', scope: undefined, isPublic: false });
     return [menu?.entries.find((one) => one.current)?.label, menu?.tabs.map((one) => one.path)];
   };
-  assert.deepEqual(shown([own, calls]), [sections.calls.label, ['/appels', '/own']]);
+  assert.deepEqual(shown([own, calls]), [callsAndApplications, ['/appels', '/own']]);
   assert.deepEqual(shown([own]), [sections.ownApplications.label, ['/own']]);
 });

@@ -9,7 +9,12 @@ import type {
   TabTool,
   WorkspaceMenu,
 } from '#kit/http/workspace.ts';
-import { hostSections, type SectionName, sections } from '#kit/http/workspace-sections.ts';
+import {
+  callsAndApplications,
+  hostSections,
+  type SectionName,
+  sections,
+} from '#kit/http/workspace-sections.ts';
 import { tasksByDueDate } from './tasks.rules.ts';
 
 const homePath = '/mon-espace';
@@ -97,7 +102,10 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
   const entries = (grouped ? [...groups.values()].flat() : subjects).map(
     ({ section, owner, tabs }): MenuEntry => ({
       path: tabs[0]?.path ?? homePath,
-      label: sections[section].label,
+      label:
+        section === 'calls' && tabs.some((one) => one.section === 'ownApplications')
+          ? callsAndApplications
+          : sections[section].label,
       counts: pathsOf(tabs),
       current: tabs.some((one) => one === current),
       group: grouped ? sections[section].group : null,

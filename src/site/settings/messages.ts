@@ -153,6 +153,7 @@ export const checklistWords = {
   figure: { fr: 'Publier un premier chiffre', en: 'Publish your first figure' },
   home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
   post: { fr: 'Publier une première actualité', en: 'Publish your first post' },
+  application: { fr: 'Commencer votre candidature au label', en: 'Start your label application' },
   call: { fr: 'Publier un premier appel', en: 'Publish your first call' },
   past: { fr: 'Importer vos labels passés, s’il y en a', en: 'Import your past labels, if any' },
   programme: { fr: 'Présenter le programme', en: 'Introduce the programme' },

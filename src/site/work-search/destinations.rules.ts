@@ -12,6 +12,8 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/acteurs/rapprochements': 'siret insee sirene',
   '/acteurs/tableau': 'statistique graphique emploi levée combien nombre total croissance many growth slide',
   '/appels': 'candidature jury noter échéance prolonger formulaire',
+  '/candidatures/externes/nouveau': 'dossier candidater french tech capitale communauté soutien support',
+  '/candidatures/nouvelle': 'label dossier candidater french tech soutien support',
   '/conseil/deliberations': 'publier extrait préfecture légalité vote',
   '/conseil/membres': 'élu groupe siège seat',
   '/conseil/seances': 'convoquer vote procuration quorum pv procès présence ordre jour',

@@ -25,6 +25,7 @@ const guideSectionsShown = 2;
 const bothTexts = ({ fr, en }: Said): string => `${fr} ${en}`;
 
 function placeOf(tool: Tool): Said {
+  if (tool.kind === 'searched') return tool.place;
   return tool.kind === 'tab'
     ? sections[tool.section].label
     : words[tool.kind === 'shortcut' ? 'action' : tool.kind];
@@ -40,7 +41,7 @@ function destinationsOf({ tools, admitted }: MandateTools, lang: Lang): Destinat
     const place = placeOf(tool);
     const isMenuEntry =
       tool.kind === 'tab' && tools.find((one) => one.kind === 'tab' && one.section === tool.section) === tool;
-    const own = destinationOf({ ...tool, words: toolWords[path] ?? '' }, place, lang);
+    const own = destinationOf({ words: toolWords[path] ?? '', ...tool }, place, lang);
     return [
       {
         ...own,

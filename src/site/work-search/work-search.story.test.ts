@@ -3,7 +3,7 @@ import { routes } from '#app/routes.ts';
 import { matchesRoute } from '#kit/context/public-pages.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
-import { onPeople } from '../../../test/harness/world.ts';
+import { onPeople, story } from '../../../test/harness/world.ts';
 import { testAmongStories } from '../../../test/plan.ts';
 import { accountActions, toolActions, toolWords } from './destinations.rules.ts';
 
@@ -29,6 +29,7 @@ onPeople('the team’s own words lead to the page, among the first three', async
     'upload my Excel file': '/acteurs/imports/nouveau',
     'combien d’emplois': '/acteurs/tableau',
     'envoyer une newsletter': '/territoire/acteurs',
+    'candidater au label French Tech': '/candidatures/externes/nouveau',
     'mot de passe': '/mon-compte/cles-d-acces',
   };
   const missed: string[] = [];
@@ -47,6 +48,24 @@ onPeople('the team’s own words lead to the page, among the first three', async
       .find((one) => one.includes('#'))
       ?.split('#') ?? [];
   assert.match((await team.get(guide)).root.querySelector(`h2#${anchor}`)?.text ?? '', /rachat/);
+});
+
+story('the search finds the steps of a draft application', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const wishes = {
+    'demander une lettre de soutien': 'lettres',
+    'vote du conseil': 'deliberations',
+    'déposer la candidature': 'verification',
+    'inviter un rédacteur': 'equipe',
+    'read the draft': 'lecture',
+  };
+  for (const [wish, page] of Object.entries(wishes)) {
+    const first = (await suggested(team, wish)).slice(0, 3);
+    assert.ok(
+      first.includes(`/candidatures/digital-grenoble-repetition/dossier/${page}`),
+      `${wish}: ${first}`,
+    );
+  }
 });
 
 onPeople('a person is offered only pages that they can open', async (world) => {

@@ -12,7 +12,7 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
-import { labelStarts } from '#label/public.ts';
+import { firstApplication, labelStarts } from '#label/public.ts';
 import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
@@ -116,6 +116,11 @@ async function firstSteps(ctx: Ctx, viewer: Viewer): Promise<FirstStep[]> {
 
 type Step = readonly [name: keyof typeof checklistWords, path: string, done: boolean];
 
+async function applicationStep(ctx: Ctx, organisationId: string): Promise<Step> {
+  const { path, isStarted } = await firstApplication(ctx, organisationId);
+  return ['application', path, isStarted];
+}
+
 async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step[]> {
   const page = async (name: Exclude<PageName, 'territory'>): Promise<Step> => [
     name,
@@ -142,6 +147,7 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
           (await allFigures(ctx)).some((one) => one.figures.length > 0),
         ],
         ...(await publicSite()),
+        await applicationStep(ctx, viewer.acting.organisationId),
       ];
     case 'programme_office': {
       const hasCall = (await listPublishedCalls(ctx, callListings)).length > 0;

@@ -10,6 +10,15 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
   '/candidatures/:slug/dossier/assemblee': '/candidatures/digital-grenoble-repetition/dossier/assemblee',
+  '/candidatures/:slug/dossier/lecture': '/candidatures/digital-grenoble-repetition/dossier/lecture',
+  '/candidatures/:slug/dossier/responsables':
+    '/candidatures/digital-grenoble-repetition/dossier/responsables',
+  '/candidatures/:slug/dossier/questions/:key/commentaires':
+    '/candidatures/digital-grenoble-repetition/dossier/questions/projet/commentaires',
+  '/candidatures/:slug/dossier/questions/:key/versions':
+    '/candidatures/digital-grenoble-repetition/dossier/questions/projet/versions',
+  '/candidatures/:slug/dossier/questions/:key/versions/:number':
+    '/candidatures/digital-grenoble-repetition/dossier/questions/projet/versions/1',
   // The example has no application to an external call.
   '/candidatures/:slug/externe': null,
   '/candidatures/:slug/externe/appel': null,

@@ -30,6 +30,7 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { findAnswer, findAnswerText, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
+import { teamworkSection } from '../writing/comments.page.tsx';
 import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.ts';
 import { AnswerConflict, type MyAnswer } from './conflict.component.tsx';
 import { EarlierPassages } from './earlier.component.tsx';
@@ -238,7 +239,9 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
     return drawPage(visit, answering, <Notice kind="info" text={words.closed[lang]} />);
   const savedNote =
     saved && words.saved[lang](formatInstant(saved.editedAt, lang), await writerOf(visit, saved));
-  const earlier = await earlierAnswers(ctx, candidature);
+  // Filed versions are closed to an outside writer.
+  const isWriter = visit.viewer.acting?.role === 'territory_writer';
+  const earlier = isWriter ? null : await earlierAnswers(ctx, candidature);
   return drawPage(
     visit,
     answering,
@@ -253,6 +256,7 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
       >
         <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
       </div>
+      {await teamworkSection(visit, { candidature, question: place.question, path })}
       <EarlierPassages
         visit={visit}
         path={path}

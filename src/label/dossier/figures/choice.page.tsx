@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { MethodLink, privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -37,6 +38,7 @@ import {
   type RegisterCount,
   registerCount,
 } from './queries.ts';
+import { ShortFigureEntry } from './short-entry.page.tsx';
 import { figureUpdate } from './update.page.ts';
 
 type Props = {
@@ -45,18 +47,18 @@ type Props = {
   readonly path: string;
   readonly count: RegisterCount;
   readonly unit: string;
-  /** The dossier presents no figure yet, so taking the count also chooses it. */
-  readonly isPresented: boolean;
+  /** The dossier has no answer yet, so taking the count is the page's main action. */
+  readonly isProposed: boolean;
 };
 
 /** A number that the register can vouch for, with what it counts, where and when; the team takes it or leaves it. */
-export function CountedInRegister({ visit, path, count, unit, isPresented }: Props) {
+export function CountedInRegister({ visit, path, count, unit, isProposed }: Props) {
   const { lang, ctx } = visit;
   const w = inLang(registerCountWords, lang);
   const places = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
   const more = count.precision === 'exact' ? '' : lang === 'fr' ? 'plus de ' : 'more than ';
   return (
-    <section aria-labelledby="counted">
+    <section class="panel" aria-labelledby="counted">
       <h2 id="counted">{w.title}</h2>
       <p>
         <strong>
@@ -70,7 +72,11 @@ export function CountedInRegister({ visit, path, count, unit, isPresented }: Pro
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>
       <MethodLink visit={visit} section="territory" />
-      <acceptance.Form visit={visit} thing={{ path, seen: String(count.value), isPresented }} />
+      <acceptance.Form
+        visit={visit}
+        thing={{ path, seen: String(count.value), isPresented: true }}
+        button={{ label: w.accept, kind: isProposed ? undefined : 'secondary' }}
+      />
     </section>
   );
 }
@@ -171,7 +177,7 @@ const figureChoice = fieldForm({
   form: (visit, choices) => {
     const { path, saved } = choices;
     const listed = listedFigures(visit, choices);
-    const suggested = listed.length > 1 ? '' : (listed[0]?.id ?? 'none');
+    const suggested = listed.length > 1 ? '' : (listed[0]?.id ?? '');
     const kept =
       saved === null ? (visit.url.searchParams.get('chiffre') ?? suggested) : (saved.figureId ?? 'none');
     return {
@@ -218,7 +224,7 @@ const acceptance = fieldForm({
   form: ({ lang }, { path, seen, isPresented }) => ({
     path: `${path}/registre`,
     hidden: { seen, present: isPresented ? 'yes' : '' },
-    intro: registerCountWords[isPresented ? 'presentMeans' : 'acceptMeans'][lang],
+    intro: registerCountWords.presentMeans[lang],
     button: { label: registerCountWords.accept[lang], kind: 'secondary' },
   }),
   act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { seen, isPresented }, { once }) =>
@@ -241,6 +247,42 @@ export const postFigureChoice: Screen = byField('act', {
 /** POST /candidatures/:slug/dossier/chiffres/:key/registre: adds the register's count to the known figures. */
 export const postCount: Screen = acceptance.postOn(showFigureChoice);
 
+interface ProposalsProps {
+  readonly visit: Visit;
+  readonly choices: Choices;
+  readonly count: RegisterCount | null;
+  readonly isFirst: boolean;
+}
+
+/** The directory's count, beside a box for another number. */
+function Proposals({
+  visit,
+  choices: { path, indicator, candidature },
+  count,
+  isFirst,
+}: ProposalsProps): VNode {
+  return (
+    <div class="figure-proposals">
+      {count && (
+        <CountedInRegister
+          visit={visit}
+          path={path}
+          count={count}
+          unit={indicator.unit[visit.lang]}
+          isProposed={isFirst}
+        />
+      )}
+      <ShortFigureEntry
+        visit={visit}
+        path={path}
+        indicator={indicator}
+        carrier={candidature.carrier}
+        isBesideCount={count !== null}
+      />
+    </div>
+  );
+}
+
 async function draw(visit: Visit, choices: Choices): Promise<Response> {
   const { candidature, indicator, path, offered, others, saved } = choices;
   const { ctx, lang } = visit;
@@ -250,6 +292,10 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
   const count = await registerCount(ctx, candidature.id, evidenceSlug(indicator));
   const waiver = (await listWaivers(ctx, candidature.id)).find((one) => one.item === indicator.key);
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
+  const proposesFirst = (saved === null || gone) && !showsOthers && (count !== null || offered.length === 0);
+  const proposals = mayStillChange(candidature.state) && (
+    <Proposals visit={visit} choices={choices} count={count} isFirst={proposesFirst} />
+  );
   return page(visit, {
     title: indicator.name[lang],
     ...dossierFrame(lang, candidature),
@@ -272,7 +318,8 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
             </strong>
           </p>
         )}
-        <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
+        {proposesFirst && proposals}
+        {offered.length > 0 && <p>{w.figureLead}</p>}
         {mayStillChange(candidature.state) && (
           <p class="row">
             <a class="button" data-kind="secondary" href={visit.href(`${path}?saisie=nouveau`)}>
@@ -285,22 +332,18 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
         )}
         {gone && <Notice kind="warning" text={w.figureReplaced} />}
         {mayStillChange(candidature.state) ? (
-          <figureChoice.Form visit={visit} thing={choices} />
+          <figureChoice.Form
+            visit={visit}
+            thing={choices}
+            button={{ label: w.save, kind: proposesFirst ? 'secondary' : undefined }}
+          />
         ) : (
           <Notice kind="warning" text={w.closed} />
         )}
         {count === null && isCounted(evidenceSlug(indicator)) && (
           <p class="muted">{registerCountWords.nothing[lang]}</p>
         )}
-        {count !== null && mayStillChange(candidature.state) && (
-          <CountedInRegister
-            visit={visit}
-            path={path}
-            count={count}
-            unit={indicator.unit[lang]}
-            isPresented={gone || !saved?.figureId}
-          />
-        )}
+        {!proposesFirst && proposals}
         <p>
           <a href={visit.href(`/candidatures/${slug}/dossier`)}>{w.backToTasks}</a>
         </p>

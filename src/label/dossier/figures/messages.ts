@@ -26,11 +26,17 @@ export const registerCountWords = {
   wholeRegister: { fr: 'tout l’annuaire', en: 'the whole directory' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
   see: { fr: 'Voir les organisations prises en compte', en: 'See the organisations included' },
-  accept: { fr: 'Ajouter aux chiffres disponibles', en: 'Add this to your available figures' },
-  acceptMeans: {
-    fr: 'Ce chiffre sera ajouté à votre dossier avec son périmètre et sa date, sans être publié. Vous pourrez ensuite le choisir.',
-    en: 'This figure will be added to your application with its scope and date, and will not be published. You can then choose it.',
+  accept: { fr: 'Utiliser ce chiffre', en: 'Use this figure' },
+  another: { fr: 'Ou un autre chiffre', en: 'Or another figure' },
+  own: { fr: 'Votre chiffre', en: 'Your figure' },
+  source: { fr: 'Source', en: 'Source' },
+  sourceHint: {
+    fr: (author: string) =>
+      `Un document de ${author}, sur son territoire. Sinon, choisissez « Saisir un chiffre ».`,
+    en: (author: string) =>
+      `A document by ${author}, about its territory. Otherwise, choose “Enter a figure”.`,
   },
+  useTyped: { fr: 'Utiliser le chiffre saisi', en: 'Use the figure entered' },
   presentMeans: {
     fr: 'Votre dossier présentera ce chiffre, avec son périmètre et sa date. Il ne sera pas publié.',
     en: 'Your application will present this figure, with its scope and date. It will not be published.',

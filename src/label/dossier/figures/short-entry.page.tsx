@@ -1,0 +1,54 @@
+import type { VNode } from 'preact';
+import { percentageCheck, privateFigureFields, privateFigureValues } from '#evidence/parts.tsx';
+import { inLang } from '#kit/base/i18n.ts';
+import { formContent } from '#kit/fields/field-form.ts';
+import { asTexts } from '#kit/forms/form-spec.ts';
+import { FormView } from '#kit/forms/form-view.tsx';
+import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import type { CallIndicator } from '../../model/call-content.rules.ts';
+import { citedIndicator } from './actions.ts';
+import { registerCountWords } from './messages.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly path: string;
+  readonly indicator: CallIndicator;
+  readonly carrier: string;
+  readonly isBesideCount: boolean;
+}
+
+/** Three fields of `figureEntry`, posted to it with its other proposed values. A refusal opens that whole form. */
+export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCount }: Props): VNode {
+  const { ctx, lang } = visit;
+  const w = inLang(registerCountWords, lang);
+  const target = { indicator: citedIndicator(indicator, ctx.now()), sources: [], corrected: undefined };
+  const whole = formContent(
+    privateFigureFields(target),
+    { values: privateFigureValues(target, carrier) },
+    lang,
+  );
+  const questions: Question[] = [
+    ...fieldsOf(whole.questions, lang).filter(({ name }) => name === 'value' || name === 'asOf'),
+    { kind: 'text', name: 'sourceTitleFr', label: w.source, hint: w.sourceHint(carrier) },
+  ];
+  const proposed = Object.entries(asTexts(whole.values)).filter(
+    ([name, text]) => text !== '' && !questions.some((one) => one.name === name),
+  );
+  return (
+    <section class="panel" aria-labelledby="typed">
+      <h2 id="typed">{isBesideCount ? w.another : w.own}</h2>
+      <FormView
+        visit={visit}
+        declaration={ShortFigureEntry}
+        upload={false}
+        spec={{
+          path,
+          questions,
+          hidden: { ...Object.fromEntries(proposed), ...percentageCheck, act: 'enter', present: 'yes' },
+          button: { label: w.useTyped, kind: 'secondary' },
+        }}
+      />
+    </section>
+  );
+}

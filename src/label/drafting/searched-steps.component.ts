@@ -1,0 +1,33 @@
+import type { Role } from '#kit/context/viewer.ts';
+import type { Tool } from '#kit/http/workspace.ts';
+import type { Candidature } from '../candidatures/queries.ts';
+import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
+import { dossierNavWords as w } from '../core/dossier.messages.ts';
+
+const steps = [
+  ['', w.writing, 'candidature label rédiger question'],
+  ['/lecture', w.wholeDraft, 'relire imprimer pdf docx word proofread print'],
+  ['/pieces', w.pieces, 'joindre annexe attach'],
+  ['/gouvernance', w.governance, 'board'],
+  ['/equipe', w.people, 'inviter rédacteur relecteur writer reader'],
+  ['/responsables', w.owners, 'attribuer responsable owner'],
+  ['/lettres', w.letters, 'demander signataire signatory'],
+  ['/engagements', w.commitments, 'promesse pledge'],
+  ['/deliberations', w.vote, 'vote conseil métropole élu'],
+  ['/verification', w.sending, 'candidature dépôt manque limite missing deadline'],
+] as const;
+
+/** The steps of a draft that the search offers to this role. */
+export function searchedSteps({ slug, title }: Candidature, role: Role): Tool[] {
+  return steps
+    .map(
+      ([page, label, words]): Tool => ({
+        kind: 'searched',
+        path: `/candidatures/${slug}/dossier${page}`,
+        label,
+        place: title,
+        words: `dossier ${words}`,
+      }),
+    )
+    .filter(({ path }) => role !== 'territory_writer' || isWriterPage(path));
+}

@@ -1,0 +1,86 @@
+import type { VNode } from 'preact';
+import type { Visit } from '#kit/http/visit.ts';
+import { Tabs } from '#kit/ui/page-head.tsx';
+import type { Candidature } from '../candidatures/queries.ts';
+import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
+import { dossierNavWords } from '../core/dossier.messages.ts';
+
+type Name = keyof typeof dossierNavWords;
+
+interface DossierPage {
+  readonly name: Name;
+  readonly tab: Name;
+  /** Below `/candidatures/:slug/`. */
+  readonly path: string;
+  /** For a call of this site only, or for an external one only. */
+  readonly only?: 'here' | 'external';
+  /** Other pages that are under its tab. */
+  readonly covers?: readonly string[];
+}
+
+/** In the order of the work. A tab leads to its first page. */
+const pages: readonly DossierPage[] = [
+  { tab: 'writing', name: 'tasks', path: 'dossier', covers: ['externe/appel'] },
+  { tab: 'writing', name: 'wholeDraft', path: 'dossier/lecture' },
+  { tab: 'writing', name: 'pieces', path: 'dossier/pieces' },
+  { tab: 'writing', name: 'governance', path: 'dossier/gouvernance' },
+  { tab: 'writing', name: 'cover', path: 'dossier/couverture' },
+  { tab: 'people', name: 'team', path: 'dossier/equipe' },
+  { tab: 'people', name: 'owners', path: 'dossier/responsables' },
+  { tab: 'support', name: 'letters', path: 'dossier/lettres' },
+  { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
+  { tab: 'support', name: 'vote', path: 'dossier/deliberations', covers: ['dossier/assemblee'] },
+  { tab: 'sending', name: 'check', path: 'dossier/verification', covers: ['depots', 'dossier/retrait'] },
+  { tab: 'sending', name: 'file', path: 'depot', only: 'here' },
+  { tab: 'sending', name: 'outcome', path: 'externe', only: 'external' },
+  {
+    tab: 'afterwards',
+    name: 'exchanges',
+    path: 'dossier/echanges',
+    only: 'here',
+    covers: ['dossier/visites', 'dossier/observations'],
+  },
+  { tab: 'afterwards', name: 'challenge', path: 'dossier/recusations', only: 'here' },
+  { tab: 'afterwards', name: 'decision', path: 'decision', only: 'here' },
+  { tab: 'afterwards', name: 'thread', path: 'fil', only: 'here' },
+  { tab: 'afterwards', name: 'progress', path: 'suivi', only: 'external' },
+];
+
+const tabsByPath = pages
+  .flatMap(({ tab, path, covers = [] }) => [path, ...covers].map((root) => ({ tab, root })))
+  .sort((a, b) => b.root.length - a.root.length);
+
+export function opensPage({ viewer }: Visit, path: string): boolean {
+  return viewer.acting?.role !== 'territory_writer' || isWriterPage(path);
+}
+
+/** The dossier's tabs, then the pages of the current one. A tab with one page takes its name. */
+export function DossierTabs({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
+  const base = `/candidatures/${candidature.slug}/`;
+  const label = (name: Name): string => dossierNavWords[name][visit.lang];
+  const offered = pages
+    .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
+    .map((one) => ({ ...one, path: base + one.path }))
+    .filter(({ path }) => opensPage(visit, path));
+  const groups = Map.groupBy(offered, (one) => one.tab);
+  const current =
+    tabsByPath.find(({ root }) => `${visit.path}/`.startsWith(`${base}${root}/`))?.tab ?? 'writing';
+  const tabs = [...groups].flatMap(([tab, [first, second]]) =>
+    first ? [{ path: first.path, label: label(second ? tab : first.name), current: tab === current }] : [],
+  );
+  const siblings = groups.get(current) ?? [];
+  return (
+    <>
+      <Tabs visit={visit} tabs={tabs} />
+      {siblings.length > 1 && (
+        <nav class="dossier-pages" aria-label={label(current)}>
+          {siblings.map(({ name, path }) => (
+            <a key={name} href={visit.href(path)} aria-current={path === visit.path ? 'page' : undefined}>
+              {label(name)}
+            </a>
+          ))}
+        </nav>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+import type { VNode } from 'preact';
+import type { Screen } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { ownDossier } from '../candidatures/access.page.ts';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
+import { dossierNavWords } from '../core/dossier.messages.ts';
+import { DownloadLinks } from '../core/download-links.component.tsx';
+import { draftImages } from '../dossier/answers/rules.ts';
+import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
+import { visibleTeamwork } from '../dossier/writing/access.page.ts';
+import { questionAddress } from '../dossier/writing/rules.ts';
+import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
+import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
+import { readFiling } from '../filing/queries.ts';
+import type { CallQuestion } from '../model/call-content.rules.ts';
+import { frozenPart } from '../model/deposit-content.rules.ts';
+import { mayStillChange } from '../model/support-window.rules.ts';
+import { draftingWords } from './messages.ts';
+
+/** GET /candidatures/:slug/dossier/lecture */
+export const showWholeDraft: Screen = async (visit) => {
+  const { ctx, lang, viewer } = visit;
+  const candidature = await ownDossier(visit);
+  const { slug, call, state, standing } = candidature;
+  const content = frozenPart((await readFiling(ctx, candidature)).toFreeze);
+  const work = await visibleTeamwork(visit, candidature);
+  const underQuestion = ({ key, ask }: CallQuestion): VNode => (
+    <TeamworkSummary visit={visit} slug={slug} question={key} work={work}>
+      {mayStillChange(state) && (
+        <a href={visit.href(questionAddress(slug, key))}>
+          {draftingWords.edit[lang]}
+          <span class="visually-hidden">, {ask[lang]}</span>
+        </a>
+      )}
+    </TeamworkSummary>
+  );
+  const shared = { visit, slug, content };
+  return page(visit, {
+    title: dossierNavWords.wholeDraft[lang],
+    ...dossierFrame(lang, candidature),
+    heading: { kicker: candidature.title[lang] },
+    body: (
+      <>
+        {standing !== 'historical' && <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />}
+        <FrozenAnswers
+          {...shared}
+          call={call.content}
+          images={draftImages(slug)}
+          underQuestion={underQuestion}
+        />
+        <FrozenSupport {...shared} {...(viewer.acting?.role === 'territory_writer' && { reader: 'guest' })} />
+        <FrozenGovernance visit={visit} content={content.governance} />
+      </>
+    ),
+  });
+};

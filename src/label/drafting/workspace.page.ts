@@ -1,0 +1,60 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { writesDossier } from '../candidatures/membership.queries.ts';
+import type { Candidature } from '../candidatures/queries.ts';
+import { readTeamwork } from '../dossier/writing/queries.ts';
+import { newCommentsFor, questionAddress } from '../dossier/writing/rules.ts';
+import { draftDeadline } from './deadline.queries.ts';
+import { finishedQuestions, openDrafts } from './drafts.queries.ts';
+import { draftingWords as w } from './messages.ts';
+import { searchedSteps } from './searched-steps.component.ts';
+
+/** Each person's questions and new comments. For an outside writer, the dossiers too. */
+export const draftingWorkspace: WorkspaceSource = {
+  dependsOn: ['label', 'people/mandate'],
+  async tools({ acting }, ctx) {
+    if (!acting || !writesDossier(acting.role)) return [];
+    const drafts = await openDrafts(ctx, acting.organisationId);
+    const steps = drafts.flatMap((draft) => searchedSteps(draft, acting.role));
+    if (acting.role !== 'territory_writer') return steps;
+    const tabs = drafts.map(({ slug, title }) =>
+      tab('ownApplications', `/candidatures/${slug}/dossier`, title),
+    );
+    return [...tabs, ...steps];
+  },
+  async tasks(ctx, viewer) {
+    const { acting } = viewer;
+    if (!acting || !writesDossier(acting.role)) return [];
+    const tasks: Task[] = [];
+    for (const draft of await openDrafts(ctx, acting.organisationId))
+      tasks.push(...(await draftTasks(ctx, viewer, draft)));
+    return tasks;
+  },
+};
+
+async function draftTasks(ctx: Ctx, viewer: Viewer, draft: Candidature): Promise<Task[]> {
+  const { id, slug, title, call, state } = draft;
+  const work = await readTeamwork(ctx, draft);
+  const isWriter = viewer.acting?.role === 'territory_writer';
+  if (!isWriter && work.owners.size + work.comments.size === 0) return [];
+  const due = (await draftDeadline(ctx, draft))?.closesOn ?? null;
+  const finished = await finishedQuestions(ctx, id);
+  const tasks: Task[] = [];
+  if (isWriter && state === 'draft')
+    tasks.push({
+      path: `/candidatures/${slug}/dossier`,
+      label: { fr: w.write.fr(title.fr), en: w.write.en(title.en) },
+      due,
+    });
+  for (const { key, ask } of call.content.criteria.flatMap((one) => one.questions)) {
+    const path = questionAddress(slug, key);
+    if (work.owners.get(key)?.id === viewer.personId && !finished.has(key))
+      tasks.push({ path, label: ask, due, detail: title, card: w.ownQuestions });
+    const count = newCommentsFor(viewer, work, key).length;
+    const label = { fr: w.newComments.fr(count, ask.fr), en: w.newComments.en(count, ask.en) };
+    if (count > 0)
+      tasks.push({ path: `${path}#commentaires`, label, due: null, detail: title, card: w.ownQuestions });
+  }
+  return tasks;
+}
