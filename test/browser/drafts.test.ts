@@ -22,6 +22,7 @@ import { openInThread } from '../harness/test-database.ts';
 import type { Visitor } from '../harness/visitor.ts';
 import { exampleArchive, worldOn } from '../harness/world.ts';
 import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
+import { typingPlace } from './editor-steps.ts';
 
 const source = await openInThread(await exampleArchive());
 await migrate(source, new Date());
@@ -72,7 +73,7 @@ const status = (page: Page, state: string, text = '') =>
   page.locator(`.saved[data-state=${state}]`, { hasText: text }).waitFor();
 
 async function types(page: Page, name: string, text: string): Promise<void> {
-  await field(page, name).fill(text);
+  await (await typingPlace(field(page, name))).fill(text);
   await page.clock.fastForward(30_000);
 }
 
@@ -88,7 +89,7 @@ function nextPost(fate: 'stored' | 'lost'): Promise<void> {
 }
 
 async function typesAndCloses(page: Page, name: string, text: string): Promise<void> {
-  await field(page, name).fill(text);
+  await (await typingPlace(field(page, name))).fill(text);
   await Promise.all([nextPost('stored'), page.close()]);
 }
 

@@ -30,7 +30,7 @@ async function enter(mandate: string, options: { javaScriptEnabled?: boolean } =
 test('a field saves itself after a pause, and a colleague sees the text', async () => {
   const first = await enter('territory-editor');
   await first.goto(`${app.url}${file}/dossier/questions/entrepreneurs`);
-  await first.getByLabel('Votre réponse').fill('Les entrepreneurs président.');
+  await first.locator('#f-text-editor').fill('Les entrepreneurs président.');
   await first.locator('.saved[data-state=unsaved]').waitFor();
   await first.locator('.saved[data-state=saved]').waitFor({ timeout: 8_000 });
   const second = await enter('territory-editor-2', { javaScriptEnabled: false });
@@ -47,10 +47,7 @@ test('a field saves itself after a pause, and a colleague sees the text', async 
   assert.match((await first.textContent('main')) ?? '', /Texte de la seconde\.[\s\S]*/);
   await first.getByRole('button', { name: 'Enregistrer le texte fusionné' }).click();
   await first.getByLabel('Votre réponse').waitFor();
-  assert.equal(
-    await first.getByLabel('Votre réponse').inputValue(),
-    'Texte du premier.\n\nTexte de la seconde.',
-  );
+  assert.equal(await first.locator('#f-text').inputValue(), 'Texte du premier.\n\nTexte de la seconde.');
 });
 
 test('with scripts off, everything missing is left blank with a reason, then filed; the frozen page is accessible', async () => {

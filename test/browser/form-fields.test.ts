@@ -3,12 +3,15 @@ import { after, test } from 'node:test';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { exampleId } from '#kit/base/ids.ts';
+import { editorWords, pasteNotes } from '#kit/editor/messages.ts';
 import { conditionsOf } from '#kit/forms/conditions.ts';
+import { lengthWords } from '#kit/forms/length.messages.ts';
 import { Asked, type Question } from '#kit/forms/questions.tsx';
 import { untouched } from '#kit/http/form.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { logo } from '../journey/site.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { paste } from './editor-steps.ts';
 import { startWorld } from './start-world.ts';
 
 const world = await startWorld('2026-11-23T09:00:00Z');
@@ -39,19 +42,25 @@ async function asking(questions: Question[], options = {}) {
   return page;
 }
 
-test('the toolbar writes Markdown, and the preview shows it with HTML left as text', async () => {
+test('the editor writes a post’s Markdown, with HTML left as text and a pasted table as a list', async () => {
   const page = await signedIn();
   await page.goto(`${world.url}/actualites/nouvelle`);
-  const text = page.locator('#f-bodyFr');
-  await text.fill('<i>Bonjour</i>');
-  await text.selectText();
-  await page.getByRole('button', { name: 'Gras' }).first().click();
+  const [editor, text] = [page.locator('#f-bodyFr-editor'), page.locator('#f-bodyFr')];
+  await editor.fill('<i>Bonjour</i>');
+  await editor.press('ControlOrMeta+a');
+  await page.getByRole('button', { name: editorWords.bold.fr }).first().click();
   assert.equal(await text.inputValue(), '**<i>Bonjour</i>**');
-  await text.fill('Un **mot** et <i>du texte</i>');
-  await page.getByRole('button', { name: 'Aperçu' }).first().click();
-  assert.equal(await page.locator('.markdown-preview strong').textContent(), 'mot');
-  assert.equal(await page.locator('.markdown-preview p').textContent(), 'Un mot et <i>du texte</i>');
+  await paste(editor, '<table><tr><td>A<td>B<tr><td>12<td>450</table>');
+  await page.getByText(pasteNotes.noTables.fr).waitFor();
+  assert.match(await text.inputValue(), /^- A\s: 12\s; B\s: 450$/);
   assert.deepEqual(await axeViolations(page), []);
+});
+
+test('a limited text is counted while it is typed, and is not cut', async () => {
+  const page = await asking([{ kind: 'long', name: 'pitch', label: 'Activité', limit: 5 }]);
+  await page.getByLabel('Activité').fill('Capteurs');
+  await page.getByText(lengthWords.count.fr(8, 5)).waitFor();
+  assert.equal(await page.getByLabel('Activité').inputValue(), 'Capteurs');
 });
 
 test('a picked colour that is too light keeps the logo, and is saved in its darker shade', async () => {

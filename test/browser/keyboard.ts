@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
+import { editorsStarted } from './editor-steps.ts';
 import { menuHolding } from './folded.ts';
 
 type Role = 'link' | 'button' | 'textbox' | 'checkbox' | 'radio' | 'searchbox';
@@ -29,6 +30,10 @@ export function keyboardOf(page: Page): Keyboard {
   const tabTo = async (target: Locator, backwards?: 'backwards') => {
     // Finding an element by its name is slow: it is looked for again only when the page has replaced it.
     let element = await target.elementHandle();
+    if (await element?.evaluate((one) => one.matches('text-editor + *')).catch(() => false)) {
+      await editorsStarted(page);
+      element = await target.elementHandle();
+    }
     const hasFocus = (one: Element): boolean | null =>
       one.isConnected ? one === document.activeElement : null;
     for (let stop = 0; stop < stopsMax; stop += 1) {

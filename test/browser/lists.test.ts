@@ -84,7 +84,7 @@ test('the rows come first, and ten clicks write to the start-ups of Lille or Rou
   await click(page.locator(':is(.ag-header [type=checkbox], #list-page-box):visible').first());
   await click(page.getByRole('button', { name: listWords.write.fr }));
   await page.getByLabel(mailingWords.subject.fr, { exact: true }).fill('Cotisation de {nom}');
-  await page.getByLabel(mailingWords.text.fr, { exact: true }).fill('Bonjour {nom}');
+  await page.locator('#f-text-editor').fill('Bonjour {nom}');
   await click(page.getByRole('button', { name: mailingWords.send.fr, exact: true }));
   await page.waitForURL(/envoyes=24/);
   assert.equal(clicks, 10);

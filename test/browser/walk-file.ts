@@ -36,7 +36,7 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   await lead.ticks('Cette réponse est prête');
   await lead.reads('Enregistré à');
   await editor.opens(new URL(lead.page.url()).pathname);
-  assert.match(await editor.page.getByLabel('Votre réponse').inputValue(), /président ; les startups mènent/);
+  assert.match(await editor.page.locator('#f-text').inputValue(), /président ; les startups mènent/);
 }
 
 /** A figure is chosen among its rivals, a question stays blank with its reason. */

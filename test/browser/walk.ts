@@ -4,6 +4,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { SeenPage } from '../harness/visitor.ts';
 import { containing, patternOf, type Wording } from '../harness/wording.ts';
+import { typingPlace } from './editor-steps.ts';
 import { menuHolding } from './folded.ts';
 
 /** A message is taken in the language of the page's address. */
@@ -129,7 +130,7 @@ export async function send(page: Page, button: Name): Promise<void> {
 
 async function write(field: Locator, text: string): Promise<void> {
   if (await field.evaluate((one) => one.tagName === 'SELECT')) await field.selectOption(text);
-  else await field.fill(text);
+  else await (await typingPlace(field)).fill(text);
 }
 
 async function answer(fields: Locator, value: string | boolean): Promise<void> {

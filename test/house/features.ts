@@ -15,6 +15,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'ui',
     'jobs',
     'forms',
+    'editor',
     'fields',
     'api',
     'lists',

@@ -1,5 +1,6 @@
 import type { HTMLElement } from 'node-html-parser';
 import type { Locator, Page } from 'playwright-core';
+import { editorsStarted, typingPlace } from '../browser/editor-steps.ts';
 import type { Window } from './user.ts';
 
 /** A Chromium page as a user's window. `direct` is the server's own address, for requests made outside the browser. */
@@ -43,12 +44,13 @@ export function chromiumWindow(page: Page, direct: string): Window {
             buffer: Buffer.from(value.bytes),
           });
         else if (control.tagName === 'SELECT') await field.selectOption(value);
-        else await field.fill(value);
+        else await (await typingPlace(field)).fill(value);
       }
       const method = button.getAttribute('formmethod') ?? form.getAttribute('method') ?? 'get';
       await leaveBy(locate(page, button), method.toUpperCase());
     },
     read: async () => {
+      await editorsStarted(page);
       const { pathname, search } = new URL(page.url());
       return { status, path: pathname + search, html: await page.content() };
     },

@@ -171,7 +171,8 @@ export class User {
   }
 
   #control(label: HTMLElement): HTMLElement {
-    const id = label.getAttribute('for');
+    // In a browser, a Markdown field's label names its editor.
+    const id = label.getAttribute('for')?.replace(/-editor$/, '');
     const control = id
       ? label.closest('form')?.getElementById(id)
       : label.querySelector('input,select,textarea');

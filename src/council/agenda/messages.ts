@@ -140,8 +140,8 @@ export const preparationWords = {
   },
   note: { fr: 'Note explicative de synthèse', en: 'Explanatory note' },
   noteLead: {
-    fr: 'Adressée avec la convocation pour chaque affaire (L2121-12, L5211-1 CGCT). Texte simple : une ligne vide sépare deux paragraphes.',
-    en: 'Each item’s note is sent with the meeting notice (L2121-12, L5211-1 CGCT). Use plain text, with a blank line between paragraphs.',
+    fr: 'Adressée avec la convocation pour chaque affaire (L2121-12, L5211-1 CGCT).',
+    en: 'Each item’s note is sent with the meeting notice (L2121-12, L5211-1 CGCT).',
   },
   noteText: { fr: 'Texte de la note', en: 'Text of the note' },
   saveNote: { fr: 'Enregistrer la note', en: 'Save the note' },

@@ -102,7 +102,7 @@ story(
     assert.match(clash.text, /Version enregistrée La leur/);
     const kept = await secretary.submit(clash, 'Enregistrer la note', { 'Texte de la note': 'Les deux' });
     assert.match(kept.text, /Version 3.*Versions précédentes.*La leur.*Note sur : Charlie/);
-    assert.ok(kept.root.querySelector('#note markdown-toolbar'));
+    assert.ok(kept.root.querySelector('#note text-editor'));
     const blank = await secretary.submit(
       await secretary.get(`${base}/preparation/points/nouveau`),
       'Enregistrer le point',

@@ -75,8 +75,8 @@ export const preparingWords = {
   },
   articles: { fr: 'Articles', en: 'Articles' },
   articlesHint: {
-    fr: 'Séparez les articles par une ligne vide : ils sont numérotés automatiquement.',
-    en: 'Leave a blank line between articles: they are numbered automatically.',
+    fr: 'Écrivez un paragraphe par article : ils sont numérotés automatiquement.',
+    en: 'Write one paragraph for each article: they are numbered automatically.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   saved: { fr: 'Texte enregistré.', en: 'Text saved.' },

@@ -20,7 +20,7 @@ export async function saveText(
 ): Promise<Result<null, Refusal>> {
   const read = new FormReader(sent.form);
   const part = (field: string): string =>
-    read.has(field) ? read.text(field, 50_000).replaceAll('\r\n', '\n') : '';
+    read.has(field) ? read.markdown(field, 50_000).replaceAll('\r\n', '\n') : '';
   const text = read.result({
     report: part('report'),
     visas: part('visas'),

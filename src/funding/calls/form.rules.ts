@@ -84,7 +84,7 @@ export function readCall(
     ...(schedule.length > 0 && { schedule }),
     ...(closesAt && { closesAt }),
     ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
-      description: read.said('description', 10_000),
+      description: read.said('description', 10_000, 'markdown'),
     }),
     ...(read.has('contact') && { contact: read.text('contact') }),
     ...(read.has('allowsFounders') && { allowsFounders: true as const }),

@@ -14,7 +14,15 @@ export function callQuestions(lang: Lang): Question[] {
     Object.entries(names).map(([name, said]): Question => ({ kind: 'tick', name, label: said[lang] }));
   return [
     { kind: 'said', name: 'title', label: w.title },
-    { kind: 'said', name: 'description', label: w.presentation, lines: 5, markdown: true, optional: true },
+    {
+      kind: 'said',
+      name: 'description',
+      label: w.presentation,
+      lines: 5,
+      markdown: true,
+      maxlength: 10_000,
+      optional: true,
+    },
     { kind: 'text', name: 'contact', label: w.contact, hint: w.contactHint, optional: true },
     { kind: 'choice', name: 'purpose', label: w.purpose, choices: choicesOf(inLang(purposeNames, lang)) },
     { kind: 'day', name: 'opensOn', label: w.opensOn },

@@ -4,6 +4,7 @@ import { formatDecimal, typedNumber } from '../base/numbers.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { formatInstant } from '../dates/instant.ts';
 import { formatPartialDate, formatShortDate } from '../dates/partial-date.ts';
+import { excessLength } from '../forms/text-length.ts';
 import { cleanCell, isPlaceholder } from './cells.ts';
 import { exportedChoice, yesNoExportLabels } from './export-names.ts';
 import { faultOf, unknownChoices } from './faults.ts';
@@ -91,8 +92,8 @@ function parse(field: Declared, parseOne: Parser, text: string, notation: Notati
   const parts = field.many ? split(field, parseOne, text) : [text].filter((part) => part !== '');
   if (parts.length === 0) return field.required ? refuse(faultOf('REQUIRED')) : ok(null);
   const longest = lengthMax(field);
-  if (parts.some((part) => part.length > longest))
-    return refuse(faultOf('TOO_LONG', { text: String(longest) }));
+  const [characters] = parts.flatMap((part) => excessLength(part, longest, field.type === 'markdown') ?? []);
+  if (characters) return refuse(faultOf('TOO_LONG', { text: String(longest), characters }));
   const results = parts.map((part) => parseOne(part, notation));
   const faults = results.flatMap((one) => (one.ok ? [] : one.refusals));
   const unknown = faults.flatMap((fault) => fault.unknown ?? []);

@@ -7,6 +7,7 @@ import { parseShare } from '../base/parse-number.ts';
 import { earliestDay, type PartialDate } from '../dates/partial-date.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import type { Question } from '../forms/questions.tsx';
+import { excessLength } from '../forms/text-length.ts';
 import { describeField, lengthMax } from './describe.ts';
 import type { Field, FieldType } from './field.ts';
 import { fieldQuestion, formValue } from './form.ts';
@@ -30,8 +31,6 @@ interface TextOptions extends Look, Pick<Bounds, 'max'> {
   readonly mayOverrun?: boolean;
   /** The action gets the spaces and blank lines around the text too. */
   readonly isUntrimmed?: boolean;
-  /** For Markdown that the form previews itself. */
-  readonly hasOwnPreview?: boolean;
 }
 
 /** With `past`, a date after today is refused. */
@@ -40,7 +39,7 @@ type DateOptions = Look & { readonly past?: boolean };
 /** The question with its look, after its note if it has one. */
 export function withLook(question: Question, { hint, note, ...look }: Look, lang: Lang): Question[] {
   const given = Object.entries(look).filter(([key]) =>
-    ['width', 'autocomplete', 'lines', 'data', 'hasOwnPreview'].includes(key),
+    ['width', 'autocomplete', 'lines', 'data'].includes(key),
   );
   const asked = { ...question, ...Object.fromEntries(given), hint: hint && labelIn(hint, lang) };
   return note
@@ -54,8 +53,10 @@ function typed(type: FieldType, label: Label, options: TextOptions & Bounds = {}
   const said = typeof label === 'string' ? { fr: label, en: label } : label;
   const field = describeField({ key: '', type, label: said, min, max, required: true });
   const asked = max === Infinity || options.mayOverrun ? { ...field, max: undefined } : field;
+  const limit = type === 'markdown' ? lengthMax(field) : undefined;
   return new FormField({
-    questions: (name, lang) => withLook({ ...fieldQuestion(asked, lang), name }, options, lang),
+    questions: (name, lang) =>
+      withLook({ ...fieldQuestion(asked, lang), name, ...(limit && { limit }) }, options, lang),
     read: (name, reading) => {
       const { form, lang } = reading;
       // On an English page, 03/04/2026 may mean either day.
@@ -65,7 +66,11 @@ function typed(type: FieldType, label: Label, options: TextOptions & Bounds = {}
       });
       if (read.ok) return options.isUntrimmed ? (reading.form.values[name] ?? '') : String(read.value);
       const code = read.refusals[0]?.code ?? 'REQUIRED';
-      return refuseField(reading, name, code, { text: limitOf(field, code, lang) });
+      const characters = field.long && excessLength(form.text(name), lengthMax(field), type === 'markdown');
+      return refuseField(reading, name, code, {
+        text: limitOf(field, code, lang),
+        ...(characters && { characters }),
+      });
     },
     // A posted date is compared with the shown one in its standard form, which also reads the same in both languages.
     texts: (name, value, lang) => ({
@@ -122,7 +127,7 @@ export interface SaidOptions extends TextOptions {
 /** A text in both languages, posted as `<name>Fr` and `<name>En`. English left blank falls back to French. */
 function said(label: Label, options: SaidOptions = {}): FormField<Said> {
   const { markdown, max: maxlength, rule = () => null } = options;
-  const { parts } = typed('text', label, options).check(rule);
+  const { parts } = typed(markdown ? 'markdown' : 'text', label, options).check(rule);
   return new FormField<Said>({
     questions: (name, lang) =>
       withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, maxlength }, options, lang),

@@ -3,8 +3,9 @@ import { cache } from '@hotwired/turbo';
 import { inLang } from '../base/i18n.ts';
 import { autosaveWords } from './autosave.messages.ts';
 import { explanation, type Failure, holdButtons, pageLang, postInBackground } from './background.island.ts';
-import { type AutosaveAnswer, autosaveField } from './background.ts';
+import { type AutosaveAnswer, autosaveField, type StoredDraft } from './background.ts';
 import { compactBody, keepaliveBytesMax, lastSaveBody } from './last-save.ts';
+import { mergeIntoForm } from './merge.island.ts';
 import {
   formOf,
   hasChangedSince,
@@ -136,7 +137,7 @@ function startSave(form: HTMLFormElement, saving: Saving, isLast: boolean): Prom
   return running;
 }
 
-async function save(form: HTMLFormElement, saving: Saving, isLast: boolean): Promise<void> {
+async function save(form: HTMLFormElement, saving: Saving, isLast: boolean, warning?: string): Promise<void> {
   const body = new URLSearchParams({ [autosaveField]: 'yes' });
   for (const [name, value] of new FormData(form)) if (typeof value === 'string') body.append(name, value);
   const attempt = { body, snapshot: snapshotOf(form), isLast };
@@ -158,6 +159,10 @@ async function save(form: HTMLFormElement, saving: Saving, isLast: boolean): Pro
   if (saving.unanswered.at(-1) !== attempt) return;
   if (!outcome.ok) {
     if (outcome.cause !== 'offline') saving.unanswered = earlier;
+    if (outcome.theirs && takeTheirs(form, outcome.theirs)) {
+      saving.unanswered = [];
+      return save(form, saving, false, autosaveWords.merged[pageLang()]);
+    }
     // The page is still there, and can send its texts whole.
     return isLast ? save(form, saving, false) : showFailure(form, outcome);
   }
@@ -165,7 +170,16 @@ async function save(form: HTMLFormElement, saving: Saving, isLast: boolean): Pro
   saving.lastSaveAt = performance.now();
   saving.gapMs = Math.min(2 * saving.gapMs, longestGapMs);
   cache.clear();
-  if (form.isConnected) showSaved(form, attempt.snapshot, outcome.answer);
+  if (form.isConnected) showSaved(form, attempt.snapshot, { warning, ...outcome.answer });
+}
+
+/** The form takes the colleague's version only with their text, or its next save would erase their work. */
+function takeTheirs(form: HTMLFormElement, { texts, versions }: StoredDraft): boolean {
+  const held = new FormData(form);
+  const newer = Object.entries(versions).filter(([name, value]) => held.get(name) !== value);
+  if (newer.length === 0 || !mergeIntoForm(form, texts)) return false;
+  for (const [name, value] of newer) setHidden(form, name, value);
+  return true;
 }
 
 /** What was typed has been taken back, so the form is as it is stored. */

@@ -21,6 +21,10 @@ export const autosaveWords = {
     fr: 'Une autre version a été enregistrée, dans un autre onglet ou par un collègue. Votre texte reste affiché. Enregistrez avec le bouton du formulaire pour choisir laquelle garder.',
     en: 'Another version was saved, in another tab or by a colleague. Your text is still here. Save with the form’s button to choose which one to keep.',
   },
+  merged: {
+    fr: 'Les modifications faites entre-temps par un collègue, ou dans un autre onglet, ont été ajoutées à votre texte.',
+    en: 'Changes made meanwhile by a colleague, or in another tab, were added to your text.',
+  },
   othersKept: {
     fr: 'D’autres réponses ont été modifiées, dans un autre onglet ou par un collègue. Rechargez la page pour les voir.',
     en: 'Other answers were changed, in another tab or by a colleague. Reload the page to see them.',

@@ -29,6 +29,8 @@ export interface Autosave<Thing> {
   isOn?(thing: Thing): boolean;
   /** For a record with its own version numbers: their hidden fields, as they are stored now. */
   versions?(thing: Thing): Texts;
+  /** With `versions`: a `STALE` save is answered with the stored texts, which the browser merges with its own. */
+  readonly merges?: boolean;
   /**
    * Stores the posted texts, which nothing has checked. It must not file, submit or mail. An action with its own version number
    * refuses with `STALE`, and gives the next number in `hidden`.
@@ -129,7 +131,7 @@ async function save<Thing>(
     return autosaveConflict(visit);
   const done = await autosave.save(visit, thing, conflict?.merged ?? typed);
   if (!done.ok) {
-    if (done.refusals.map(codeOf).includes('STALE')) return autosaveConflict(visit);
+    if (done.refusals.map(codeOf).includes('STALE')) return answerStale(draft, visit);
     const faults = faultsOf(done.refusals, draft.refusals, { lang, fields, values: typed });
     return refusedInBackground(faults.map((one) => one.code).join(' '), 422);
   }
@@ -142,6 +144,16 @@ async function save<Thing>(
     unsaved: fields.filter((one) => isLeftOut(one, typed, shown)).map((one) => one.name),
     warning: warning ?? (conflict ? autosaveWords.othersKept[lang] : undefined),
   });
+}
+
+async function answerStale<Thing>(draft: Draft<Thing>, visit: Visit): Promise<Response> {
+  if (!draft.autosave?.merges || !draft.autosave.versions) return autosaveConflict(visit);
+  const thing = await draft.load(visit);
+  const theirs = {
+    texts: asTexts(draft.form(visit, thing).values),
+    versions: draft.autosave.versions(thing),
+  };
+  return json({ message: autosaveWords.conflict[visit.lang], theirs } satisfies BackgroundRefusal, 409);
 }
 
 /** A tick or a choice that drafts never hold, such as a declaration on honour, is no typing to lose. */

@@ -3,11 +3,10 @@ import type { Lang } from '../base/i18n.ts';
 import { backgroundWords } from './autosave.messages.ts';
 import { type BackgroundRefusal, backgroundHeader } from './background.ts';
 
-export interface Failure {
+export interface Failure extends BackgroundRefusal {
   readonly ok: false;
   /** After `offline`, the server may or may not have done it. */
   readonly cause: 'offline' | 'signedOut' | 'refused';
-  readonly message: string;
 }
 
 export function pageLang(): Lang {
@@ -31,7 +30,8 @@ export async function postInBackground<Answer>(
   const answer: (Answer & Partial<BackgroundRefusal>) | null = await response?.json().catch(() => null);
   if (answer && response?.ok) return { ok: true, answer };
   const status = response?.status ?? 0;
-  if (answer?.message && status < 500) return { ok: false, cause: 'refused', message: answer.message };
+  if (answer?.message && status < 500)
+    return { ok: false, cause: 'refused', message: answer.message, theirs: answer.theirs };
   if (status === 413) return failure('refused', 'tooLarge');
   return [403, 404, 410].includes(status) ? failure('refused', 'gone') : failure('offline', 'offline');
 }

@@ -8,6 +8,15 @@ export const backgroundHeader = 'totem-background';
 
 export interface BackgroundRefusal {
   readonly message: string;
+  /** After a conflict in a draft that merges. */
+  readonly theirs?: StoredDraft | undefined;
+}
+
+export interface StoredDraft {
+  /** What the form would now show, by field. */
+  readonly texts: Readonly<Record<string, string>>;
+  /** The hidden fields that hold its version. */
+  readonly versions: Readonly<Record<string, string>>;
 }
 
 export interface AutosaveAnswer {

@@ -1,6 +1,7 @@
 // Adds a search box to each long list of names, announces conditional questions, and fetches the Markdown editor where a page needs it.
 import { foldedText } from '../base/text.ts';
 import { announceQuestions } from './conditions.island.ts';
+import { countPlainText } from './length.island.ts';
 import { pickerWords } from './messages.ts';
 
 declare const MARKDOWN_EDITOR_HREF: string;
@@ -9,9 +10,11 @@ declare const MARKDOWN_EDITOR_HREF: string;
 const optionsMin = 12;
 
 export function startFields(): void {
-  for (const event of ['turbo:load', 'turbo:render']) document.addEventListener(event, enhance);
+  for (const event of ['turbo:load', 'turbo:render', 'turbo:frame-render'])
+    document.addEventListener(event, enhance);
   document.addEventListener('input', ({ target }) => {
     if (target instanceof HTMLInputElement && target.matches('.picker-search input')) filter(target);
+    countPlainText(target);
   });
   document.addEventListener('keydown', (event) => {
     const { target, key } = event;
@@ -37,7 +40,8 @@ function words(): (typeof pickerWords)['fr'] {
 }
 
 function enhance(): void {
-  if (document.querySelector('markdown-toolbar')) void import(MARKDOWN_EDITOR_HREF);
+  if (document.querySelector('text-editor')) void import(MARKDOWN_EDITOR_HREF);
+  for (const line of document.querySelectorAll('.field-length')) countPlainText(line.previousElementSibling);
   for (const list of document.querySelectorAll<HTMLSelectElement>('select[data-picker]')) {
     if (list.options.length < optionsMin || list.previousElementSibling?.matches('.picker-search')) continue;
     const { search } = words();

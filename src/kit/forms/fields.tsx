@@ -61,6 +61,8 @@ export interface FieldProps {
   readonly value?: string;
   /** Shown just above the control. */
   readonly toolbar?: ComponentChildren;
+  /** Shown under the control, where `length.island.ts` counts. */
+  readonly limit?: { readonly most: number; readonly text: string };
 }
 
 interface Described {
@@ -74,7 +76,9 @@ interface Described {
 function Field(props: FieldProps & { control: (described: Described) => ComponentChildren }) {
   const { name, state, id = `f-${name}` } = props;
   const fault = state.faults.find((one) => one.field === name);
-  const ids = [props.hint && `${id}-hint`, fault && `${id}-error`].filter(Boolean);
+  const ids = [props.hint && `${id}-hint`, fault && `${id}-error`, props.limit && `${id}-length`].filter(
+    Boolean,
+  );
   return (
     <div class="field" data-state={fault ? 'error' : undefined} data-width={props.width}>
       <label for={id}>
@@ -97,6 +101,12 @@ function Field(props: FieldProps & { control: (described: Described) => Componen
         invalid: fault ? 'true' : undefined,
         value: state.values[name] ?? props.value ?? '',
       })}
+      {props.limit && (
+        <p class="field-length" id={`${id}-length`} data-limit={props.limit.most}>
+          <span>{props.limit.text}</span>
+          <strong aria-live="polite" />
+        </p>
+      )}
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { standardDate } from '../dates/parse-date.ts';
 import type { Form } from '../http/form.ts';
 import type { Objection, Particulars } from '../http/objection.ts';
 import type { fieldRefusals } from './messages.ts';
+import { excessLength } from './text-length.ts';
 
 export type FieldRefusal = keyof typeof fieldRefusals;
 
@@ -52,10 +53,17 @@ export class FormReader<Code extends string = never> {
     return text.length > lengthMax ? text.slice(0, lengthMax + 1).toWellFormed() : text;
   }
 
+  /** Its length is what a reader sees. */
+  markdown(field: string, lengthMax: number): string {
+    const characters = excessLength(this.#form.text(field), lengthMax, true);
+    if (characters) this.object(field, 'TOO_LONG', { text: String(lengthMax), characters });
+    return this.text(field, characters ? lengthMax : Infinity);
+  }
+
   /** The fields `<field>Fr` and `<field>En`. English left blank falls back to French. */
-  said(field: string, lengthMax = 256): Said {
-    const fr = this.text(`${field}Fr`, lengthMax);
-    return { fr, en: this.has(`${field}En`) ? this.text(`${field}En`, lengthMax) : fr };
+  said(field: string, lengthMax = 256, kind: 'text' | 'markdown' = 'text'): Said {
+    const fr = this[kind](`${field}Fr`, lengthMax);
+    return { fr, en: this.has(`${field}En`) ? this[kind](`${field}En`, lengthMax) : fr };
   }
 
   amountOrZero(field: string): Cents {

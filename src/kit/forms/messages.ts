@@ -84,18 +84,10 @@ export const formWords = {
 } as const;
 
 export const markdownWords = {
-  toolbar: { fr: 'Mise en forme', en: 'Formatting' },
   hint: {
-    fr: 'En début de ligne, tapez # pour un intertitre ou - pour une puce, puis une espace.',
-    en: 'Start a line with # for a heading or - for a bullet, followed by a space.',
+    fr: 'En début de ligne, tapez # pour un intertitre ou - pour une puce, puis une espace. Séparez les paragraphes par une ligne vide. Écrivez **gras** pour du gras et [texte](https://…) pour un lien.',
+    en: 'Start a line with # for a heading or - for a bullet, followed by a space. Leave an empty line between paragraphs. Write **bold** for bold text and [text](https://…) for a link.',
   },
-  'header-2': { fr: 'Intertitre', en: 'Heading' },
-  bold: { fr: 'Gras', en: 'Bold' },
-  italic: { fr: 'Italique', en: 'Italic' },
-  'unordered-list': { fr: 'Puces', en: 'Bullets' },
-  'ordered-list': { fr: 'Liste numérotée', en: 'Numbered list' },
-  link: { fr: 'Lien', en: 'Link' },
-  preview: { fr: 'Aperçu', en: 'Preview' },
 } as const;
 
 export const conditionalWords = {

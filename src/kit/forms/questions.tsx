@@ -1,12 +1,12 @@
-import type { ComponentChildren, VNode } from 'preact';
+import { type ComponentChildren, h, type VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import type { FormState } from '../http/form.ts';
 import { BoxList, FileField, TickField } from './boxes.tsx';
 import { type Condition, numberOf, numbersMet } from './conditions.ts';
-import { type Choice, SelectField, TextArea, TextField } from './fields.tsx';
+import { type Choice, type FieldProps, SelectField, TextArea, TextField } from './fields.tsx';
 import { rowsMax } from './form-reader.ts';
-import { MarkdownToolbar } from './markdown-toolbar.tsx';
-import { formWords } from './messages.ts';
+import { lengthWords } from './length.messages.ts';
+import { formWords, markdownWords } from './messages.ts';
 
 /** One thing that a form asks. */
 export type Question = {
@@ -17,16 +17,16 @@ export type Question = {
   /** Shown only while another answer meets this. It is sent even when hidden. */
   readonly when?: Condition;
   readonly maxlength?: number;
+  /** A length that is shown and counted while writing. The browser cuts nothing. For Markdown, `maxlength` does the same. */
+  readonly limit?: number;
   readonly width?: 'short' | 'medium';
   readonly autocomplete?: string;
   /** The `data-` attributes of a `text` field, for a script. */
   readonly data?: Readonly<Record<`data-${string}`, string>>;
   /** The height of a `long` text; makes a `said` one long. */
   readonly lines?: number;
-  /** Gives a long text a toolbar and a preview. Show it with `markdownHtml`. */
+  /** Gives a long text the visual editor. Show it with `markdownHtml`. */
   readonly markdown?: boolean;
-  /** The form previews that text itself, so the toolbar does not. */
-  readonly hasOwnPreview?: boolean;
   /** Makes `files` take one file, with one of these extensions. */
   readonly accept?: string;
   /** Keeps a `group` closed while it is empty and has no fault. With `always`, only a fault opens it. */
@@ -159,10 +159,11 @@ function Part(props: Props): VNode {
 
 function Control({ lang, state, question, prefix = '', conditions = [] }: Props): VNode {
   const w = inLang(formWords, lang);
-  const { name, label, hint, width, maxlength, autocomplete } = question;
+  const { name, label, hint, width, autocomplete } = question;
   const optional = question.optional ? w.optional : undefined;
   const id = `f-${prefix}${name}`;
-  const field = { id, name, label, hint, optional, state, width, maxlength, autocomplete, sentences: {} };
+  const length = lengthOf(question, lang);
+  const field = { id, name, label, hint, optional, state, width, ...length, autocomplete, sentences: {} };
   const marked = (choices: readonly Choice[]): Choice[] =>
     choices.map((one) => ({ ...one, meets: numbersMet(conditions, name, one.value) }));
   switch (question.kind) {
@@ -175,11 +176,7 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
         <TextArea
           {...field}
           rows={question.lines ?? 3}
-          toolbar={
-            question.markdown && (
-              <MarkdownToolbar lang={lang} field={id} hasOwnPreview={question.hasOwnPreview} />
-            )
-          }
+          toolbar={question.markdown && <EditorPlace lang={lang} id={id} />}
         />
       );
     case 'amount':
@@ -236,6 +233,28 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
   }
 }
 
+function lengthOf(
+  { markdown, maxlength, limit }: Question,
+  lang: Lang,
+): Pick<FieldProps, 'limit'> & { maxlength?: number } {
+  const most = limit ?? (markdown ? maxlength : undefined);
+  if (most === undefined) return { maxlength };
+  // The page may give the editor a limit that the field does not have.
+  return { limit: { most, text: most === Infinity ? '' : lengthWords.limit[lang](most) } };
+}
+
+/** `kit/editor` fills the element. Without scripts, the marks are typed by hand. */
+function EditorPlace({ lang, id }: { readonly lang: Lang; readonly id: string }): VNode {
+  return (
+    <>
+      <noscript>
+        <p class="field-hint">{markdownWords.hint[lang]}</p>
+      </noscript>
+      {h('text-editor', { id: `${id}-frame` })}
+    </>
+  );
+}
+
 const othersMax = 1000;
 
 function withOthers(choices: readonly Choice[], answers = ''): Choice[] {
@@ -260,7 +279,12 @@ function isAnswered(question: Question, { values, faults, pictures = [] }: FormS
 function bothLanguages(question: Question, lang: Lang): Question[] {
   const w = inLang(formWords, lang);
   const shape = question.lines
-    ? ({ kind: 'long', lines: question.lines, markdown: question.markdown } as const)
+    ? ({
+        kind: 'long',
+        lines: question.lines,
+        markdown: question.markdown,
+        ...(question.markdown && { maxlength: question.maxlength }),
+      } as const)
     : ({ kind: 'text' } as const);
   return [
     {

@@ -84,7 +84,7 @@ export function storedLongTexts(form: HTMLFormElement): Record<string, string> {
   return Object.fromEntries(areas.map((one) => [one.name, storedValue(one)]));
 }
 
-function storedValue(control: Control): string {
+export function storedValue(control: Control): string {
   return control.dataset['stored'] ?? drawnValue(control);
 }
 
@@ -92,11 +92,11 @@ function isChanged(control: Control): boolean {
   return currentValue(control) !== storedValue(control);
 }
 
-function isBox(control: Control): control is HTMLInputElement {
+export function isBox(control: Control): control is HTMLInputElement {
   return control.type === 'checkbox' || control.type === 'radio';
 }
 
-function currentValue(control: Control): string {
+export function currentValue(control: Control): string {
   return isBox(control) ? String(control.checked) : control.value.trim();
 }
 

@@ -53,7 +53,11 @@ export function buildAssets(clientEntry: URL, build: Build = buildSync): BuiltAs
   const workerHref = `/assets/live-${sha256(worker).slice(0, 12)}.js`;
   const reloadWorker = bundle(new URL('../live/reload-worker.ts', import.meta.url), {});
   const reloadHref = `/assets/reload-${sha256(reloadWorker).slice(0, 12)}.js`;
-  const editor = bundle(new URL('../forms/markdown-editor.island.ts', import.meta.url), {});
+  const docxWorker = bundle(new URL('../editor/docx-worker.ts', import.meta.url), {}, 'iife');
+  const docxHref = `/assets/docx-${sha256(docxWorker).slice(0, 12)}.js`;
+  const editor = bundle(new URL('../editor/editor.island.ts', import.meta.url), {
+    DOCX_WORKER_HREF: JSON.stringify(docxHref),
+  });
   const editorHref = `/assets/editor-${sha256(editor).slice(0, 12)}.js`;
   const grid = bundle(new URL('../../register/table/grid.island.ts', import.meta.url), {});
   const gridHref = `/assets/grid-${sha256(grid).slice(0, 12)}.js`;
@@ -87,6 +91,7 @@ export function buildAssets(clientEntry: URL, build: Build = buildSync): BuiltAs
         { body: bundle(new URL('../ui/embed-host.island.ts', import.meta.url), {}, 'iife'), type: script },
       ],
       [editorHref, { body: editor, type: script }],
+      [docxHref, { body: docxWorker, type: script }],
       [gridHref, { body: grid, type: script }],
       [workerHref, { body: worker, type: script }],
       [reloadHref, { body: reloadWorker, type: script, isServiceWorker: true }],

@@ -12,6 +12,8 @@ export interface Particulars {
   readonly share?: number;
   readonly day?: string;
   readonly text?: string;
+  /** The length of a text that is too long. It is stated after the sentence. */
+  readonly characters?: number;
   /** For a request over a limit: when it is accepted again. A declared form then answers 429 and states the wait. */
   readonly retryAt?: Date;
 }
@@ -19,8 +21,17 @@ export interface Particulars {
 /** A fault with the figures that explain it. */
 export type Objection<Code extends string = string> = Fault<Code> & Particulars;
 
+const textLength = {
+  fr: (count: number) => `Votre texte compte ${count} caractères.`,
+  en: (count: number) => `Your text has ${count} characters.`,
+} as const;
+
 /** The sentence in the reader's language, its amounts and dates written as they write them. */
-export function worded(sentence: Said, { amount, limit, share, day, text }: Particulars, lang: Lang): string {
+export function worded(
+  sentence: Said,
+  { amount, limit, share, day, text, characters }: Particulars,
+  lang: Lang,
+): string {
   const said: Readonly<Record<string, () => string>> = {
     amount: () => formatAmount(amount ?? null, lang),
     limit: () => formatAmount(limit ?? null, lang),
@@ -28,5 +39,6 @@ export function worded(sentence: Said, { amount, limit, share, day, text }: Part
     day: () => formatPartialDate(day ?? null, lang),
     text: () => text ?? '',
   };
-  return sentence[lang].replace(/\{(\w+)\}/g, (whole, name: string) => said[name]?.() ?? whole);
+  const filled = sentence[lang].replace(/\{(\w+)\}/g, (whole, name: string) => said[name]?.() ?? whole);
+  return characters === undefined ? filled : `${filled} ${textLength[lang](characters)}`;
 }

@@ -10,6 +10,7 @@ import {
   budgetSides,
   fieldOf,
   type Item,
+  isText,
   type QuestionItem,
 } from './definition.ts';
 import { fillingWords } from './messages.ts';
@@ -21,13 +22,18 @@ const radiosMax = 6;
 export function questionOf(item: QuestionItem, name: string, lang: Lang, isInRow = false): Question {
   const w = inLang(fillingWords, lang);
   const field = fieldOf(item);
-  const hint = [item.hint?.[lang], item.type === 'amount' && w.inEuros, boundsText(item, lang)];
+  const hint = [
+    item.hint?.[lang],
+    item.type === 'amount' && w.inEuros,
+    !isText(item.type) && boundsText(item, lang),
+  ];
   const question = {
     ...fieldQuestion(field, lang, hint.filter(Boolean).join(' ')),
     name,
     optional: !item.required,
     // A browser would cut a pasted text without a word.
     maxlength: undefined,
+    ...(isText(item.type) && { limit: field.max }),
     ...(item.type === 'email' && { autocomplete: 'off' }),
     ...((item.type === 'siret' || item.type === 'phone') && { width: 'medium' }),
   } as Question;

@@ -99,6 +99,9 @@ test('each type is read as people type it, held to its bounds, and read back fro
     'reply1 DAY_TOO_EARLY',
   ]);
   assert.deepEqual(faults(of(ask('1', 'long', { maxLength: 3 })), { reply1: 'Long' }), ['reply1 TOO_LONG']);
+  const formatted = of(ask('1', 'markdown', { maxLength: 7 }));
+  assert.deepEqual(faults(formatted, { reply1: '**Un** [prix](https://prix.example/2026)' }), []);
+  assert.deepEqual(faults(formatted, { reply1: '**Des** prix' }), ['reply1 TOO_LONG']);
   assert.deepEqual(faults(of(ask('1', 'choice', { choices: entries('c1') })), { reply1: 'c2' }), [
     'reply1 CHOICE_UNKNOWN',
   ]);

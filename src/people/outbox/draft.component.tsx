@@ -89,11 +89,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       (text) => link !== null && usesField(text, link, fields) && 'LINK_IN_SUBJECT',
     );
   const body = (label: string, hint?: string): FormField<string> =>
-    merged(
-      ask
-        .long(label, { max: textMax, lines: 10, hint, isUntrimmed: true })
-        .askedAs(ask.markdown(label, { max: textMax, lines: 10, hint, hasOwnPreview: true })),
-    );
+    merged(ask.markdown(label, { max: textMax, lines: 10, hint, isUntrimmed: true }));
   const languages = { [lang]: w.ownLang, [otherLang(lang)]: w.otherLang };
   const other = { otherSubject: subject(w.otherSubject).optional(), otherText: body(w.otherText).optional() };
   const templateTitle = ask.text(t.title, { max: 100, hint: t.titleHint, autocomplete: 'off' }).optional();

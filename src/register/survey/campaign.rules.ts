@@ -63,13 +63,22 @@ export function readCampaign(form: Form, context: Context): Result<Campaign, Cam
   const title = tidyValue(read.text('title', 150));
   const translation = (name: 'titleEn' | 'messageEn', lengthMax: number): string | null => {
     if (!(name in form.values)) return stored?.[name] ?? null;
-    return read.has(name) ? read.text(name, lengthMax) : null;
+    if (!read.has(name)) return null;
+    return name === 'messageEn' ? read.markdown(name, lengthMax) : read.text(name, lengthMax);
   };
   const english = {
     titleEn: tidyValue(translation('titleEn', 150) ?? '') || null,
     messageEn: translation('messageEn', 5000),
   };
-  return read.result({ id, year, title, ...english, message: read.text('message', 5000), closesOn, ...own });
+  return read.result({
+    id,
+    year,
+    title,
+    ...english,
+    message: read.markdown('message', 5000),
+    closesOn,
+    ...own,
+  });
 }
 
 type Asked = Pick<Campaign, 'questionnaire' | 'questions'>;

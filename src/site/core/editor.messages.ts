@@ -74,8 +74,8 @@ export const editorWords = {
   mountains: { fr: 'Montagnes', en: 'Mountains' },
   text: { fr: 'Texte', en: 'Text' },
   textHint: {
-    fr: 'Séparez les paragraphes par une ligne vide. Commencez une ligne par « - » pour une liste ou par « # » pour un titre. Écrivez **gras** pour du gras et [l’annuaire](/acteurs) pour un lien. Le HTML n’est pas accepté.',
-    en: 'Leave an empty line between paragraphs. Start a line with “- ” for a list item or “# ” for a heading. Use **bold** for bold text. Write a link as [directory](/acteurs). HTML is not allowed.',
+    fr: 'Un lien peut mener à une page du site, comme /acteurs. Le HTML n’est pas accepté.',
+    en: 'A link may lead to a page of this site, such as /acteurs. HTML is not allowed.',
   },
   position: { fr: 'Position dans la page', en: 'Position on the page' },
   rowHint: { fr: 'Pour retirer un élément, videz ses champs.', en: 'To remove an item, clear its fields.' },

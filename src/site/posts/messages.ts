@@ -19,8 +19,8 @@ export const siteWords = {
   sourceTitle: { fr: 'Source : titre', en: 'Source: title' },
   sourceUrl: { fr: 'Source : lien', en: 'Source: link' },
   paragraphs: {
-    fr: 'Séparez les paragraphes par une ligne vide. Pour un lien, collez son adresse ou écrivez [texte](https://…).',
-    en: 'Leave an empty line between paragraphs. For a link, paste its address or write [text](https://…).',
+    fr: 'Une adresse web écrite dans le texte devient un lien.',
+    en: 'A web address in the text becomes a link.',
   },
   publish: { fr: 'Publier', en: 'Publish' },
   source: { fr: 'Source', en: 'Source' },

@@ -156,6 +156,7 @@ const answerForm = fieldForm({
   refusesInJson: true,
   autosave: {
     save: autosave,
+    merges: true,
     versions: ({ saved }: Answering) => ({ version: String(saved?.version ?? 0) }),
   },
   form: ({ lang }, { path, saved, version }) => ({

@@ -1,0 +1,41 @@
+import { type InLang, inLang } from '../base/i18n.ts';
+import { pageLang } from '../forms/background.island.ts';
+import { editorWords } from './messages.ts';
+
+export function words(): InLang<typeof editorWords> {
+  return inLang(editorWords, pageLang());
+}
+
+export function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  attributes: Readonly<Record<string, string>> = {},
+  ...children: (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
+  const made = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
+  made.append(...children);
+  return made;
+}
+
+export function button(label: string, action: () => void): HTMLButtonElement {
+  const made = element('button', { type: 'button', class: 'tool' }, label);
+  made.addEventListener('click', action);
+  return made;
+}
+
+/** It belongs to no form: Enter does not send the page's, and typing does not mark it as changed. */
+export function textBox(onEnter: () => void): HTMLInputElement {
+  const input = element('input', { type: 'text', form: '', autocomplete: 'off' });
+  input.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    onEnter();
+  });
+  return input;
+}
+
+export function chooseFile(accept: string, take: (file: File) => void): void {
+  const input = element('input', { type: 'file', accept });
+  input.addEventListener('change', () => input.files?.[0] && take(input.files[0]));
+  input.click();
+}

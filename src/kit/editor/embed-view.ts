@@ -1,0 +1,131 @@
+// A picture or a data block in the editor, with its description or caption.
+import type { Node } from 'prosemirror-model';
+import { NodeSelection, Selection } from 'prosemirror-state';
+import type { EditorView, NodeView } from 'prosemirror-view';
+import type { Embed } from '../formats/rich-text.ts';
+import type { EditorContext } from './context.ts';
+import { button, chooseFile, element, textBox, words } from './dom.ts';
+import { fits, isUploading, pictureTypes, startUpload } from './pictures.ts';
+
+export class EmbedView implements NodeView {
+  readonly dom = element('div', { class: 'editor-embed' });
+  readonly #shown = element('div', { class: 'editor-embed-content' });
+  readonly #label = textBox(() => this.#leave());
+  readonly #choose = button('', () => chooseFile(pictureTypes, (file) => this.#upload(file)));
+  readonly #view: EditorView;
+  readonly #position: () => number | undefined;
+  readonly #context: EditorContext;
+  #node: Node;
+
+  constructor(node: Node, view: EditorView, position: () => number | undefined, context: EditorContext) {
+    this.#node = node;
+    this.#view = view;
+    this.#position = position;
+    this.#context = context;
+    const w = words();
+    const isPicture = node.attrs['kind'] === 'image';
+    const controls = element(
+      'div',
+      { class: 'editor-embed-controls' },
+      element('label', {}, isPicture ? w.description : w.caption, this.#label),
+      ...(isPicture ? [this.#choose] : []),
+      button(w.moveUp, () => this.#move(-1)),
+      button(w.moveDown, () => this.#move(1)),
+      button(w.remove, () => this.#remove()),
+    );
+    this.dom.append(this.#shown, controls);
+    this.#label.addEventListener('input', () => this.#describe());
+    this.#draw();
+    this.update(node);
+  }
+
+  update(node: Node): boolean {
+    const before = this.#node.attrs;
+    if (node.attrs['kind'] !== before['kind']) return false;
+    this.#node = node;
+    if (['id', 'upload'].some((name) => node.attrs[name] !== before[name])) this.#draw();
+    if (this.#label.value !== node.attrs['label']) this.#label.value = node.attrs['label'];
+    return true;
+  }
+
+  stopEvent({ target }: Event): boolean {
+    return target instanceof Element && target.closest('.editor-embed-controls') !== null;
+  }
+
+  ignoreMutation(): boolean {
+    return true;
+  }
+
+  #draw(): void {
+    const { kind, id } = this.#node.attrs as Embed;
+    if (kind === 'block') void this.#drawBlock(id);
+    else if (isUploading(this.#node.attrs['upload'])) this.#show('waiting', words().sending);
+    else if (id === '' || !this.#context.images) this.#show('missing', words().fileMissing);
+    else {
+      // Its description is in the field below.
+      const picture = element('img', { src: `${this.#context.images}/${id}`, alt: '', draggable: 'false' });
+      picture.addEventListener(
+        'error',
+        () => picture.parentNode && this.#show('missing', words().fileMissing),
+      );
+      this.#show('ready', picture);
+    }
+  }
+
+  async #drawBlock(id: string): Promise<void> {
+    this.#show('waiting', words().loading);
+    const html = await fetch(`${this.#context.blockPreviews}/${id}`)
+      .then((answer) => answer.text())
+      .catch(() => '');
+    if (this.#node.attrs['id'] !== id) return;
+    const content = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-block-content]');
+    // Following a link would leave the form.
+    for (const link of content?.querySelectorAll('a') ?? []) link.setAttribute('target', '_blank');
+    this.#show(content ? 'ready' : 'missing', content ?? words().noPreview);
+  }
+
+  #show(state: 'waiting' | 'missing' | 'ready', content: Element | string): void {
+    this.dom.dataset['state'] = state;
+    this.#shown.replaceChildren(content);
+    this.#choose.textContent = state === 'missing' ? words().chooseFile : words().replace;
+  }
+
+  #describe(): void {
+    const at = this.#position();
+    if (at !== undefined)
+      this.#view.dispatch(this.#view.state.tr.setNodeAttribute(at, 'label', this.#label.value));
+  }
+
+  #upload(file: File): void {
+    if (!fits(this.#context, file, this.#context.imageBytes)) return;
+    const at = this.#position();
+    if (at === undefined) return;
+    // This step changes nothing, but undoing it brings the present picture back.
+    const tr = this.#view.state.tr.setNodeAttribute(at, 'id', this.#node.attrs['id']);
+    this.#view.dispatch(tr.setNodeAttribute(at, 'upload', startUpload(this.#view, this.#context, file)));
+  }
+
+  #leave(): void {
+    const { tr } = this.#view.state;
+    this.#view.dispatch(tr.setSelection(Selection.near(tr.doc.resolve((this.#position() ?? 0) + 1))));
+    this.#view.focus();
+  }
+
+  #remove(): void {
+    const at = this.#position();
+    if (at !== undefined) this.#view.dispatch(this.#view.state.tr.delete(at, at + 1));
+    this.#view.focus();
+  }
+
+  #move(direction: 1 | -1): void {
+    const { tr } = this.#view.state;
+    const at = this.#position();
+    if (at === undefined) return;
+    const neighbour = tr.doc.maybeChild(tr.doc.resolve(at).index() + direction);
+    if (!neighbour) return;
+    const to = at + direction * neighbour.nodeSize;
+    tr.delete(at, at + 1).insert(to, this.#node);
+    this.#view.focus();
+    this.#view.dispatch(tr.setSelection(NodeSelection.create(tr.doc, to)).scrollIntoView());
+  }
+}

@@ -1,0 +1,93 @@
+// The editor's keys, and the rules that keep its document storable.
+import { baseKeymap, chainCommands, splitBlock, toggleMark } from 'prosemirror-commands';
+import { gapCursor } from 'prosemirror-gapcursor';
+import { history, redo, undo } from 'prosemirror-history';
+import { inputRules, textblockTypeInputRule, undoInputRule, wrappingInputRule } from 'prosemirror-inputrules';
+import { keymap } from 'prosemirror-keymap';
+import type { Node } from 'prosemirror-model';
+import { liftListItem, sinkListItem, splitListItem } from 'prosemirror-schema-list';
+import { type Command, type EditorState, Plugin, type Transaction } from 'prosemirror-state';
+import { goToNextCell, isInTable, TableMap, tableEditing } from 'prosemirror-tables';
+import { listDepthMax } from '../formats/clean-text.ts';
+import { columnsMax } from '../formats/rich-table.ts';
+import { breakLine } from './commands.ts';
+import { needsLastParagraph } from './read-text.ts';
+import { listDepth, marks, nodes, paragraphOf } from './schema.ts';
+
+function when(test: (state: EditorState) => boolean, command: Command): Command {
+  return (state, dispatch, view) => test(state) && command(state, dispatch, view);
+}
+
+/** A list and its item each take one level, and the paragraph one more. */
+const listLevel = ({ selection }: EditorState): number => (selection.$from.depth - 1) / 2;
+
+function isAtItemStart({ selection: { $from, empty } }: EditorState): boolean {
+  return empty && $from.depth > 1 && $from.parentOffset === 0 && $from.index(-1) === 0;
+}
+
+export const indent = when((state) => listLevel(state) < listDepthMax, sinkListItem(nodes.item));
+export const outdent = liftListItem(nodes.item);
+
+/** Tab leaves the editor wherever it has nothing to do, the last cell included. */
+const keys: Record<string, Command> = {
+  'Mod-b': toggleMark(marks.bold),
+  'Mod-i': toggleMark(marks.italic),
+  'Mod-z': chainCommands(undoInputRule, undo),
+  'Mod-y': redo,
+  'Mod-Shift-z': redo,
+  Enter: chainCommands(when(isInTable, splitBlock), splitListItem(nodes.item)),
+  'Shift-Enter': chainCommands(breakLine, splitBlock),
+  Backspace: chainCommands(undoInputRule, when(isAtItemStart, outdent)),
+  Tab: chainCommands(goToNextCell(1), when(isAtItemStart, indent)),
+  'Shift-Tab': chainCommands(
+    goToNextCell(-1),
+    when((state) => isAtItemStart(state) && listLevel(state) > 1, outdent),
+  ),
+};
+
+/** None on `-` or `+`, which may be the sign of a figure. */
+const shortcuts = [
+  wrappingInputRule(/^[*•] $/, nodes.bullets),
+  wrappingInputRule(/^1[.)] $/, nodes.numbers),
+  textblockTypeInputRule(/^(##?) $/, nodes.heading, ([, signs]) => ({ level: signs?.length })),
+];
+
+function isStorable(doc: Node): boolean {
+  const isTooWide = (block: Node): boolean =>
+    block.type === nodes.table && TableMap.get(block).width > columnsMax;
+  return listDepth(doc) <= listDepthMax && !doc.children.some(isTooWide);
+}
+
+/** Only a table's first row can be its header, whatever rows were added or pasted. */
+function setCellTypes(tr: Transaction, table: Node, start: number): void {
+  table.forEach((row, rowOffset, y) => {
+    const type = y === 0 && table.attrs['hasHeader'] ? nodes.table_header : nodes.table_cell;
+    row.forEach((cell, offset) => {
+      if (cell.type !== type) tr.setNodeMarkup(start + rowOffset + offset + 2, type, cell.attrs);
+    });
+  });
+}
+
+const storable = new Plugin({
+  filterTransaction: (tr) => !tr.docChanged || isStorable(tr.doc) || !isStorable(tr.before),
+  appendTransaction: (_, before, { doc, tr }) => {
+    if (before.doc === doc) return null;
+    doc.forEach((block, at) => {
+      if (block.type === nodes.table) setCellTypes(tr, block, at);
+    });
+    if (needsLastParagraph(doc.lastChild)) tr.insert(doc.content.size, paragraphOf());
+    return tr.docChanged ? tr : null;
+  },
+});
+
+export function editingPlugins(): Plugin[] {
+  return [
+    inputRules({ rules: shortcuts }),
+    keymap(keys),
+    gapCursor(),
+    tableEditing(),
+    keymap(baseKeymap),
+    history(),
+    storable,
+  ];
+}

@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inLang } from '#kit/base/i18n.ts';
+import { editorWords } from '#kit/editor/messages.ts';
+import { autosaveWords } from '#kit/forms/autosave.messages.ts';
+import { lengthWords } from '#kit/forms/length.messages.ts';
+import { axeViolations } from './chromium.ts';
+import { png, writer } from './editor-stage.ts';
+
+const w = inLang(editorWords, 'fr');
+
+test('headings, lists, links and a table are written with the keyboard alone', async () => {
+  const { page, editor, source } = await writer('');
+  const keys = async (...names: string[]): Promise<void> => {
+    for (const name of names) await page.keyboard.press(name);
+  };
+  await editor.pressSequentially('# Bilan\n- 12 %\n* un\n');
+  await keys('Tab', 'ControlOrMeta+b', 'a', 'ControlOrMeta+b', 'Enter', 'Enter', 'Enter', 'ControlOrMeta+k');
+  await page.keyboard.type('www.exemple.fr/a\n');
+  await keys(
+    'Shift+Tab',
+    ...Array(9).fill('ArrowRight'),
+    'Enter',
+    'Enter',
+    'x',
+    ...Array(8).fill('Tab'),
+    'y',
+    'Tab',
+  );
+  assert.equal(await page.locator('text-editor:focus-within').count(), 0);
+  assert.deepEqual((await source()).split('\n\n'), [
+    '## Bilan',
+    '-\u034f 12 %',
+    '- un\n  - **a**',
+    '[www.exemple.fr/a](https://www.exemple.fr/a)',
+    '| x |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  | y |',
+  ]);
+  const limit = Number(await page.locator('[data-rich-text]').getAttribute('data-limit'));
+  await page.getByText(lengthWords.count.fr(32, limit)).waitFor();
+});
+
+test('each table command changes the table, and undoing them all gives the typed text back', async () => {
+  const typed = '|a|b|\n|--|--|\n|c|d|';
+  const { page, editor, source, press } = await writer(typed);
+  await editor.focus();
+  for (const [command, expected] of [
+    [w.rowBefore, '|||/|---|---|/|a|b|/|c|d|'],
+    [w.header, '|||/|a|b|/|c|d|'],
+    [w.columnAfter, '||||/|a||b|/|c||d|'],
+    [w.mergeRight, '||||/|a|<<|b|/|c||d|'],
+    [w.mergeDown, '||||/|a<br>c|<<|b|/|^^|^^|d|'],
+    [w.split, '||||/|a<br>c||b|/|||d|'],
+    [w.deleteColumn, '||/|b|/|d|'],
+    [w.deleteTable, ''],
+  ]) {
+    await press(w.table, command);
+    assert.equal((await source()).replaceAll(' ', '').replaceAll('\n', '/'), expected, command);
+  }
+  while (await page.getByRole('button', { name: w.undo }).isEnabled()) await press(w.undo);
+  assert.equal(await source(), typed);
+});
+
+test('pictures and data go in with their labels, and the page is accessible at 320 px', async () => {
+  const { page, editor, notice, source, press, choose, reopen } = await writer(
+    'Texte\n\n| Filière | Entreprises | Emplois | Créations | Fermetures |\n\n![Plan](image:)',
+  );
+  await choose(w.chooseFile, 'plan.png', Buffer.from('no picture'));
+  await notice.and(page.locator('[data-kind=error]')).waitFor();
+  await choose(w.chooseFile, 'plan.png', png);
+  await editor.locator('.editor-embed img').waitFor();
+  await choose(w.picture, 'plan.png', png);
+  await editor.locator('input:focus').pressSequentially('Le hall\n');
+  await press(w.data);
+  await page.getByRole('menuitem').first().click();
+  await editor.getByLabel(w.caption).fill('Nos chiffres');
+  await reopen();
+  assert.match(
+    await source(),
+    /^!\[Le hall\]\(image:.+\)\n\n!\[Nos chiffres\]\(block:.+\)\n\nTexte\n\n.*\n\n!\[Plan\]\(image:.+\)$/,
+  );
+  await editor.locator('[data-block-content]').waitFor();
+  assert.equal(await page.locator('.without-editor:visible').count(), 0);
+  await page.setViewportSize({ width: 320, height: 720 });
+  await press(w.link);
+  assert.deepEqual(await axeViolations(page), []);
+  await press(w.close);
+  await press(w.data);
+  assert.deepEqual(await axeViolations(page), []);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+});
+
+test('two writers’ paragraphs merge, with the cursor and undo kept; the same line asks', async () => {
+  const first = await writer('Un\n\nDeux\n\nTrois');
+  const second = await writer(null, 'territory-editor');
+  await first.editor.pressSequentially('Zéro\n');
+  await first.page.locator('[name=ready]').check();
+  await first.autosave();
+  await second.editor.getByText('Trois').click();
+  await second.page.keyboard.type(' et ');
+  await second.autosave();
+  await second.page.getByText(autosaveWords.merged.fr).waitFor();
+  await second.page.keyboard.type('quatre');
+  assert.equal(await second.source(), 'Zéro\n\nUn\n\nDeux\n\nTrois et quatre');
+  while (await second.page.getByRole('button', { name: w.undo }).isEnabled()) await second.press(w.undo);
+  await second.page.keyboard.type('!');
+  await second.reopen();
+  assert.equal(await second.source(), 'Zéro\n\nUn\n\nDeux\n\nTrois!');
+  assert.ok(await second.page.locator('[name=ready]').isChecked());
+  await first.editor.getByText('Trois').click();
+  await first.page.keyboard.type('?');
+  await first.autosave();
+  await first.page.getByText(autosaveWords.conflict.fr).waitFor();
+  assert.match(await first.source(), /Trois\?$/);
+});
+
+test('the editor follows its field through a save, the next question and the Back button', async () => {
+  const { page, editor, source } = await writer('');
+  const send = async (act: string): Promise<void> => {
+    await page.locator('main').evaluate((main) => main.setAttribute('data-left', ''));
+    await page.locator(`[data-rich-text] button[value=${act}]`).click();
+    await page.locator('html:not([aria-busy]) main:not([data-left])').waitFor();
+  };
+  await editor.fill('Un');
+  await send('save');
+  assert.equal(await page.locator('.without-editor:visible, #f-text:visible').count(), 0);
+  await editor.fill('Deux mots');
+  await send('next');
+  assert.doesNotMatch(await editor.textContent(), /Deux mots/);
+  await page.goBack();
+  await editor.getByText('Deux mots').click();
+  await page.keyboard.type('.');
+  assert.equal(await source(), 'Deux mots.');
+});
