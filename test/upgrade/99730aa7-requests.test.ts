@@ -1,3 +1,3 @@
 import { testRequests } from './requests/replay.ts';
 
-testRequests('99730aa7', { rewords: true });
+testRequests('99730aa7');

@@ -20,21 +20,19 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['d53429cc', '99730aa7'];
+const [previous, release] = ['99730aa7', '7153cd828'];
 
 /**
- * Story files under src/, and after `#` the rank of one story. Stories that would use the same names go to different
+ * Story files under src/ or in test/stories/, and after `#` the rank of one story. Stories that would use the same names go to different
  * instances.
  */
 const storiesOf = {
-  example: `network/awards/awards#1 network/progress/progress#1`,
-  'people-1': `label/import/import#1 register/publishing/publishing#8 register/memberships/dues#1 events/events#10 events/events#11
-    events/events#12 events/invitations/invitations#6 register/settings/taxonomy#5 register/charts/map#8 register/charts/map#9 other-steps#2`,
-  'people-2': `funding/decisions/ranking#3 company/home/home#5 register/persons/persons#1`,
-  'people-3': `network/territory/own-site#1 register/introductions/requests#5 register/own-page/own-page#5
-    register/access/ended-access#2 site/health/health#1`,
-  'people-4': `register/imports/own-lists#4 register/memberships/dues#3 other-steps#3 other-steps#4 other-steps#5`,
-  'people-5': `other-steps#1`,
+  example: '',
+  'people-1': `outreach/delegation#1 register/translations/translations#1 site/page-views/page-views#1`,
+  'people-2': `people-who-move#1 people-who-move#2 people/privacy/call-expiry#1`,
+  'people-3': `accelerators#1`,
+  'people-4': `results/programme/past#1 site/health/restore#1`,
+  'people-5': `people-who-move#3 people/mandates/copied-link#1 register/publishing/publishing#1 other-steps#1`,
 };
 
 export type StoryInstance = keyof typeof storiesOf;
@@ -44,7 +42,10 @@ const storiesByFile = new Map<string, Story[]>([['other-steps', [...otherSteps]]
 
 async function storiesNamed(name: string): Promise<Story[]> {
   const [file = '', rank] = name.split('#');
-  if (!storiesByFile.has(file)) await import(`../../src/${file}.story.test.ts`);
+  if (!storiesByFile.has(file))
+    await (file.includes('/')
+      ? import(`../../src/${file}.story.test.ts`)
+      : import(`../stories/${file}.test.ts`));
   const stories = storiesByFile.get(file) ?? collected.splice(0);
   storiesByFile.set(file, stories);
   return rank ? stories.slice(Number(rank) - 1, Number(rank)) : stories;
@@ -60,7 +61,7 @@ export async function fillFromStories(world: World, instance: StoryInstance): Pr
     (one) => !known.has(one) && emptyElsewhere.every((columns) => columns.includes(one)),
   );
   await analyzeFilledTables(source);
-  for (const name of storiesOf[instance].split(/\s+/))
+  for (const name of storiesOf[instance].match(/\S+/g) ?? [])
     for (const story of await storiesNamed(name)) {
       const filled = await keepIfUseful(world, story, empty);
       process.stdout.write(`${name}: ${filled.length} columns filled by “${story.name}”\n`);
@@ -125,12 +126,15 @@ function worldIn(
 ): World {
   const world = worldOn(source, { example: true });
   const parts = Object.assign(world.parts, { files, keyFile });
-  const serve = createApp(parts);
-  const app = async (request: Request): Promise<Response> => {
-    const response = await serve(request);
-    if (request.method === 'POST') await afterPost();
-    return response;
-  };
+  const noting =
+    (serve: ReturnType<typeof createApp>) =>
+    async (request: Request): Promise<Response> => {
+      const response = await serve(request);
+      if (request.method === 'POST') await afterPost();
+      return response;
+    };
+  const app = noting(createApp(parts));
+  const visitorWithoutMail = (): Visitor => new Visitor(noting(createApp({ ...parts, demo: false })));
   const enter = async (mandate: string): Promise<Visitor> => {
     const visitor = new Visitor(app);
     const body = new URLSearchParams({ mandate: exampleId(mandate) });
@@ -138,7 +142,15 @@ function worldIn(
     return visitor;
   };
   const ctx = contextOf(parts, nobody);
-  return { ...world, parts, ctx, source: sealingWrites(world), visitor: () => new Visitor(app), enter };
+  return {
+    ...world,
+    parts,
+    ctx,
+    source: sealingWrites(world),
+    visitor: () => new Visitor(app),
+    visitorWithoutMail,
+    enter,
+  };
 }
 
 /** The harness writes some rows in SQL, and a row is sealed only inside an action. */

@@ -9,6 +9,7 @@ const releases = [
   { previous: '27228120', latest: 'b8768ae6', filledByMigration: ['register.earlier_year_total'] },
   { previous: 'b8768ae6', latest: 'd53429cc', filledByMigration: [] },
   { previous: 'd53429cc', latest: '99730aa7', filledByMigration: [] },
+  { previous: '99730aa7', latest: '7153cd828', filledByMigration: [] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

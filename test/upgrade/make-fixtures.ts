@@ -151,7 +151,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 6,
+      format: 7,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

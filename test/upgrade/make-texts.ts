@@ -2,15 +2,21 @@
 // fixtures/<release>-texts.json.br. Runs in a checkout of that release: see README.md.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { addItem, convene, draftSitting } from '../harness/convocation-steps.ts';
+import { filesFolder } from '../harness/files-folder.ts';
 import { signIn } from '../harness/territories.ts';
 import { type World, worldOn } from '../harness/world.ts';
+import { type DossierReading, readDraft, readFiled } from './dossier-reading.ts';
 import { resubmit } from './resubmit.ts';
 import { dump, fixture, readSnapshot, restore, select, writeFiles, writeSnapshot } from './snapshot.ts';
-import { pageText, type TypedText, typedText } from './typed-texts.ts';
+import { barText, pageText, type TypedText, typedText } from './typed-texts.ts';
+import { upgraded } from './upgraded.ts';
+
+type WrittenDossier = Omit<DossierReading, 'filed' | 'draft'>;
 
 const steps = [
   { release: '2431bf4', from: '2431bf4-own', day: '2026-12-01', question: 'masse-critique' },
@@ -19,6 +25,7 @@ const steps = [
   { release: 'b8768ae6', from: '27228120-texts', day: '2026-12-04', question: null, format: 4 },
   { release: 'd53429cc', from: 'b8768ae6-texts', day: '2026-12-05', question: null, format: 5 },
   { release: '99730aa7', from: 'd53429cc-texts', day: '2026-12-06', question: null, format: 6 },
+  { release: '7153cd828', from: '99730aa7-texts', day: '2026-12-07', question: null, format: 7 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);
@@ -47,6 +54,7 @@ if (release === 'bd009a60') {
   await writeNote('draft note');
   await writeNote('note');
 }
+const dossier = release === '7153cd828' ? await writeBars() : null;
 writeSnapshot(fixture(`${release}-texts.json.br`), {
   ...('format' in step && { format: step.format }),
   content: 'own',
@@ -57,6 +65,7 @@ writeSnapshot(fixture(`${release}-texts.json.br`), {
   texts,
 });
 await source.close();
+if (dossier) await recordDossier(dossier);
 
 async function writePost(title: string): Promise<void> {
   const fields = { titleFr: title, titleEn: title, bodyFr: typedText, bodyEn: typedText };
@@ -89,12 +98,44 @@ async function writeAnswer(world: World): Promise<void> {
     text: typedText,
     ready: 'yes',
   });
+  const path = await fileVersion(candidature);
+  for (const one of steps.slice(0, steps.findIndex((each) => each.release === release) + 1))
+    texts.push({ kind: 'answer', path, part: one.question, release: one.release });
+}
+
+async function fileVersion(candidature: string): Promise<string> {
   const form = await lead.get(`${candidature}/depot`);
   const box = form.root.querySelector('main form input[type=checkbox]')?.getAttribute('name') ?? '';
   const { path } = await resubmit(lead, `${candidature}/depot`, box, { [box]: 'yes' });
   assert.match(path, /depots\/\d$/);
-  for (const one of steps.slice(0, steps.findIndex((each) => each.release === release) + 1))
-    texts.push({ kind: 'answer', path, part: one.question, release: one.release });
+  return path;
+}
+
+/** Files a version with `barText` in one answer, then types it in another. */
+async function writeBars(): Promise<WrittenDossier> {
+  const candidature = await candidaturePath(world);
+  const links = (await lead.get(`${candidature}/dossier`)).body.matchAll(/\/dossier\/questions\/([\w-]+)/g);
+  const keys = [...new Set([...links].map(([, key = '']) => key))];
+  const questions = keys.filter((key) => !steps.some((one) => one.question === key)).slice(0, 2);
+  const answer = (rank: number): Promise<unknown> =>
+    resubmit(lead, `${candidature}/dossier/questions/${questions[rank]}`, 'text', {
+      text: barText,
+      ready: 'yes',
+    });
+  await answer(0);
+  const version = await fileVersion(candidature);
+  await answer(1);
+  return { candidature, questions, version };
+}
+
+/** From the fixture, as the test will open it. */
+async function recordDossier(written: WrittenDossier): Promise<void> {
+  const opened = await upgraded(readSnapshot(fixture(`${release}-texts.json.br`)), filesFolder());
+  const reader = await signIn(opened, 'territory-lead@exemple.invalid');
+  const filed = await readFiled(reader, written.version);
+  const draft = await readDraft(reader, written.candidature);
+  writeFileSync(fixture(`${release}-dossier.json`), JSON.stringify({ ...written, filed, draft }, null, 2));
+  await opened.source.close();
 }
 
 /** Has this release store plain texts again without a change, and edits one. */

@@ -19,7 +19,7 @@ import { fixture, lostRows, readSnapshot, type Snapshot } from './snapshot.ts';
 import { pageText, type TypedText, typedText } from './typed-texts.ts';
 import { upgraded } from './upgraded.ts';
 
-const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc', '99730aa7'];
+const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828'];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
 function linesOf(text: string): string[] {
@@ -119,7 +119,7 @@ function lastDeposit(texts: readonly TypedText[]): string {
   return texts.findLast(({ kind }) => kind === 'answer')?.path ?? '';
 }
 
-for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc', '99730aa7'])
+for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828'])
   test(`after ${release}, texts read as typed on pages, in documents and once saved again`, async (t) => {
     const snapshot = readSnapshot(fixture(`${release}-texts.json.br`));
     const { texts = [] } = snapshot;
@@ -159,3 +159,4 @@ testBackup('27228120-texts', 'server', assertAllShown);
 testBackup('b8768ae6-texts', 'server', assertAllShown);
 testBackup('d53429cc-texts', 'server', assertAllShown);
 testBackup('99730aa7-texts', 'server', assertAllShown);
+testBackup('7153cd828-texts', 'server', assertAllShown);

@@ -20,6 +20,18 @@ Voir [la *carte*](/acteurs/carte) ou https://exemple.invalid/caf%C3%A9_a_b.
 
 export const typedText = `${pageText}\r\n<b>balise</b> &amp; [a](b)`;
 
+/** Typed in answers under release 0.7, which had neither tables nor pictures. */
+export const barText = `Budget prévu, en **euros** :
+
+| Poste | Montant |
+|---|--:|
+| Locaux | 12 000 |
+
+![Plan](image:1)
+
+| une barre seule
+| et *une autre*`.replaceAll('\n', '\r\n');
+
 export interface TypedText {
   readonly kind: 'post' | 'section' | 'note' | 'draft note' | 'answer';
   readonly path: string;
