@@ -27,3 +27,9 @@ export function readChanges(folder: string, base?: string): Changes {
   ].flatMap((paths) => paths ?? []);
   return { commit, files: [...new Set(files)] };
 }
+
+/** The start of the commit's hash, as a number. Null outside a git checkout. */
+export function commitSeed(folder: string): number | null {
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: folder, encoding: 'utf8' });
+  return status === 0 ? Number.parseInt(stdout.slice(0, 7), 16) : null;
+}

@@ -24,7 +24,7 @@ export interface Kind {
   readonly probes?: boolean;
   /** Its files are divided among the processes. */
   readonly split?: boolean;
-  /** In `.ci/run`, its files wait in the queue, and are left out after the deadline. */
+  /** In `.ci/run`, its files wait in the queue, apart from those of `core.ts`. */
   readonly queued?: boolean;
   /** The files of it that `npm test` runs without arguments, with their first story only. None if absent. */
   readonly quick?: true | readonly string[];
@@ -72,8 +72,8 @@ const kinds: readonly Kind[] = [
     queued: true,
   },
   { name: 'smoke', files: ['test/smoke/*.test.ts'], apart: true, prepared: true, browser: true },
-  { name: 'races', files: ['test/races/*.test.ts'], server: 'required' },
-  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], split: true },
+  { name: 'races', files: ['test/races/*.test.ts'], server: 'required', queued: true },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], split: true, queued: true },
   {
     name: 'crash',
     files: ['test/crash/*.test.ts'],

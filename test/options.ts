@@ -10,6 +10,8 @@ export interface Options {
   readonly name: string | undefined;
   readonly watch: boolean;
   readonly debug: boolean;
+  /** Prints what would run, and runs nothing. */
+  readonly list: boolean;
 }
 
 /** Throws an error that says what is wrong. */
@@ -19,14 +21,23 @@ export function readOptions(given: readonly string[]): Options {
   const { values, positionals } = parseArgs({
     args: [...given],
     allowPositionals: true,
-    options: { all: flag, rest: flag, share: flag, watch: flag, debug: flag, shard: text, name: text },
+    options: {
+      all: flag,
+      rest: flag,
+      share: flag,
+      watch: flag,
+      debug: flag,
+      list: flag,
+      shard: text,
+      name: text,
+    },
   });
-  const { name, watch, debug } = values;
+  const { name, watch, debug, list } = values;
   const shard = values.shard === undefined ? null : readShard(values.shard);
   if (values.shard !== undefined && !shard) throw new Error('Give a shard as i/n, such as --shard 2/3.');
   if (name?.trim() === '') throw new Error('Give --name some words of a test’s name.');
   if ((watch || debug) && positionals.length === 0 && !name)
     throw new Error('With --watch or --debug, give a test file, a folder or --name.');
   const parts = (['all', 'rest', 'share'] as const).filter((part) => values[part]).map((part) => `--${part}`);
-  return { args: [...parts, ...positionals], shard, name, watch, debug };
+  return { args: [...parts, ...positionals], shard, name, watch, debug, list };
 }

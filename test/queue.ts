@@ -55,21 +55,26 @@ export function testedFeatures(file: string): string[] {
   ];
 }
 
-/** Gathers the items that may share a process into groups of about `seconds`. A group takes the place of its first item. */
+/**
+ * Gathers the items that have the same `sharedBy` into groups of about `seconds`, each for one process. Where that is false, an item
+ * stays alone. A group takes the place of its first item.
+ */
 export function gathered<Item>(
   items: readonly Item[],
-  canShare: (item: Item) => boolean,
+  sharedBy: (item: Item) => unknown,
   secondsOf: (item: Item) => number,
   seconds: number,
 ): Item[][] {
   const groups: Item[][] = [];
-  let open: Item[] | null = null;
+  const latest = new Map<unknown, Item[]>();
   for (const item of items) {
-    if (!canShare(item)) groups.push([item]);
-    else if (open && open.reduce((sum, one) => sum + secondsOf(one), 0) < seconds) open.push(item);
+    const key = sharedBy(item);
+    const open = latest.get(key);
+    if (key && open && open.reduce((sum, one) => sum + secondsOf(one), 0) < seconds) open.push(item);
     else {
-      open = [item];
-      groups.push(open);
+      const group = [item];
+      latest.set(key, group);
+      groups.push(group);
     }
   }
   return groups;

@@ -7,7 +7,7 @@ export interface Ended {
   readonly seconds: number;
 }
 
-/** Prints the process's output at its end, so that two of them never mix their lines. */
+/** Prints the process's output at its end, and at each failure, so that two of them never mix their lines. */
 export async function runNode(
   title: string,
   args: readonly string[],
@@ -23,7 +23,10 @@ export async function runNode(
   });
   const output: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr])
-    stream?.on('data', (chunk: Buffer) => output.push(chunk));
+    stream?.on('data', (chunk: Buffer) => {
+      output.push(chunk);
+      if (chunk.includes('✖')) print(`── ${title} (still running) ──\n${Buffer.concat(output.splice(0))}\n`);
+    });
   const code = await new Promise<number>((resolve) => child.on('close', (status) => resolve(status ?? 1)));
   const seconds = (performance.now() - started) / 1000;
   print(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);

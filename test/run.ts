@@ -1,11 +1,20 @@
-// `run.ts [--all|--rest [--share]] [--shard i/n] [--name TEXT] [--watch] [--debug] [KIND|PATH...]`:
+// `run.ts [--all|--rest [--share]] [--shard i/n] [--name TEXT] [--watch] [--debug] [--list] [KIND|PATH...]`:
 // runs the selected checks and tests, then prints the real counts.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findOrInstallBrowser, noBrowser } from './browser/chromium-path.ts';
-import { readChanges } from './changes.ts';
+import { type Changes, commitSeed, readChanges } from './changes.ts';
 import { checkJob, otherChecks, quickChecks } from './checks.ts';
+import { isQueued } from './core.ts';
+import recordedSenders from './form-senders.json' with { type: 'json' };
+import {
+  divideStories,
+  type PlannedFiles,
+  readTriedForms,
+  sendersOf,
+  untriedRoutes,
+} from './form-senders.ts';
 import { withoutPdftotext } from './harness/pdf-text.ts';
 import {
   filesOf,
@@ -28,27 +37,20 @@ import { installDebian } from './programs.ts';
 import { withProgress } from './progress.ts';
 import { gathered, inQueueOrder } from './queue.ts';
 import { shardOf } from './shards.ts';
-import {
-  firstSenders,
-  type LoggedStory,
-  planAfterFirstStories,
-  readStoryLog,
-  saveStoryLog,
-  sourcesVersion,
-} from './story-log.ts';
-import { leftOutList, type Run, summary } from './summary.ts';
+import { firstSenders, type LoggedStory, readStoryLog, saveStoryLog, sourcesVersion } from './story-log.ts';
+import { leftOutList, type Run, shareLine, summary } from './summary.ts';
 import { type ProcessOptions, runTestFiles } from './test-process.ts';
-import { recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
+import { mergeTimings, readTimings, recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
 import { fewerCollections, keepFreedMemory } from './v8-flags.ts';
 import { watchTests } from './watch.ts';
 
 /** Each process of stories loads the program and its own databases. */
 const secondsWorthSplitting = 8;
-/** In the queue, repeats of stories share a process up to this length: each process loads the example. */
-const secondsOfRepeats = 150;
+/** In the queue, files of one kind share a process up to this length: each process loads the program. */
+const secondsOfGroup = 150;
 const minutesOfQueue = 60;
 
-const { args, shard, watch, ...focus } = givenOptions();
+const { args, shard, watch, list, ...focus } = givenOptions();
 const isQuickRun = args.length === 0 && !focus.name;
 const isCi = !['', 'false', '0'].includes(process.env['CI'] ?? '');
 const processes = focus.debug ? 1 : processesAtOnce;
@@ -65,6 +67,10 @@ const deadline = Number(process.env['TOTEM_TEST_DEADLINE']) * 1000 || Date.now()
 const kinds = [...selection.files.keys()];
 if (focus.name && kinds.includes(writeLeaks))
   refuse('The write-leak tests need every story. With --name, give a file, a folder or nothing.', 1);
+if (list) {
+  await new Promise((resolve) => process.stdout.write(listing(), resolve));
+  process.exit(0);
+}
 if (watch) {
   if (selection.checks || kinds.some((kind) => kind.server || kind.apart))
     refuse('--watch runs rules, and stories on the embedded database. Give a file or a folder of those.', 1);
@@ -73,6 +79,12 @@ if (watch) {
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 const runs: Run[] = [];
 const timings: Timings = {};
+const probesFile = join(scratch, 'probes.jsonl');
+const resultsFolder = join(root, 'test-results');
+// Those of `npm test`. Read now, since the runner's own tests write that file too.
+const earlierTimings = args.includes('--rest') ? readTimings(resultsFolder) : {};
+const notes: string[] = [];
+if (args.includes('--all')) addCommitSeed();
 
 const needsBrowser = kinds.some((kind) => kind.browser);
 // Found once, so that two test files never install it at the same time.
@@ -86,16 +98,18 @@ const server = needsServer
 if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
 const selected = server ? selection.files : withoutServer(selection.files);
-/** In `.ci/run`, the later stories run on the server, where the write-leak tests need most of them, and their embedded run is queued. */
+/** In `.ci/run`, only the first stories run on the embedded database outside the queue. */
 const repeatedLater = changes && server ? (selected.get(stories) ?? []) : [];
 try {
-  await runLaterTests(await runFirstTests());
+  const log = await runFirstTests();
+  await (changes ? runUntilDeadline(changes) : runLaterTests(log));
 } finally {
   await server?.stop();
   rmSync(scratch, { recursive: true, force: true });
 }
 writeResults();
-const { text, succeeded } = summary(runs);
+if (changes) notes.push(...[...selected].map(([kind, files]) => shareLine(labelOf(kind), files, runs)));
+const { text, succeeded } = summary(runs, notes);
 if (focus.name && runs.every((run) => run.passed + run.skipped + run.failures.length === 0))
   refuse(`No test of these files has "${focus.name}" in its name.`, 1);
 process.stdout.write(text);
@@ -120,6 +134,29 @@ function namesNothing(): boolean {
   return args.every((arg) => arg.startsWith('--'));
 }
 
+function addCommitSeed(): void {
+  const seed = process.env['TOTEM_TEST_SEED'] ? null : commitSeed(root);
+  if (seed === null) return;
+  process.env['TOTEM_TEST_COMMIT_SEED'] = String(seed);
+  const note = `Property tests also play this commit's seed. To repeat it: TOTEM_TEST_SEED=${seed}`;
+  process.stdout.write(`${note}\n`);
+  notes.push(note);
+}
+
+/** Each file with its recorded seconds and, with `--share`, its place in a run that has a server. */
+function listing(): string {
+  const { core, queue } = divideStories(selection.files.get(serverStories) ?? [], recordedSenders, []);
+  const placeOf = (kind: Kind, file: string): string => {
+    if (kind === stories) return file.startsWith('src/') ? 'both' : 'queue';
+    if (kind === serverStories && queue.files.includes(file))
+      return core.files.includes(file) ? 'both' : 'queue';
+    return isQueued(kind, file) ? 'queue' : 'core';
+  };
+  const lineOf = (kind: Kind, file: string): string =>
+    `${changes ? placeOf(kind, file) : 'run'}\t${secondsOf(kind, [file])}\t${labelOf(kind)}\t${file}\n`;
+  return [...selection.files].flatMap(([kind, files]) => files.map((file) => lineOf(kind, file))).join('');
+}
+
 function runJobs(jobs: readonly Job[]): Promise<void> {
   return withProgress(jobs, processes);
 }
@@ -130,7 +167,7 @@ function refuse(reason: string, failures: number): never {
   process.exit(2);
 }
 
-/** The checks, the stories on the embedded database, and the kinds that never wait in the queue. Answers the stories' log, if whole. */
+/** The checks, the stories on the embedded database, and the files that never wait in the queue. Answers the stories' log, if whole. */
 async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
   const embedded = selected.get(stories) ?? [];
   const isLogged =
@@ -147,16 +184,25 @@ async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
   const [lines, sources] = [join(scratch, 'stories.jsonl'), isLogged ? sourcesVersion() : ''];
   const storyJobs = jobsOf(stories, storyFiles, plan, isLogged ? { TOTEM_TEST_STORY_LOG: lines } : {});
   const example = storyJobs.length > 1 && isLogged ? [exampleJob()] : [];
-  const others = [...selected].filter(([kind]) => kind.name !== 'stories' && !kind.queued);
+  const others = [...selected].filter(([kind]) => kind.name !== 'stories');
   await runJobs(
     longestFirst([
       ...example,
       ...storyJobs.map((job) => ({ ...job, needs: example })),
       ...checkJobs(),
-      ...others.flatMap(([kind, files]) => jobsOf(kind, files)),
+      ...others.flatMap(([kind, files]) =>
+        jobsOf(
+          kind,
+          files.filter((file) => !runsLater(kind, file)),
+        ),
+      ),
     ]),
   );
   return isLogged ? saveStoryLog(lines, sources, done) : null;
+}
+
+function runsLater(kind: Kind, file: string): boolean {
+  return changes ? isQueued(kind, file) : kind.queued === true;
 }
 
 function checkJobs(): Job[] {
@@ -168,60 +214,110 @@ function checkJobs(): Job[] {
   return checks.map((check) => checkJob(check, (run) => runs.push(run)));
 }
 
-/** The stories on the server with the leak tests, then the queue. */
-async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> {
+/** Without a deadline: the stories on the server with the leak tests, and the other kinds. */
+function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> {
+  const plan = { probedBy: log ? firstSenders(log) : undefined };
+  const probing = jobsOf(serverStories, selected.get(serverStories) ?? [], plan);
+  const others = [...selected].flatMap(([kind, files]) => (kind.queued ? jobsOf(kind, files) : []));
+  return runJobs(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
+}
+
+/** The rest of the core, which is the leak tests with the stories that they need, then the queue. */
+async function runUntilDeadline(changed: Changes): Promise<void> {
   const onServer = selected.get(serverStories) ?? [];
-  const queued = [...selected].filter(([kind]) => kind.queued);
-  if (!changes) {
-    const probing = jobsOf(serverStories, onServer, { probedBy: log ? firstSenders(log) : undefined });
-    const others = queued.flatMap(([kind, files]) => jobsOf(kind, files));
-    return runJobs(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
-  }
-  const probing = jobsOf(serverStories, onServer, planAfterFirstStories(readStoryLog() ?? []));
-  const items = [...queued, [stories, repeatedLater] as const].flatMap(([kind, files]) =>
-    files.map((file) => ({ kind, file })),
-  );
-  process.stdout.write(
-    `The queue is ordered for ${changes.files.length} changed files and commit ${changes.commit}.\n`,
-  );
-  const queue = gathered(
-    inQueueOrder(items, changes),
-    ({ kind }) => kind === stories,
-    ({ kind, file }) => secondsOf(kind, [file]),
-    secondsOfRepeats,
-  );
-  await runJobs([...probing, ...writeLeakJobs(probing), ...queue.flatMap(queuedJob)]);
+  const { core, queue } = divideStories(onServer, recordedSenders, readStoryLog() ?? []);
+  const probing = jobsOf(serverStories, core.files, core.plan);
+  const isProbed = server !== null && selected.has(writeLeaks);
+  const searching = isProbed ? searchJobs(queue.files, probing) : [];
+  const coreJobs = [...probing, ...searching, ...writeLeakJobs([...probing, ...searching])];
+  const endCore = async (): Promise<void> => {
+    const started = Number(process.env['TOTEM_TEST_STARTED']) * 1000 || performance.timeOrigin;
+    const note = `CORE ended after ${((Date.now() - started) / 60_000).toFixed(1)} minutes`;
+    process.stdout.write(`${note}\n`);
+    notes.push(note);
+    if (isProbed) writeSenders(onServer);
+  };
+  await runJobs([...coreJobs, { seconds: 0, needs: coreJobs, run: endCore }, ...queueJobs(queue, changed)]);
+}
+
+/** If the core's stories passed but left a route untried, the record is outdated: the other stories may send its form. */
+function searchJobs(files: readonly string[], needs: readonly Job[]): Job[] {
+  const search = async (group: readonly string[]): Promise<void> => {
+    const tried = readTriedForms(probesFile);
+    const untried = untriedRoutes(tried);
+    if (untried.length === 0 || runs.some((run) => run.failures.length > 0)) return;
+    process.stdout.write(`No story of the core posted to ${untried.join(', ')}. Trying the others.\n`);
+    const { senders: probedBy } = sendersOf([], tried);
+    await processJob(serverStories, 'stories, for untried forms', group, { probedBy }).run();
+  };
+  return split(files, processes, (file) => secondsOf(serverStories, [file])).map((group) => ({
+    seconds: 0,
+    needs,
+    run: () => search(group),
+  }));
 }
 
 function writeLeakJobs(needs: readonly Job[]): Job[] {
   return jobsOf(writeLeaks, selected.get(writeLeaks) ?? []).map((job) => ({ ...job, needs }));
 }
 
-/** Runs the files if the deadline has not passed when their turn comes. */
-function queuedJob(group: readonly { kind: Kind; file: string }[]): Job[] {
-  const [first] = group;
-  if (!first) return [];
-  const files = group.map(({ file }) => file).sort();
-  const kind = { ...first.kind, probes: false };
-  const job = processJob(kind, kind.apart ? first.file : `${labelOf(kind)}, repeats`, files, {
-    first: kind.apart ? undefined : 'except',
+function queueJobs(onServer: PlannedFiles, changed: Changes): Job[] {
+  const queuedOf = (kind: Kind): PlannedFiles => {
+    if (kind === serverStories) return onServer;
+    if (kind === stories) return { files: repeatedLater, plan: { first: 'except' } };
+    return { files: (selected.get(kind) ?? []).filter((file) => isQueued(kind, file)), plan: {} };
+  };
+  const items = [...selected.keys()].flatMap((kind) => queuedOf(kind).files.map((file) => ({ kind, file })));
+  process.stdout.write(
+    `The queue is ordered for ${changed.files.length} changed files and commit ${changed.commit}.\n`,
+  );
+  const groups = gathered(
+    inQueueOrder(items, changed),
+    ({ kind }) => !kind.apart && kind,
+    ({ kind, file }) => secondsOf(kind, [file]),
+    secondsOfGroup,
+  );
+  return groups.flatMap((group) => {
+    const kind = group[0]?.kind;
+    return kind ? queuedJob(kind, group.map(({ file }) => file).sort(), queuedOf(kind).plan) : [];
   });
+}
+
+/** Runs the files if, when their turn comes, their recorded time ends before the deadline. */
+function queuedJob(kind: Kind, files: readonly string[], plan: Plan): Job {
+  const title = kind.apart ? files.join() : `${labelOf(kind)}, from the queue`;
+  const job = processJob({ ...kind, probes: false }, title, files, plan);
   const leaveOut = async (): Promise<void> => {
     runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped: 0, failures: [], leftOut: files });
   };
-  return [{ ...job, run: () => (Date.now() < deadline ? job.run() : leaveOut()) }];
+  return { ...job, run: () => (Date.now() + job.seconds * 1000 < deadline ? job.run() : leaveOut()) };
 }
 
+/** A file that failed, or that a dead process did not finish, may have other forms: it is not recorded. */
+function writeSenders(files: readonly string[]): void {
+  const own = runs.filter((run) => run.label === labelOf(serverStories));
+  const failed = own.flatMap((run) => run.failures.map(({ file }) => file));
+  if (failed.some((file) => !files.includes(file))) return;
+  const senders = sendersOf(
+    files.filter((file) => !failed.includes(file)),
+    readTriedForms(probesFile),
+  );
+  mkdirSync(resultsFolder, { recursive: true });
+  writeFileSync(join(resultsFolder, 'form-senders.json'), `${JSON.stringify(senders, null, 2)}\n`);
+}
+
+/** A file that ran in part, or failed, gets no time. */
 function writeResults(): void {
-  const folder = join(root, 'test-results');
-  mkdirSync(folder, { recursive: true });
-  writeTimings(folder, timings);
-  const leftOut = runs.flatMap((run) => run.leftOut ?? []).sort();
+  for (const { label, leftOut = [], failures } of runs)
+    for (const file of [...leftOut, ...failures.map((one) => one.file)]) delete timings[label]?.[file];
+  if (isQuickRun) delete timings[labelOf(stories)];
+  writeTimings(resultsFolder, focus.name ? {} : mergeTimings(earlierTimings, timings));
+  const leftOut = [...new Set(runs.flatMap((run) => run.leftOut ?? []))].sort();
   writeFileSync(join(root, leftOutList), leftOut.map((line) => `${line}\n`).join(''));
 }
 
 function secondsOf(kind: Kind, files: readonly string[]): number {
-  return files.reduce((sum, file) => sum + recordedSeconds(labelOf(kind), file, kind.apart), 0);
+  return files.reduce((sum, file) => sum + recordedSeconds(labelOf(kind), file), 0);
 }
 
 function jobsOf(
@@ -231,7 +327,6 @@ function jobsOf(
   env: Record<string, string> = {},
 ): Job[] {
   if (files.length === 0) return [];
-  if (kind.server === 'required' && !server) return [skipJob(kind, files, 'no PostgreSQL server')];
   if (kind.apart) return files.map((file) => processJob(kind, file, [file], plan, env));
   // Unless the plan shares out the forms, one process records the probes, so that each form is tried once.
   const canSplit = kind.split && !isQuickRun && (!usesProbes(kind) || plan.probedBy);
@@ -251,6 +346,7 @@ function processJob(
   plan: Plan,
   env: Record<string, string> = {},
 ): Job {
+  if (kind.server === 'required' && !server) return skipJob(kind, files, 'no PostgreSQL server');
   // In CI the files run, and fail.
   if (kind.browser && !browser && !isCi) return skipJob(kind, files, noBrowser);
   const progress = { done: 0, total: files.length };
@@ -315,14 +411,15 @@ async function runTests(
       ...(kind.server || kind.prepared
         ? await (await import('./prepared.ts')).variablesFor(kind, server, scratch)
         : {}),
-      ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
+      ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: probesFile } : {}),
     },
   });
   const label = labelOf(kind);
   const setUpSeconds = Object.values(times).reduce((rest, own) => rest - own, seconds);
   const own = Object.entries(times).map(([file, spent]) => [
     file,
-    kind.apart ? [spent, setUpSeconds] : [spent],
+    // The stories of a file may run in two parts.
+    kind.apart ? [spent, setUpSeconds] : [spent + (timings[label]?.[file]?.[0] ?? 0)],
   ]);
   timings[label] = { ...timings[label], ...Object.fromEntries(own) };
   runs.push({ label, seconds, setUpSeconds, ...result });

@@ -23,7 +23,7 @@ export function shardOf(selection: Selection, { index, count }: Shard): Selectio
   for (const [kind, files] of selection.files)
     for (const file of files) {
       const unit = unitOf(kind, file);
-      seconds.set(unit, (seconds.get(unit) ?? 0) + recordedSeconds(labelOf(kind), file, kind.apart));
+      seconds.set(unit, (seconds.get(unit) ?? 0) + recordedSeconds(labelOf(kind), file));
     }
   const units = new Set(split([...seconds.keys()], count, (unit) => seconds.get(unit) ?? 0)[index - 1]);
   const files = [...selection.files]

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { Reported } from './count-reporter.ts';
+import { recordedSeconds } from './timings.ts';
 
 export interface Result {
   readonly passed: number;
@@ -40,7 +41,10 @@ export function readResult(path: string, { title, code }: TestProcess): Result {
 
 export const leftOutList = 'test-results/left-out.txt';
 
-export function summary(runs: readonly Run[]): { text: string; succeeded: boolean } {
+export function summary(
+  runs: readonly Run[],
+  notes: readonly string[] = [],
+): { text: string; succeeded: boolean } {
   const kinds = [...Map.groupBy(runs, (run) => run.label)].map(([label, own]) => {
     const { seconds, ...counts } = totalOf(own);
     const columns = Object.entries(counts).map(([word, count]) => `${String(count).padStart(5)} ${word}`);
@@ -61,6 +65,7 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
   const lines = [
     '',
     ...kinds,
+    ...notes,
     ...new Set(runs.flatMap((run) => (run.skipReason ? `SKIPPED ${run.label}, ${run.skipReason}` : []))),
     ...leftOut,
     ...failures.sort(),
@@ -68,6 +73,17 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
     `${passed} passed, ${failed} failed`,
   ];
   return { text: `${lines.join('\n')}\n`, succeeded: failed === 0 && passed > 0 };
+}
+
+/** How much of a kind ran. A story file of which only the core's stories ran does not count. */
+export function shareLine(label: string, files: readonly string[], runs: readonly Run[]): string {
+  const own = runs.filter((run) => run.label === label);
+  const leftOut = new Set(own.flatMap((run) => run.leftOut ?? []));
+  const ran = own.some((run) => run.skipReason) ? [] : files.filter((file) => !leftOut.has(file));
+  const secondsOf = (some: readonly string[]): number =>
+    some.reduce((sum, file) => sum + recordedSeconds(label, file), 0);
+  const percent = Math.floor(100 * (secondsOf(ran) / secondsOf(files)));
+  return `SHARE ${label}: ${ran.length} of ${files.length} files, ${percent}% by recorded time`;
 }
 
 /** Stories are named by their feature; `leftOutList` has every path. */

@@ -1,17 +1,22 @@
 // How long each test file took in a whole run. The runner starts the longest work first, and splits stories evenly.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { root } from './kinds.ts';
 import recorded from './timings.json' with { type: 'json' };
 
 /** By kind, then by file: seconds in the tests, and seconds of set-up where the file has its own process. */
 export type Timings = Record<string, Record<string, readonly number[]>>;
 
-/** Files under half a second are not recorded, and new ones are usually short. */
-const unknownSeconds = { shared: 0.5, apart: 20 };
+/** Times are rounded to the second. */
+const leastSeconds = 0.2;
 
-export function recordedSeconds(label: string, file: string, apart = false): number {
-  const parts = (recorded as Timings)[label]?.[file];
-  return parts ? parts.reduce((sum, one) => sum + one) : unknownSeconds[apart ? 'apart' : 'shared'];
+/** A file without a time takes the median of its kind. */
+export function recordedSeconds(label: string, file: string, timings: Timings = recorded): number {
+  const totalOf = (parts: readonly number[]): number => parts.reduce((sum, one) => sum + one);
+  const ofKind = timings[label] ?? {};
+  const own = ofKind[file];
+  const times = (own ? [own] : Object.values(ofKind)).map(totalOf).sort((a, b) => a - b);
+  return Math.max(leastSeconds, times[Math.floor(times.length / 2)] ?? 0);
 }
 
 /** What `run-untracked.ts` measured; nothing if the process died. */
@@ -23,12 +28,23 @@ export function readTimes(file: string): Record<string, number> {
   }
 }
 
-/** In the form of `timings.json`, which a copy of it replaces. */
+export function readTimings(folder: string): Timings {
+  const file = join(folder, 'timings.json');
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Timings) : {};
+}
+
+/** A file that was not measured keeps its time. */
+export function mergeTimings(earlier: Timings, measured: Timings): Timings {
+  const labels = Object.keys({ ...earlier, ...measured });
+  return Object.fromEntries(labels.map((label) => [label, { ...earlier[label], ...measured[label] }]));
+}
+
+/** Without the files that no longer exist. */
 export function writeTimings(folder: string, timings: Timings): void {
   const lines = (files: Timings[string]): string[] =>
     Object.entries(files)
       .map(([file, parts]) => [file, parts.map(Math.round)] as const)
-      .filter(([, parts]) => parts.some((one) => one > 0))
+      .filter(([file]) => existsSync(join(root, file)))
       .map(([file, parts]) => `    ${JSON.stringify(file)}: [${parts.join(', ')}]`)
       .sort();
   const kinds = Object.entries(timings)

@@ -100,7 +100,23 @@ test('after its deadline the queue starts nothing, names what it left out, and c
     },
   );
   assert.equal(status, 0);
+  assert.match(stdout, /\nSHARE commands: 0 of 1 files, 0% .*\nSHARE house: 1 of 1 files, 100% /);
   assert.match(stdout, /\nLEFT OUT 1 files of commands: token\n0 skipped\n1 passed, 0 failed\n$/);
+});
+
+test('a failure is printed while its process is still running', async () => {
+  const file = write(
+    'g.test.mjs',
+    `import { existsSync } from 'node:fs';
+    import { test } from 'node:test';
+    import { setTimeout } from 'node:timers/promises';
+    test('fails', () => Promise.reject('no'));
+    test('waits until that is printed', { timeout: 60_000 }, async ({ signal }) => {
+      while (!existsSync(${JSON.stringify(join(folder, 'printed'))})) await setTimeout(20, null, { signal });
+    });`,
+  );
+  const { result } = await runTestFiles('rules', [file], { print: (text) => write('printed', text) });
+  assert.deepEqual([result.passed, result.failures.length], [1, 1]);
 });
 
 test('a process that fails without naming a test is one failure', () => {

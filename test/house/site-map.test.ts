@@ -9,9 +9,9 @@ const snapshot = new URL('./site-map.txt', import.meta.url);
 /** Each address on one line, with the roles that may come. */
 function siteMap(): string {
   const lines = routes.map(({ method, path, gate }) => {
-    if (gate.kind !== 'permission') return `${method.padEnd(5)}${path.padEnd(64)}${gate.kind}`;
+    if (gate.kind !== 'permission') return `${method.padEnd(5)}${path.padEnd(63)} ${gate.kind}`;
     const admitted = roles.filter((role) => gate.admits(actingAs(role)));
-    return `${method.padEnd(5)}${path.padEnd(64)}${gate.name}: ${admitted.join(', ')}`;
+    return `${method.padEnd(5)}${path.padEnd(63)} ${gate.name}: ${admitted.join(', ')}`;
   });
   return `${lines.sort().join('\n')}\n`;
 }

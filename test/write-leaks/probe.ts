@@ -19,6 +19,9 @@ import { addStrangers, type Stranger } from './strangers.ts';
 /** One form that writes when its owner sends it, and what happened when others did. */
 export interface Probe {
   readonly route: string;
+  /** Its `formKey`, and the story that sent it. */
+  readonly key: string;
+  readonly story: string;
   readonly ownerRoles: readonly Role[];
   readonly attempts: readonly Attempt[];
   readonly checks: FormChecks;
@@ -105,7 +108,7 @@ export async function probe(
       }
     const checks = await checkForm(connection, () => createApp(fresh()), route, form);
     const ownerRoles = owner.mandates.map((one) => one.role);
-    const result: Probe = { route: route.path, ownerRoles, attempts, checks };
+    const result: Probe = { route: route.path, key, story, ownerRoles, attempts, checks };
     appendFileSync(file, `${JSON.stringify(result)}\n`);
   } finally {
     await connection.exec('rollback to savepoint probe; release savepoint probe');
