@@ -35,7 +35,8 @@ export async function assertAwardFigures({
       paid: sum('payment') + sum('past_payment'),
     });
     assert.ok(award.proposal?.tranches.every((one) => !one.basis));
-    assert.equal(award.proposal?.yearlyReportOn, null);
+    const terms = rowsOf(snapshot, 'funding.proposal').find((one) => one['id'] === award.proposal?.id);
+    assert.equal(award.proposal?.yearlyReportOn, terms?.['yearly_report_on'] ?? null);
     for (const report of award.reports.filter((one) => one.kind !== 'progress')) {
       const spent = reports.find((one) => one['id'] === report.id)?.['spent_cents'] ?? null;
       const costs = costsOf(report);
