@@ -49,6 +49,8 @@ export const asksField = 'asks';
 export const asksAmountsField = 'asksAmounts';
 /** Sent by the forms that ask who refuses mail. */
 export const asksRefusalsField = 'asksRefusals';
+/** Sent by the forms that ask which list a file replaces, and about contradicting towns, closed companies and schools. */
+export const asksChangesField = 'asksChanges';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
 

@@ -45,6 +45,7 @@ export interface ActorClues {
   readonly website?: string | null | undefined;
   readonly email?: string | null | undefined;
   readonly communeCode?: string | null | undefined;
+  readonly country?: string | null | undefined;
 }
 
 export interface FoundActor {
@@ -438,7 +439,7 @@ function sirenIn(text: string): string | null {
 }
 
 /** A name that is really a link, a SIREN or an address counts as such. « Algolab.io » may be both a name and a website. */
-function soughtOf({ name, siren, website, email, communeCode }: ActorClues): Sought {
+function soughtOf({ name, siren, website, email, communeCode, country }: ActorClues): Sought {
   const text = name?.trim() ?? '';
   const isAddress = /^\S+@\S+\.\S+$/.test(text);
   return {
@@ -448,6 +449,7 @@ function soughtOf({ name, siren, website, email, communeCode }: ActorClues): Sou
     website: website || (isAddress ? null : text),
     email: isAddress ? text : email,
     communeCode: communeCode ?? null,
+    country,
   };
 }
 

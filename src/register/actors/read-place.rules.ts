@@ -239,7 +239,8 @@ function amongNamesakes({ name, communes: all }: NamedTown, context: Context): R
     const isShortened = isRenamed && placeKey(first.name).includes(placeKey(name));
     return inCommune(first, isShortened ? 'COMMUNE_READ_AS' : isRenamed ? 'COMMUNE_MERGED' : undefined);
   }
-  const inside = communes.filter((one) => isInPerimeter(one, context.perimeter));
+  const isElsewhere = context.area.length > 0 && inArea.length === 0;
+  const inside = isElsewhere ? [] : communes.filter((one) => isInPerimeter(one, context.perimeter));
   if (inside[0] && inside.length === 1)
     return inCommune(inside[0], 'COMMUNE_IN_PERIMETER', namesText(inside));
   const left = inside.length > 0 ? inside : communes;

@@ -8,6 +8,7 @@ import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { samplesOf } from '#kit/imports/column-values.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
+import { asksChangesField } from '#kit/imports/questions.ts';
 import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
@@ -30,6 +31,7 @@ import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
+import { townContext } from './facts/towns.queries.ts';
 import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
@@ -89,16 +91,24 @@ export async function reviewOf(
   given: Given,
   rows?: Promise<ChosenRows>,
 ): Promise<Review> {
+  const { form } = given;
+  const asksChanges = form?.text(asksChangesField) !== '';
+  const answers = { ...file.choices.answers, ...(asksChanges && { [asksChangesField]: 'yes' }) };
   const read = await reviewChoices(
-    file,
+    { ...file, choices: { ...file.choices, answers } },
     () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
     given,
   );
   const review =
     file.target === factsTarget
-      ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx), !given.form)
+      ? await askAboutFacts(
+          read,
+          thisYear(ctx),
+          await actorFinder(ctx),
+          !form,
+          asksChanges ? await townContext(ctx) : undefined,
+        )
       : read;
-  const { form } = given;
   await askVisibility(review, {
     isPublicSource: citesPublicSource(one.source),
     asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',
@@ -270,7 +280,12 @@ async function draw(
     sent,
     form: {
       path: visit.path,
-      hidden: { ...progressField, [asksVisibilityField]: 'yes', [asksPerimeterField]: 'yes' },
+      hidden: {
+        ...progressField,
+        [asksVisibilityField]: 'yes',
+        [asksPerimeterField]: 'yes',
+        [asksChangesField]: 'yes',
+      },
     },
     actions: [
       {

@@ -7,7 +7,7 @@ import { type DateOrder, dateOrderOf, parseDate } from '#kit/dates/parse-date.ts
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { questionName } from '#kit/imports/questions.ts';
-import type { ActorIndex, ContactOwners, FoundActor, KnownActor } from '../actors/name-index.rules.ts';
+import type { ActorIndex, ContactOwners, KnownActor } from '../actors/name-index.rules.ts';
 import {
   type Conventions,
   type FactFaultCode,
@@ -38,6 +38,7 @@ import {
   isStored,
   type Outcome,
 } from './facts/outcomes.rules.ts';
+import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './facts/row-company.rules.ts';
 import {
   dateOfRow,
   type FactsTable,
@@ -47,6 +48,7 @@ import {
   type TableFaultCode,
   type TableRow,
 } from './facts-table.rules.ts';
+import type { RowLocation } from './perimeter/side.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
@@ -118,6 +120,7 @@ type Cell = (name: string) => string;
 export interface Directory {
   readonly index: ActorIndex;
   readonly contacts?: ContactOwners;
+  readonly towns?: TownContext;
   /** Set if the import creates unlisted companies: the one that it plans for a line. */
   readonly createdAt?: (line: number) => string | undefined;
   /** The lines whose company is not created, as the team chose. */
@@ -136,29 +139,60 @@ function isDeclaredBy(content: FactContent, choices: CompanyChoices | undefined)
 }
 
 /** The form field that asks which company a row is about. */
-export function companyQuestion(cell: Cell): string {
-  return questionName('company', ...['company', 'siren', 'website', 'email'].map(cell));
+export function companyQuestion(cell: Cell, { otherTown }: RowCompany, place?: RowLocation): string {
+  const town = otherTown && place ? [place.communeCode ?? place.text] : [];
+  return questionName('company', ...['company', 'siren', 'website', 'email'].map(cell), ...town);
 }
 
-function candidatesOf({ index, contacts }: Directory, cell: Cell): FoundActor {
+function candidatesOf({ index, contacts, towns }: Directory, cell: Cell, place?: RowLocation): RowCompany {
   const [slug, name] = [cell('slug'), cell('company')];
   // Another program's identifier may stand in that column.
   const isSlug = slug !== '' && (name === '' || index.named(slug)[0]?.slug === slug);
   const clues = { siren: cell('siren'), website: cell('website'), email: cell('email') };
-  return index.find(isSlug ? { name: `/acteurs/${slug}` } : { name, ...clues }, contacts);
+  if (isSlug) return index.find({ name: `/acteurs/${slug}` });
+  return rowCompany((some) => index.find(some, contacts), { name, ...clues }, place, towns);
 }
 
-function findCompany(register: Directory, { companies }: FactsTable, cell: Cell): KnownActor | RowFaultCode {
-  const siren = parseSiren(cell('siren')) ?? parseSiret(cell('siren'))?.slice(0, 9) ?? null;
+function sirenOf(cell: Cell): string | null {
+  return parseSiren(cell('siren')) ?? parseSiret(cell('siren'))?.slice(0, 9) ?? null;
+}
+
+export interface RowIdentity {
+  /** Rows with one key are about one company. */
+  readonly key: string | null;
+  /** The team said that it is not the listed company that it matches. */
+  readonly isApart: boolean;
+}
+
+export function rowIdentity(
+  directory: Directory,
+  { columns, companies = {} }: FactsTable,
+  { cells, place }: TableRow,
+): RowIdentity {
+  const cell: Cell = (name) => cells[columns.findIndex((one) => one.name === name)] ?? '';
+  const found = Object.values(companies).includes(anotherCompany) && candidatesOf(directory, cell, place);
+  const question = found && found.otherTown ? companyQuestion(cell, found, place) : '';
+  const isApart = companies[question] === anotherCompany;
+  return { key: sirenOf(cell) ?? (isApart ? question : null), isApart };
+}
+
+function findCompany(
+  register: Directory,
+  { companies }: FactsTable,
+  cell: Cell,
+  place?: RowLocation,
+): KnownActor | RowFaultCode {
+  const siren = sirenOf(cell);
   if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
     return 'COMPANY_MISSING';
-  const { actor, candidates } = candidatesOf(register, cell);
+  const found = candidatesOf(register, cell, place);
+  const { actor, candidates } = found;
   if (actor !== null || candidates.length === 0) return actor ?? 'COMPANY_UNKNOWN';
-  const slug = companies?.[companyQuestion(cell)];
+  const slug = companies?.[companyQuestion(cell, found, place)]?.replace(localSiteAnswer, '');
   const chosen = candidates.find((one) => one.slug === slug);
   if (chosen) return chosen;
   const isAnother =
-    slug === undefined && register.createdAt && mayBeUnlisted(cell('company'), cell('website'), candidates);
+    slug === undefined && register.createdAt && mayBeUnlisted(cell('company'), cell('website'), found);
   if (slug === anotherCompany || isAnother) return 'COMPANY_UNKNOWN';
   return siren === null || candidates.some((one) => one.sirens.length === 0 || one.sirens.includes(siren))
     ? 'COMPANY_AMBIGUOUS'
@@ -169,9 +203,9 @@ function companyOfRow(
   directory: Directory,
   table: FactsTable,
   cell: Cell,
-  line: number,
+  { line, place }: Pick<TableRow, 'line' | 'place'>,
 ): FileFact['actor'] | RowFaultCode {
-  const found = findCompany(directory, table, cell);
+  const found = findCompany(directory, table, cell, place);
   const name = cell('company');
   if (found !== 'COMPANY_UNKNOWN' || !directory.createdAt || saysNothing(name)) return found;
   const id = directory.createdAt(line);
@@ -307,7 +341,7 @@ async function rowReader(
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
   const citesSources = columns.some(({ name }) => name.startsWith('source_'));
   const ofFile = sourceOfCells(list, () => '');
-  return ({ line, cells, separate, notLocal }) => {
+  return ({ line, cells, separate, notLocal, place }) => {
     const facts: ReadFact[] = [];
     const faults: FactFileFault[] = [];
     const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? table.year ?? '';
@@ -322,7 +356,7 @@ async function rowReader(
         text: cells[at]?.slice(0, 80) ?? '',
       });
     };
-    const actor = companyOfRow(directory, table, cell, line);
+    const actor = companyOfRow(directory, table, cell, { line, place });
     if (notLocal && actor === 'COMPANY_NOT_CREATED') {
       fail(notLocal);
       return { facts, faults };

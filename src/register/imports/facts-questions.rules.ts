@@ -11,9 +11,12 @@ import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import { anotherCompany, askNewCompanies, mayBeUnlisted } from './facts/new-companies.rules.ts';
+import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './facts/row-company.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
+import { columnsOf, locationReader } from './perimeter/questions.rules.ts';
+import type { RowLocation } from './perimeter/side.rules.ts';
 import { withYear } from './proposals/figure-years.rules.ts';
 
 const words = {
@@ -21,6 +24,14 @@ const words = {
     fr: `Quelle entreprise est « ${name} » ?`,
     en: `Which company is “${name}”?`,
   }),
+  otherTown: {
+    fr: 'L’annuaire la situe dans une autre commune.',
+    en: 'The directory has it in another town.',
+  },
+  localSite: {
+    fr: 'La même, qui n’a ici qu’un site local : ses levées et son effectif total ne comptent pas dans le territoire',
+    en: 'The same, with only a local site here: its funding and total headcount do not count in the territory',
+  },
   noCompany: { fr: 'Aucune : ne pas importer ses lignes', en: 'None: do not import its rows' },
   another: {
     fr: 'Une autre, qui n’est pas dans l’annuaire',
@@ -56,26 +67,36 @@ function askType({ sheet, choices, questions }: Review): string {
 /** The rest of a longer list are taken as unlisted if they may be, else left out and named in the preview. */
 const companiesAskedMax = 50;
 
-function askCompany(
-  { questions }: Review,
-  cell: (field: string) => string,
-  { candidates }: FoundActor,
-): void {
+interface Doubt {
+  readonly cell: (field: string) => string;
+  readonly found: RowCompany;
+  readonly place: RowLocation | undefined;
+}
+
+/** A local site is preselected only on a page that shows the question. */
+function askCompany({ questions }: Review, { cell, found, place }: Doubt, isShown: boolean): void {
+  const { candidates, otherTown, mayBeSite } = found;
+  const site = `${localSiteAnswer}${candidates[0]?.slug}`;
   const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
     const text = `${name} (${[`/acteurs/${slug}`, ...sirens, ...websites].join(', ')})`;
     return { value: slug, label: { fr: text, en: text } };
   });
-  const said = ['company', 'siren', 'website', 'email'].map(cell).filter(Boolean).join(', ');
-  const mayBeNew = mayBeUnlisted(cell('company'), cell('website'), candidates);
+  const said = [...['company', 'siren', 'website', 'email'].map(cell), place?.text]
+    .filter(Boolean)
+    .join(', ');
+  const mayBeNew = mayBeUnlisted(cell('company'), cell('website'), found);
+  const mayBeAnother = mayBeNew || (otherTown && !(cell('siren') && candidates[0]?.sirens.length));
   questions.ask({
-    name: companyQuestion(cell),
+    name: companyQuestion(cell, found, place),
     label: words.company(said.slice(0, 150).toWellFormed()),
+    ...(otherTown && { hint: words.otherTown, remembered: true }),
     options: [
       ...options,
-      ...(mayBeNew ? [{ value: anotherCompany, label: words.another }] : []),
+      ...(mayBeSite ? [{ value: site, label: words.localSite }] : []),
+      ...(mayBeAnother ? [{ value: anotherCompany, label: words.another }] : []),
       { value: '-', label: words.noCompany },
     ],
-    suggested: mayBeNew ? anotherCompany : undefined,
+    suggested: mayBeNew ? anotherCompany : mayBeSite && isShown ? site : undefined,
     released: '-',
   });
 }
@@ -84,12 +105,16 @@ async function askCompanies(
   review: Review,
   find: (clues: ActorClues) => FoundActor,
   isShown: boolean,
+  towns: TownContext | undefined,
 ): Promise<void> {
+  const locate = towns && locationReader(columnsOf(review), towns.perimeter.codes);
   const places = new Map(review.choices.columns.map(({ field, index }) => [field, index]));
   const [met, names] = [new TextCounts(), new TextCounts()];
   const unlisted = { count: 0, examples: [] as string[] };
-  const doubts: [cell: (field: string) => string, found: FoundActor][] = [];
-  for await (const { cells } of withPauses(review.rows)) {
+  const doubts: Doubt[] = [];
+  for await (const row of withPauses(review.rows)) {
+    const { cells } = row;
+    const place = locate?.(row);
     const cell = (field: string): string =>
       unguarded(tidyValue(withoutNameLinks(cells[places.get(field) ?? -1] ?? '')));
     const clues = {
@@ -98,22 +123,21 @@ async function askCompanies(
       website: cell('website'),
       email: cell('email'),
     };
-    if (met.add(Object.values(clues).join('\n')) > 0) continue;
-    const found = find(clues);
+    if (met.add([...Object.values(clues), place?.text].join('\n')) > 0) continue;
+    const found = rowCompany(find, clues, place, towns);
     if (found.actor !== null || isSummaryRow(cells)) continue;
-    if (
-      mayBeUnlisted(clues.name, clues.website, found.candidates) &&
-      names.add(clues.name.toLowerCase()) === 0
-    ) {
+    if (mayBeUnlisted(clues.name, clues.website, found) && names.add(clues.name.toLowerCase()) === 0) {
       unlisted.count += 1;
       if (unlisted.count <= 3) unlisted.examples.push(clues.name.slice(0, 60).toWellFormed());
     }
     // A wrong SIREN is a fault of the row.
-    const isDoubtful = found.candidates.some((one) => clues.siren === '' || one.sirens.length === 0);
-    if (isDoubtful && cell('slug') === '' && doubts.length < companiesAskedMax) doubts.push([cell, found]);
+    const isDoubtful =
+      found.otherTown || found.candidates.some((one) => clues.siren === '' || one.sirens.length === 0);
+    if (isDoubtful && cell('slug') === '' && doubts.length < companiesAskedMax)
+      doubts.push({ cell, found, place });
   }
   askNewCompanies(review, unlisted, isShown);
-  for (const [cell, found] of doubts) askCompany(review, cell, found);
+  for (const doubt of doubts) askCompany(review, doubt, isShown);
 }
 
 /** `isShown` is false when a form was sent, which may lead straight to the preview. */
@@ -122,6 +146,7 @@ export async function askAboutFacts(
   thisYear: number,
   find: (clues: ActorClues) => FoundActor,
   isShown = true,
+  towns?: TownContext,
 ): Promise<Review> {
   const { sheet, choices, questions } = review;
   const factType = askType(review);
@@ -143,6 +168,6 @@ export async function askAboutFacts(
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
     return isUndated ? withYear(column, thisYear, questions.ask) : column;
   });
-  await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown);
+  await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown, towns);
   return { ...review, choices: { ...choices, columns, answers } };
 }

@@ -26,6 +26,7 @@ import {
   readTypeOrKind,
   yearRaisedField,
 } from './facts-target.rules.ts';
+import type { RowLocation } from './perimeter/side.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 
 export interface FileColumn {
@@ -67,6 +68,7 @@ export interface TableRow {
   readonly line: number;
   readonly cells: readonly string[];
   readonly separate?: boolean;
+  readonly place?: RowLocation | undefined;
   /** By its own place, it would be left out: its faults are then not worth correcting. */
   readonly notLocal?: NotLocalCode | undefined;
   /** Its cells for the layout's `profileColumns`. */

@@ -26,7 +26,8 @@ import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
 import { openWriter } from '../table/change.actions.ts';
 import { settleImport } from './apply.actions.ts';
 import { clearPreview, storeChoices } from './choices.actions.ts';
-import { createCompanies, withProfiles } from './facts/new-companies.actions.ts';
+import { markLocalSites } from './facts/local-sites.actions.ts';
+import { createCompanies, withPlaces, withProfiles } from './facts/new-companies.actions.ts';
 import { isStored } from './facts/outcomes.rules.ts';
 import { storeList } from './facts/parts.actions.ts';
 import { checkingFrom, type FactsImport, findFactsImport, plannedImport } from './facts.queries.ts';
@@ -57,7 +58,8 @@ export async function previewFacts(
   reportProgress(ctx, 'checking', 0, 100);
   const names = others.map((one) => one.name);
   const table = await factsTable(choices, rows, names, checkingFrom(ctx, 0, 70));
-  const { rows: tableRows, faults, ...layout } = await withProfiles(ctx, upload, choices, rows, table);
+  const placed = await withPlaces(ctx, choices, rows, table);
+  const { rows: tableRows, faults, ...layout } = await withProfiles(ctx, upload, choices, rows, placed);
   return runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: null,
@@ -162,7 +164,7 @@ export async function applyFactsImport(
   const at = ctx.now();
   const territory = viewer.acting?.organisationId ?? '';
   const shown = difference || (await findImport(ctx.db, territory, id))?.judged?.difference;
-  const { plan } = found(await plannedImport(ctx, id, civilDay(at)));
+  const { plan, layout } = found(await plannedImport(ctx, id, civilDay(at)));
   reportProgress(ctx, 'writing');
   return runAction<null, ApplyRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
@@ -173,14 +175,16 @@ export async function applyFactsImport(
       if (held?.judged && held.judged.difference !== shown)
         return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (plan === null || !(await changeState(tx, id, 'draft', 'applied'))) return refuse(alreadyDone);
+      const writer = await openWriter(tx, { ctx, viewer });
       const created =
         held && plan.companies
-          ? await createCompanies(ctx, await openWriter(tx, { ctx, viewer }), held, plan.companies)
+          ? await createCompanies(ctx, writer, held, plan.companies)
           : new Map<number, string>();
       if (created === null) return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (held?.judged)
         await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
       await writePlan(ctx, tx, plan, created, { importId: id, mandateId, at });
+      await markLocalSites(writer, layout, 'local_site');
       await storeList(tx, id, 'left_out', plan.leftOut);
       return ok(null);
     },
@@ -223,11 +227,13 @@ export async function undoFactsImport(
     events: { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
     work: async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
+      const writer = await openWriter(tx, { ctx, viewer });
+      await markLocalSites(writer, layout, null);
       if (layout.profileColumns) {
         const held = found(await holdImport(tx, territoryId, id));
         if (await undoBlockers(tx, id, { withFacts: true }))
           return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
-        await takeBack(ctx, await openWriter(tx, { ctx, viewer }), held, {
+        await takeBack(ctx, writer, held, {
           acting: found(viewer.acting),
           at,
         });

@@ -10,7 +10,7 @@ import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
-import { asksAmountsField, asksField } from '#kit/imports/questions.ts';
+import { asksAmountsField, asksChangesField, asksField } from '#kit/imports/questions.ts';
 import { answeredChoices } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
@@ -104,6 +104,7 @@ export const uploadForm: ActScreens = actScreens({
         [asksAmountsField]: 'yes',
         [asksVisibilityField]: 'yes',
         [asksPerimeterField]: 'yes',
+        [asksChangesField]: 'yes',
       },
       button: w.preview,
     };

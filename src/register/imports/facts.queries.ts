@@ -18,6 +18,8 @@ import { territoryChoices } from '../publishing/queries.ts';
 import { removedFacts } from './changes/removed.queries.ts';
 import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
 import { readStoredList } from './facts/parts.queries.ts';
+import { localSitesOf } from './facts/row-company.rules.ts';
+import { townContext } from './facts/towns.queries.ts';
 import {
   type Directory,
   type FactsDraft,
@@ -87,7 +89,7 @@ async function readDraft(
 }
 
 async function readDirectory(ctx: Reader): Promise<Directory> {
-  return { index: await actorIndex(ctx), contacts: await contactOwners(ctx) };
+  return { index: await actorIndex(ctx), contacts: await contactOwners(ctx), towns: await townContext(ctx) };
 }
 
 /** The companies whose funds will not count in the territory, once the file has given its `places`. */
@@ -107,11 +109,12 @@ async function readRegister(
   ctx: Reader,
   directory: Directory,
   companies: NewCompanies | null,
+  places: NewCompanies['places'],
 ): Promise<FactsRegister> {
   return {
     ...directory,
     teamOnly: new Set([...(await teamOnlyIds(ctx)), ...(companies?.teamOnly ?? [])]),
-    countedApart: await countedApart(ctx, companies?.places ?? new Map()),
+    countedApart: await countedApart(ctx, places),
     confidential: await confidentialYears(ctx),
     choices: await territoryChoices(ctx),
     counts: new Map((await countFigures(ctx)).map(({ id, count }) => [id, count])),
@@ -142,10 +145,14 @@ async function planImport(ctx: JobReader, one: StoredImport, today: string): Pro
   const upload = draft.table.profileColumns ? await findImport(ctx.db, one.territoryId, one.id) : null;
   const companies = upload && (await planNewCompanies(ctx, upload, draft, directory, today));
   const createdAt = (line: number): string | undefined => companies?.actors.get(line);
+  const places = new Map(companies?.places);
+  for (const { id } of localSitesOf(one.layout.companies).flatMap((slug) => directory.index.named(slug)))
+    places.set(id, { counting: 'local_site' });
   const register = await readRegister(
     ctx,
     upload ? { ...directory, createdAt, notLocal: companies?.notLocal } : directory,
     companies,
+    places,
   );
   return { ...(await planFacts(draft, register, today, { advance })), companies };
 }

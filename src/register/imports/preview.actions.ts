@@ -7,7 +7,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
-import type { Ask } from '#kit/imports/questions.ts';
+import { type Ask, asksChangesField } from '#kit/imports/questions.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
@@ -45,6 +45,7 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
     own?.key ? (fieldOf(target, choices.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
   const ofNewRows = {
     defaultsToUnknownSize: choices.answers['kind'] === unknownSizeKind.code || undefined,
+    matchesNearby: Boolean(choices.answers[asksChangesField]) || undefined,
     localRows: chosenLocalRows(choices.answers),
   };
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>

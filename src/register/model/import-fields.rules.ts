@@ -398,6 +398,8 @@ export interface MappedColumn {
   readonly defaultsToUnknownSize?: boolean;
   /** Set on the column of names, unless a program posted the choices without it. */
   readonly localRows?: LocalRows;
+  /** Set on the column of names by the page: a namesake in another town of the perimeter is the same organisation. */
+  readonly matchesNearby?: boolean;
 }
 
 /** What becomes of the new organisations that are not known to be in the perimeter. */

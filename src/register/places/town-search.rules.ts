@@ -94,7 +94,10 @@ function wholePart(parts: readonly AddressPart[], departments: readonly string[]
       .find((codes) => codes.length > 0);
     const communes = communesCalled(part.key, departments);
     const inArea = communes.filter((one) => area?.includes(one.department));
-    return { name: part.text, communes: inArea.length > 0 ? inArea : communes };
+    // « Fontaine, Pays de la Loire » is none of the Fontaines of other regions.
+    const isRuledOut =
+      departments.length === 0 && communes.length > 1 && area !== undefined && area.length > 1;
+    return { name: part.text, communes: inArea.length > 0 || isRuledOut ? inArea : communes };
   });
   const streetAt = parts.findLastIndex((part, at) => part.isStreet && towns[at]?.communes.length === 0);
   const isSure = (town: NamedTown): boolean =>

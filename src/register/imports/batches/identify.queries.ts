@@ -15,6 +15,7 @@ import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
 import { type EarlierFindings, findInEarlierEditions } from '../changes/same-list.queries.ts';
+import { nearbyNamesakes } from '../identity/nearby.rules.ts';
 import { doubtOf, lineOfActor } from '../identity/remarks.rules.ts';
 import { withLocalRows } from '../perimeter/rows.rules.ts';
 import {
@@ -71,7 +72,11 @@ export async function identifyRows(
   const list = await listRows(readBatches(ctx, planned, rows, actors), scratch);
   const first = await matchRows(list, terms, directory, scratch);
   const earlier = await findInEarlierEditions(ctx, one, terms.columns, first, directory);
-  const { sameAs, apart, said } = await settledLines(first, earlier, ticked);
+  const nearby = [...(await nearbyNamesakes(first, actors, terms))].filter(
+    ([line]) => !earlier.repeated.has(line),
+  );
+  const renamed = new Map([...nearby, ...earlier.renamed]);
+  const { sameAs, apart, said } = await settledLines(first, { ...earlier, renamed }, ticked);
   const last =
     sameAs.size + apart.size > 0
       ? await matchRows(

@@ -3,8 +3,9 @@ import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { lazy, withPauses } from '#kit/base/sequence.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { asksChangesField } from '#kit/imports/questions.ts';
 import { reviewChoices } from '#kit/imports/review.ts';
-import { type ChosenRows, cellWriter, withoutNameLinks } from '#kit/imports/rows.ts';
+import { type ChosenRow, type ChosenRows, cellWriter, withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { actorIndex } from '../../actors/finder.queries.ts';
@@ -17,16 +18,17 @@ import { writePlan } from '../batches/write-plan.actions.ts';
 import { actorsTargetOf } from '../choices.actions.ts';
 import { earlierChoices } from '../choices.queries.ts';
 import { asText } from '../column-values.rules.ts';
-import type { FactsTable } from '../facts-table.rules.ts';
+import type { FactsTable, TableRow } from '../facts-table.rules.ts';
+import { factsTarget } from '../facts-target.rules.ts';
 import { createOwn } from '../own.actions.ts';
-import { sideReader } from '../perimeter/questions.rules.ts';
+import { columnsOf, locationReader } from '../perimeter/questions.rules.ts';
 import { leftOutAs } from '../perimeter/rows.rules.ts';
 import { plannedColumns } from '../preview.actions.ts';
 import { withSummaryLanguage } from '../proposals/summary-columns.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { type NewCompanies, planCompanyRows } from './new-companies.queries.ts';
 import { newCompaniesField } from './new-companies.rules.ts';
-import { asActorColumns } from './profile-fields.rules.ts';
+import { asActorColumns, isProfileField } from './profile-fields.rules.ts';
 
 /** The lines of unlisted companies that the team's answers about the perimeter leave out. */
 async function notLocalLines(
@@ -37,14 +39,47 @@ async function notLocalLines(
   const lines = new Map<number, NotLocalCode>();
   const { index: nameAt = -1, localRows } = columns.find((one) => one.localRows) ?? {};
   if (!localRows || !Object.values(localRows).includes('leave')) return lines;
-  const sideOf = sideReader(columns, await perimeterCodes(ctx));
+  const locate = locationReader(columns, await perimeterCodes(ctx));
   const index = await actorIndex(ctx);
   for await (const row of withPauses(rows)) {
-    const code = row.ragged ? null : leftOutAs(sideOf(row), localRows);
+    const code = row.ragged ? null : leftOutAs(locate(row).side, localRows);
     if (code && index.named(withoutNameLinks(row.cells[nameAt] ?? '')).length === 0)
       lines.set(row.line, code);
   }
   return lines;
+}
+
+/** Gives each row of the table what `read` finds in its line of the file. */
+function withLines(
+  table: FactsTable,
+  all: ChosenRows,
+  read: (line: ChosenRow) => Partial<TableRow>,
+): FactsTable['rows'] {
+  return lazy(function* () {
+    const lines = all[Symbol.iterator]();
+    let next = lines.next();
+    for (const row of table.rows) {
+      while (!next.done && next.value.line < row.line) next = lines.next();
+      if (next.done) return;
+      yield { ...row, ...read(next.value) };
+    }
+  });
+}
+
+/** Adds where each row puts its company, if the page asked about contradicting towns. */
+export async function withPlaces(
+  ctx: Ctx,
+  choices: Choices,
+  all: ChosenRows,
+  table: FactsTable,
+): Promise<FactsTable> {
+  if (!choices.answers[asksChangesField] || !choices.columns.some(({ field }) => isProfileField(field)))
+    return table;
+  const locate = locationReader(
+    columnsOf({ target: factsTarget, choices, rows: all }),
+    await perimeterCodes(ctx),
+  );
+  return { ...table, rows: withLines(table, all, (line) => ({ place: locate(line) })) };
 }
 
 /** Adds what describes each row's company, if the team chose to create the unlisted ones. Sectors get their suggested answers. */
@@ -75,20 +110,12 @@ export async function withProfiles(
   const write = cellWriter(target, choices);
   const notLocal = await notLocalLines(ctx, profileColumns, all);
   const faults = table.faults.map((one) => ({ ...one, code: notLocal.get(one.line) ?? one.code }));
-  const rows = lazy(function* () {
-    const lines = all[Symbol.iterator]();
-    let next = lines.next();
-    for (const row of table.rows) {
-      while (!next.done && next.value.line < row.line) next = lines.next();
-      if (next.done) return;
-      const { cells } = asText(write(next.value), profileColumns);
-      yield {
-        ...row,
-        notLocal: notLocal.get(row.line),
-        profile: cells.map((cell, index) => (columns[index]?.field ? cell : '')),
-      };
-    }
-  });
+  const rows = withLines(table, all, (row) => ({
+    notLocal: notLocal.get(row.line),
+    profile: asText(write(row), profileColumns).cells.map((cell, index) =>
+      columns[index]?.field ? cell : '',
+    ),
+  }));
   return { ...table, profileColumns, rows, faults };
 }
 

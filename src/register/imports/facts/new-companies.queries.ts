@@ -1,4 +1,6 @@
 // Plans the unlisted companies of a file of facts, and what its listed ones lack, as a list of organisations.
+
+import { isId } from '#kit/base/ids.ts';
 import { type Sequence, withPauses } from '#kit/base/sequence.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
@@ -7,7 +9,7 @@ import { isNotLocal, type NotLocalCode, type RowCode } from '../../model/import-
 import type { Located } from '../../places/in-perimeter.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
-import { type Directory, type FactsDraft, readFileFacts } from '../facts-plan.rules.ts';
+import { type Directory, type FactsDraft, readFileFacts, rowIdentity } from '../facts-plan.rules.ts';
 import { type ImportPlan, planOfImport } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
@@ -17,8 +19,10 @@ import { filledProfiles, missingCells } from './missing-values.queries.ts';
 export interface CompanyRows {
   readonly columns: readonly MappedColumn[];
   readonly rows: Sequence<ChosenRow>;
-  /** By line, the slug of the listed company that a row completes. */
+  /** By line, the slug of the listed company that a row completes, or `line:<n>` for that of a row above. */
   readonly sameAs: ReadonlyMap<number, string>;
+  /** The lines that are not the listed company that they match. */
+  readonly apart: ReadonlySet<number>;
 }
 
 export interface NewCompanies extends CompanyRows {
@@ -41,11 +45,14 @@ export interface NewCompanies extends CompanyRows {
 export async function planCompanyRows(
   ctx: TableReader,
   upload: ImportNow,
-  { columns, rows, sameAs }: CompanyRows,
+  { columns, rows, sameAs, apart }: CompanyRows,
 ): Promise<ImportPlan> {
   const accepted = new Set(rows.map(({ line }) => line));
   const chosen = { columns, sameAs, defaultKind: 'startup', defaultInclusion: null } as const;
-  const plan = await planOfImport(ctx, upload, chosen, rows, { ticked: { accepted }, advance: () => {} });
+  const plan = await planOfImport(ctx, upload, chosen, rows, {
+    ticked: { accepted, apart },
+    advance: () => {},
+  });
   // A listed company keeps its names.
   const planned = new CompactList<PlannedRow>();
   for await (const row of withPauses(plan.rows)) {
@@ -57,21 +64,29 @@ export async function planCompanyRows(
 
 const unlisted = 'unlisted';
 
-/** By line, `unlisted` or the id of a listed company, for the rows that bring a fact. Only a public row completes a profile. */
+interface LineCompany {
+  /** Or `unlisted`. */
+  readonly id: string;
+  /** Only a public row completes a profile. */
+  readonly isPublic: boolean;
+}
+
+/** By line, the company of each row that brings a fact. */
 async function companiesByLine(
   draft: FactsDraft,
   directory: Directory,
   today: string,
-): Promise<Map<number, string>> {
+): Promise<Map<number, LineCompany>> {
   const isPublic = !draft.table.profileColumns?.some(({ publicValues }) => publicValues);
-  const lines = new Map<number, string>();
+  const lines = new Map<number, LineCompany>();
   await readFileFacts(
     draft,
     { ...directory, createdAt: () => unlisted },
     today,
     () => {},
     ({ line, actor, content }) => {
-      if (actor.id === unlisted || (isPublic && !content.confidential)) lines.set(line, actor.id);
+      if (!lines.get(line)?.isPublic)
+        lines.set(line, { id: actor.id, isPublic: isPublic && !content.confidential });
     },
   );
   return lines;
@@ -80,23 +95,37 @@ async function companiesByLine(
 async function companyRows(
   { db }: TableReader,
   { table }: FactsDraft,
-  lines: Map<number, string>,
+  directory: Directory,
+  lines: Map<number, LineCompany>,
 ): Promise<CompanyRows> {
   const columns = table.profileColumns ?? [];
   const rows = new CompactList<ChosenRow>();
-  const sameAs = new Map<number, string>();
+  const [sameAs, apart] = [new Map<number, string>(), new Set<number>()];
+  // By key, the listed company that one of its rows names, or else its first row.
+  const owners = new Map<string | null, string>();
+  const keys = new Map<number, string>();
+  for await (const row of withPauses(table.rows)) {
+    const id = lines.get(row.line)?.id;
+    const { key, isApart } = rowIdentity(directory, table, row);
+    if (id === undefined || key === null) continue;
+    if (isApart && !owners.has(key)) apart.add(row.line);
+    if (id === unlisted) keys.set(row.line, key);
+    if (id !== unlisted || !owners.has(key)) owners.set(key, id === unlisted ? `line:${row.line}` : id);
+  }
+  const ownerAt = (line: number): string => owners.get(keys.get(line) ?? null) ?? lines.get(line)?.id ?? '';
   for await (const batch of withPauses(inRowBatches(table.rows, (row) => row.cells))) {
-    const ids = batch.flatMap(({ line }) => lines.get(line) ?? []).filter((id) => id !== unlisted);
-    const profiles = await filledProfiles(db, ids);
+    const profiles = await filledProfiles(db, batch.map(({ line }) => ownerAt(line)).filter(isId));
     for (const { line, profile = [] } of batch) {
-      const listed = profiles.get(lines.get(line) ?? '');
-      const cells = listed ? missingCells(profile, columns, listed) : profile;
-      if (!lines.delete(line) || cells === null) continue;
-      rows.add({ line, cells });
-      if (listed) sameAs.set(line, listed.slug);
+      const [company, owner] = [lines.get(line), ownerAt(line)];
+      const listed = profiles.get(owner);
+      const missing = listed && company?.isPublic ? missingCells(profile, columns, listed) : null;
+      if (!lines.delete(line) || (company?.id !== unlisted && missing === null)) continue;
+      const known = profile.map((cell, at) => (!listed || columns[at]?.field === 'name' ? cell : ''));
+      rows.add({ line, cells: missing ?? known });
+      if (owner !== unlisted && owner !== `line:${line}`) sameAs.set(line, listed?.slug ?? owner);
     }
   }
-  return { columns, rows, sameAs };
+  return { columns, rows, sameAs, apart };
 }
 
 function placeOf({ changes, remarks }: PlannedRow): Partial<Located> {
@@ -119,7 +148,7 @@ export async function planNewCompanies(
   today: string,
 ): Promise<NewCompanies | null> {
   if (draft.table.profileColumns === undefined) return null;
-  const given = await companyRows(ctx, draft, await companiesByLine(draft, directory, today));
+  const given = await companyRows(ctx, draft, directory, await companiesByLine(draft, directory, today));
   if (given.rows.length === 0) return null;
   const plan = await planCompanyRows(ctx, upload, given);
   const completed = new Set<string>();
@@ -135,7 +164,7 @@ export async function planNewCompanies(
     if (row.actor === null) continue;
     actors.set(row.line, row.actor);
     places.set(row.actor, { ...placeOf(row), ...places.get(row.actor) });
-    if (given.sameAs.has(row.line) && row.changes.length > 0) completed.add(row.actor);
+    if (given.sameAs.has(row.line) && isId(row.actor) && row.changes.length > 0) completed.add(row.actor);
     if (isTeamOnly(row)) teamOnly.add(row.actor);
   }
   return {

@@ -5,6 +5,7 @@ import { saysNothing } from '#kit/base/unknown-words.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
+import type { RowCompany } from './row-company.rules.ts';
 
 export const newCompaniesField = 'newCompanies';
 /** The answer that a doubtful company is none of those listed. */
@@ -24,8 +25,9 @@ const words = {
   no: { fr: 'Non : ne pas importer ces lignes', en: 'No: do not import these rows' },
 } as const;
 
-/** Whether a row that names no listed company for certain may be about another: its name or its website is not theirs. */
-export function mayBeUnlisted(name: string, website: string, candidates: readonly KnownActor[]): boolean {
+/** Whether a row that names no listed company for certain may be about another: its name, website or town is not theirs. */
+export function mayBeUnlisted(name: string, website: string, { candidates, otherTown }: RowCompany): boolean {
+  if (otherTown) return otherTown === 'namesake';
   const differs = (one: KnownActor): boolean =>
     !one.names.some((own) => nameKey(own) === nameKey(name)) ||
     (website !== '' && Boolean(one.websites?.length));

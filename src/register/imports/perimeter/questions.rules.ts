@@ -19,7 +19,7 @@ import { factsTarget } from '../facts-target.rules.ts';
 import { withPlaceRoles } from '../places/columns.rules.ts';
 import { rowPlace } from '../places/row.rules.ts';
 import { cellsOf } from '../read-row.rules.ts';
-import { areasOf, type RowSide, sideOfRow } from './side.rules.ts';
+import { areasOf, type RowLocation, type RowSide, sideOfRow } from './side.rules.ts';
 
 const words = {
   outside: (count: number): Said => ({
@@ -90,7 +90,11 @@ type Sides = Readonly<Record<RowSide, SideCount>>;
 const placeFields = /^(?:commune|commune_code|postcode|department|address|city|country)$/;
 const examplesMax = 3;
 
-function columnsOf({ target, choices, rows }: Review): MappedColumn[] {
+export function columnsOf({
+  target,
+  choices,
+  rows,
+}: Pick<Review, 'target' | 'choices' | 'rows'>): MappedColumn[] {
   if (target !== factsTarget) return mappedColumns(choices);
   return mappedColumns({ columns: withPlaceRoles(asActorColumns(choices.columns), rows, () => undefined) });
 }
@@ -100,17 +104,27 @@ function isPlacing({ field, placeRole }: MappedColumn): boolean {
 }
 
 /** Tells where a row of the file is, without reading its other cells. */
-export function sideReader(
+export function locationReader(
   columns: readonly MappedColumn[],
   perimeter: readonly string[],
-): (row: SheetRow) => RowSide {
+): (row: SheetRow) => RowLocation {
   const placing = columns.filter(isPlacing);
-  const recent = recentResults<RowSide>(5_000);
+  const recent = recentResults<RowLocation>(5_000);
   return (row) =>
     recent(placing.map(({ index }) => row.cells[index]).join('\t'), () => {
       const cells = row.cells.map(withoutPageLinks);
       const cell = cellsOf({ line: row.line, cells }, placing, []);
-      return sideOfRow(rowPlace(cell, cells, placing, perimeter), cell, perimeter, areasOf(cells, placing));
+      const place = rowPlace(cell, cells, placing, perimeter);
+      return {
+        side: sideOfRow(place, cell, perimeter, areasOf(cells, placing)),
+        communeCode: place.commune?.code ?? null,
+        country: place.abroad?.country ?? null,
+        text: placing
+          .flatMap(({ index }) => cells[index] || [])
+          .join(', ')
+          .slice(0, 80)
+          .toWellFormed(),
+      };
     });
 }
 
@@ -122,12 +136,12 @@ async function countSides(review: Review, { perimeter, isListed }: PerimeterCont
   );
   const empty = (): SideCount => ({ rows: 0, unlisted: 0, examples: [] });
   const sides = { inside: empty(), outside: empty(), unread: empty(), none: empty() };
-  const sideOf = sideReader(columns, perimeter);
+  const locate = locationReader(columns, perimeter);
   for await (const row of withPauses(review.rows)) {
     const name = withoutNameLinks(row.cells[nameAt] ?? '');
     if (name === '' || row.ragged || isSummaryRow(row.cells)) continue;
     const place = placing.map(({ index }) => row.cells[index] ?? '');
-    const side = sideOf(row);
+    const { side } = locate(row);
     const count = sides[side];
     count.rows += 1;
     if ((side === 'inside' && review.target !== factsTarget) || row.cells[slugAt] || isListed(name)) continue;

@@ -36,3 +36,11 @@ export function sideOfRow(
 export function areasOf(cells: readonly string[], columns: readonly MappedColumn[]): string[] {
   return columns.filter(({ placeRole }) => placeRole === 'area').map(({ index }) => cells[index] ?? '');
 }
+
+export interface RowLocation {
+  readonly side: RowSide;
+  readonly communeCode: string | null;
+  readonly country: string | null;
+  /** As the file writes it. */
+  readonly text: string;
+}

@@ -1,0 +1,22 @@
+import { profilesNow } from '../../actors/lookup.queries.ts';
+import { countingKey } from '../../core/counting.rules.ts';
+import { writeFields } from '../../fields/values.actions.ts';
+import type { Writer } from '../../table/change.actions.ts';
+import type { FactsLayout } from '../facts-table.rules.ts';
+import { localSitesOf } from './row-company.rules.ts';
+import { townContext } from './towns.queries.ts';
+
+/** Marks the profiles that the team said are local sites, or takes the mark back. Another choice made since then stays. */
+export async function markLocalSites(
+  writer: Writer,
+  layout: FactsLayout,
+  value: 'local_site' | null,
+): Promise<void> {
+  const slugs = localSitesOf(layout.companies);
+  if (slugs.length === 0) return;
+  const { countings } = await townContext(writer);
+  const edits = [...(await profilesNow(writer, slugs)).values()]
+    .filter(({ id, state }) => state === 'listed' && countings.get(id) === (value ? undefined : 'local_site'))
+    .map(({ id }) => ({ actorId: id, key: countingKey, value }));
+  if (edits.length > 0) await writeFields(writer.db, writer, edits, writer);
+}
