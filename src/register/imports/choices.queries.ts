@@ -19,6 +19,8 @@ export async function draftChoices(db: ReadDb, { id, judged }: ImportNow): Promi
 }
 
 export interface EarlierChoices extends Choices {
+  /** Of the import, unless an earlier release kept only its fields. */
+  readonly id?: string;
   readonly at: Date;
   readonly isSameSource: boolean;
 }
@@ -26,8 +28,8 @@ export interface EarlierChoices extends Choices {
 /** What the territory chose for the imports that it applied and did not undo, latest first. */
 export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Promise<EarlierChoices[]> {
   const words = sourceWords(source);
-  const { rows } = await sql<{ choices: Choices; at: Date; title: string; publisher: string }>`
-    select c.choices, c.at, i.source_title as title, i.source_publisher as publisher
+  const { rows } = await sql<{ id: string; choices: Choices; at: Date; title: string; publisher: string }>`
+    select i.id, c.choices, c.at, i.source_title as title, i.source_publisher as publisher
     from register.import_choice as c join register.import as i on i.id = c.import_id
     where ${owned(ctx, 'c')} and i.id <> ${id}::uuid and i.state = 'applied'
       and not exists (select from register.import_choice as later where later.import_id = i.id and later.rank > c.rank)
@@ -44,7 +46,12 @@ export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Pr
     ctx.db,
   );
   return [
-    ...rows.map((row) => ({ ...row.choices, at: row.at, isSameSource: sourceWords(row) === words })),
+    ...rows.map((row) => ({
+      ...row.choices,
+      id: row.id,
+      at: row.at,
+      isSameSource: sourceWords(row) === words,
+    })),
     ...mappings.rows.map(({ columns, kind, inclusion, at }) => ({
       target: 'actors',
       sheet: '',

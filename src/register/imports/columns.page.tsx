@@ -46,6 +46,7 @@ import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
+import { askReplaced } from './versions/question.queries.ts';
 import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 
@@ -99,7 +100,7 @@ export async function reviewOf(
     () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
     given,
   );
-  const review =
+  const asked =
     file.target === factsTarget
       ? await askAboutFacts(
           read,
@@ -109,6 +110,7 @@ export async function reviewOf(
           asksChanges ? await townContext(ctx) : undefined,
         )
       : read;
+  const review = asksChanges ? await askReplaced(ctx, one, asked) : asked;
   await askVisibility(review, {
     isPublicSource: citesPublicSource(one.source),
     asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',

@@ -7,6 +7,7 @@ import { type DateOrder, dateOrderOf, parseDate } from '#kit/dates/parse-date.ts
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { questionName } from '#kit/imports/questions.ts';
+import { nameKey } from '../actors/identity-names.rules.ts';
 import type { ActorIndex, ContactOwners, KnownActor } from '../actors/name-index.rules.ts';
 import {
   type Conventions,
@@ -49,6 +50,7 @@ import {
   type TableRow,
 } from './facts-table.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
+import type { DroppedDeal } from './versions/facts.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
@@ -106,6 +108,8 @@ export interface FactsPlan {
   readonly published: TypeCounts;
   readonly kept: TypeCounts;
   readonly gains: readonly Gain[];
+  readonly corrected: CompactList<PlannedFact>;
+  readonly dropped: readonly DroppedDeal[];
 }
 
 export interface FactsDraft {
@@ -456,31 +460,44 @@ export async function planFacts(
   const file = new TemporaryFile('facts');
   try {
     const read = { facts: new CompactList<ReadFact>(file), counts: new Map<string, number>() };
+    let firstYear = '9999';
     const keep = (fact: ReadFact): void => {
+      if (fact.content.date < firstYear) firstYear = fact.content.date.slice(0, 4);
       const isHiddenByCompany = isDeclaredBy(fact.content, register.choices?.get(fact.actor.id));
       read.facts.add(isHiddenByCompany ? { ...fact, isHiddenByCompany } : fact);
       countIn(read.counts, fact.actor.id);
     };
     const leftOut = await readFileFacts(draft, register, today, (share) => advance(share * 0.5), keep);
-    const { decisionAt, gains } = await decideFacts(read, register, batchSize, (share) =>
-      advance(0.5 + share * 0.4),
+    const inError = new Set<string>();
+    for await (const { company } of withPauses(register.earlier ? leftOut.errors : []))
+      for (const name of [company, ...register.index.named(company).map((one) => one.name)])
+        inError.add(nameKey(name));
+    const covers = (company: string, { date }: FactContent): boolean =>
+      date >= firstYear && !inError.has(nameKey(company));
+    const { decisionAt, gains, dropped } = await decideFacts(
+      { ...read, covers },
+      register,
+      batchSize,
+      (share) => advance(0.5 + share * 0.4),
     );
     const facts = new CompactList<PlannedFact>();
     const repeats = new CompactList<PlannedFact>();
+    const corrected = new CompactList<PlannedFact>();
     const counts = new Map<Outcome, number>();
     const [published, kept] = [new Map<FactType, number>(), new Map<FactType, number>()];
     for await (const { line, actor, source, content: given, isHiddenIfNew } of withPauses(read.facts)) {
-      const { outcome, replaces } = decisionAt(facts.length);
-      const isHidden = isHiddenIfNew && outcome !== 'known';
+      const { outcome, replaces, before } = decisionAt(facts.length);
+      const isHidden = (isHiddenIfNew && outcome !== 'known') || before?.confidential;
       const content = isHidden ? { ...given, confidential: true } : given;
       facts.add({ line, actor, source, content, outcome, replaces });
       if (outcome === 'repeat') repeats.add({ line, actor, source, content, outcome, replaces });
+      if (before) corrected.add({ line, actor, source, content, outcome, replaces, before });
       countIn(counts, outcome);
       if (isStored(outcome))
         countIn(staysPrivate(content, actor.id, register) ? kept : published, content.type);
       advance(0.9 + (facts.length / read.facts.length) * 0.1);
     }
-    return { facts, repeats, leftOut, counts, published, kept, gains };
+    return { facts, repeats, leftOut, counts, published, kept, gains, corrected, dropped };
   } finally {
     await file.close();
   }

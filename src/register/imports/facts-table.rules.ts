@@ -28,6 +28,7 @@ import {
 } from './facts-target.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
+import { earlierVersions } from './versions/replaced.rules.ts';
 
 export interface FileColumn {
   readonly title: string;
@@ -82,6 +83,8 @@ export interface FactsLayout {
   readonly companies?: Readonly<Record<string, string>>;
   /** Set if unlisted companies are created: how the rows are read as a list of organisations. */
   readonly profileColumns?: readonly MappedColumn[];
+  /** The ids of this list's earlier versions, the last first. */
+  readonly replaces?: readonly string[] | undefined;
   /** The lines of totals and notes. */
   readonly setAside: readonly number[];
   readonly otherSheets: readonly string[];
@@ -375,6 +378,7 @@ export async function factsTable(
       Object.entries(choices.answers).filter(([name]) => name.startsWith('company-')),
     ),
     setAside: [...notes].sort((a, b) => a - b).slice(0, namedMax),
+    replaces: earlierVersions(choices.answers),
     otherSheets,
     faults: builder.faults,
     emptiedKinds: [...builder.emptiedKinds],

@@ -37,6 +37,7 @@ import { storeJudged } from './preview.actions.ts';
 import { findImport, holdImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
 import { markUndone, takeBack } from './undo.actions.ts';
+import { restoreFacts, supersede } from './versions/actions.ts';
 
 const alreadyDone: Repeated = { field: null, code: 'ALREADY_DONE' };
 
@@ -128,7 +129,7 @@ async function writePlan(
   tx: Tx,
   { facts, counts }: FactsPlan,
   created: ReadonlyMap<number, string>,
-  origin: FactsOrigin & { readonly mandateId: string },
+  origin: FactsOrigin & { readonly mandateId: string; readonly importId: string },
 ): Promise<void> {
   const { mandateId, at } = origin;
   const sources = sourceWriter(tx, at);
@@ -139,7 +140,8 @@ async function writePlan(
       const some = batch.filter(({ outcome }) => isStored(outcome) && (outcome === 'hidden') === hides);
       if (some.length === 0) continue;
       const replaced = some.flatMap((one) => one.replaces);
-      if (replaced.length > 0) await storeWithdrawals(tx, replaced, mandateId, at);
+      if (!hides) await supersede(tx, 'fact', replaced, origin);
+      else if (replaced.length > 0) await storeWithdrawals(tx, replaced, mandateId, at);
       // Hidden facts are not tied to the import: undoing it must neither lose them nor publish them again.
       await storeFacts(
         tx,
@@ -159,6 +161,7 @@ export async function applyFactsImport(
   viewer: Viewer,
   id: string,
   difference: string,
+  withdrawn: readonly string[] = [],
 ): Promise<Result<null, ApplyRefusal>> {
   const mandateId = found(viewer.acting).id;
   const at = ctx.now();
@@ -183,7 +186,10 @@ export async function applyFactsImport(
       if (created === null) return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (held?.judged)
         await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
-      await writePlan(ctx, tx, plan, created, { importId: id, mandateId, at });
+      const origin = { importId: id, mandateId, at };
+      await writePlan(ctx, tx, plan, created, origin);
+      const dropped = plan.dropped.map(({ fact }) => fact.id).filter((one) => withdrawn.includes(one));
+      await supersede(tx, 'fact', dropped, origin);
       await markLocalSites(writer, layout, 'local_site');
       await storeList(tx, id, 'left_out', plan.leftOut);
       return ok(null);
@@ -227,18 +233,19 @@ export async function undoFactsImport(
     events: { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
     work: async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
+      if (await undoBlockers(tx, id, { withFacts: true }))
+        return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
       const writer = await openWriter(tx, { ctx, viewer });
       await markLocalSites(writer, layout, null);
       if (layout.profileColumns) {
         const held = found(await holdImport(tx, territoryId, id));
-        if (await undoBlockers(tx, id, { withFacts: true }))
-          return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
         await takeBack(ctx, writer, held, {
           acting: found(viewer.acting),
           at,
         });
       }
       await markUndone(tx, id, mandateId, at);
+      await restoreFacts(tx, { importId: id, mandateId, at });
       await withdrawImported(ctx, tx, id, mandateId, at);
       return ok(null);
     },

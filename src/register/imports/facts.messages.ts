@@ -91,6 +91,7 @@ export const outcomeWords: Readonly<Record<Outcome, Said>> = {
   new: { fr: 'Nouveau', en: 'New' },
   repeat: { fr: 'Doublon, compté une fois', en: 'Duplicate, counted once' },
   known: { fr: 'Déjà enregistré, ou répété dans le fichier', en: 'Already saved, or repeated in the file' },
+  corrected: { fr: 'Corrige la version précédente', en: 'Corrects the previous version' },
   hidden: { fr: 'Devient confidentiel', en: 'Becomes confidential' },
   removed: {
     fr: 'Non importé : corrigé ou retiré dans Totem',

@@ -62,6 +62,7 @@ import { undoBlockers } from './undo/blockers.queries.ts';
 import { LaterWork } from './undo/section.page.tsx';
 import { keepFile, startImport } from './upload.actions.ts';
 import { readSheets } from './upload.page.tsx';
+import { versionSummary, withdrawalOffer } from './versions/facts.component.tsx';
 import { FactsPublication } from './visibility/publication.component.tsx';
 import { asksVisibilityField } from './visibility/questions.rules.ts';
 
@@ -329,14 +330,13 @@ export const previewForm: ActScreens = actScreens({
     reportProgress(ctx, 'checking');
     const draft = found(await plannedImport(ctx, id, civilDay(ctx.now())));
     const choices = upload && (await draftChoices(ctx.db, upload));
-    const hasCompanies = draft.state === 'applied' && draft.layout.profileColumns !== undefined;
-    const blockers = hasCompanies ? await undoBlockers(ctx.db, id, { withFacts: true }) : null;
-    return { ...draft, upload, choices, blockers };
+    const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id, { withFacts: true }) : null;
+    return { ...draft, upload, choices, blockers, version: await versionSummary(visit, draft) };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
     const steps = inLang(importStepsWords, visit.lang);
-    const isEmpty = ![...(draft.plan?.counts.keys() ?? [])].some(isStored);
+    const isEmpty = ![...(draft.plan?.counts.keys() ?? [])].some(isStored) && !draft.plan?.dropped.length;
     const texts = {
       draft: {
         title: w.previewTitle,
@@ -358,6 +358,7 @@ export const previewForm: ActScreens = actScreens({
       <>
         {draft.plan && <FactsPublication lang={visit.lang} plan={draft.plan} upload={draft.upload} />}
         <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
+        {draft.version}
         <Preview visit={visit} draft={draft} />
         <NotLocalRows visit={visit} rows={draft.leftOut.notLocal} />
       </>
@@ -381,7 +382,7 @@ export const previewForm: ActScreens = actScreens({
       ...(draft.state === 'draft' && !isEmpty
         ? { intro: content, data: { import: 'preview' } }
         : { before: draft.state !== 'undone' && content }),
-      questions: [],
+      ...withdrawalOffer(visit.lang, draft.plan?.dropped),
       hidden: {
         ...progressField,
         act: draft.state === 'draft' ? 'apply' : 'undo',
@@ -396,6 +397,7 @@ export const previewForm: ActScreens = actScreens({
       viewer,
       id,
       form.text('difference'),
+      form.all('withdraw'),
     );
     return done.ok ? { ...done, value: id } : done;
   },

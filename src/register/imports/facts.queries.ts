@@ -31,6 +31,7 @@ import {
 } from './facts-plan.rules.ts';
 import type { FactsLayout } from './facts-table.rules.ts';
 import { findImport } from './queries.ts';
+import { earlierList } from './versions/queries.ts';
 
 export interface FactsImport {
   readonly id: string;
@@ -154,7 +155,9 @@ async function planImport(ctx: JobReader, one: StoredImport, today: string): Pro
     companies,
     places,
   );
-  return { ...(await planFacts(draft, register, today, { advance })), companies };
+  const earlier = await earlierList(ctx.db, one.layout.replaces);
+  const plan = await planFacts(draft, { ...register, earlier }, today, { advance });
+  return { ...plan, companies };
 }
 
 export interface PlannedImport extends StoredImport {

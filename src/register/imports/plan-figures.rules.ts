@@ -251,7 +251,7 @@ function storedOf(content: FigureContent): RowRemark['stored'] {
   return content.is === 'number' ? { number: content.number } : undefined;
 }
 
-function replacedOf(content: FigureContent): RowRemark['replaced'] {
+export function replacedOf(content: FigureContent): RowRemark['replaced'] {
   return content.is === 'words' ? { words: content.words } : storedOf(content);
 }
 

@@ -39,6 +39,7 @@ import { withBetterKept } from './identity/better-values.rules.ts';
 import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
+import { correctedValues } from './versions/values.rules.ts';
 import { rowVisibility } from './visibility/rules.ts';
 
 /** A header that comes again further down, as printed lists have on each page. */
@@ -322,6 +323,8 @@ export interface StoredOfActors {
   readonly values: ReadonlyMap<string, Standing>;
   readonly links: ReadonlyMap<string, readonly StandingLink[]>;
   readonly sites: ReadonlyMap<string, readonly StandingSite[]>;
+  /** The ids of the values that the list's earlier versions gave. */
+  readonly earlier?: ReadonlySet<string>;
 }
 
 /** What each matched row would change, field by field, in the order of the list: a second line finds what the first brought. */
@@ -332,6 +335,7 @@ export function planRows(
   givenTo: GivenTo,
 ): PlannedRow[] {
   const listOrigin = originOf(terms.source);
+  const { earlier = new Set<string>() } = stored;
   return matched.map(({ row, remarks, outcome, actor, creates, links: found }): PlannedRow => {
     const { line, cells } = row;
     const { cited, mark } = row.origin;
@@ -347,15 +351,29 @@ export function planRows(
     const keepsKind = row.isSizeUnknown && creates === 'no' && isKnownCompany(standing, given.values);
     const said = valuesOf(row, creates, terms).filter(({ field }) => !(keepsKind && field === 'kind'));
     const values = withBetterKept(said, standing, origin.sourceKey, given.values);
-    const changes = changesOf(values, standing, given.values, origin);
+    const { changes, remarks: corrected } = correctedValues(
+      standing,
+      { values, cells, columns: terms.columns, earlier },
+      (some, among) => changesOf(some, among, given.values, origin),
+    );
     const links = planLinks(found, [...(stored.links.get(actor) ?? []), ...given.links]);
     for (const { type, toId, fromDate } of links) given.links.push({ type, toId, fromDate });
     const sites = [...(stored.sites.get(actor) ?? []), ...given.sites];
     const site = row.site === null || siteStands(row.site, sites) ? null : row.site;
     if (site !== null) given.sites.push({ siret: site.siret, communeCode: site.commune?.code ?? null });
-    const adds = changes.length + links.length > 0 || site !== null;
+    const adds = changes.length + links.length + corrected.length > 0 || site !== null;
     const fate = creates !== 'no' ? 'created' : adds ? 'updated' : 'unchanged';
-    return { line, cells, remarks, actor, source, outcome: fate, changes, links, site };
+    return {
+      line,
+      cells,
+      remarks: [...remarks, ...corrected],
+      actor,
+      source,
+      outcome: fate,
+      changes,
+      links,
+      site,
+    };
   });
 }
 

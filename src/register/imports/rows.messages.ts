@@ -179,6 +179,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'organisation fusionnée depuis l’export, ses cellules ne sont pas reprises',
     en: 'organisation merged since the export, so its cells are ignored',
   },
+  SUPERSEDED: {
+    fr: 'corrige la version précédente de la liste',
+    en: 'corrects the previous version of the list',
+  },
   FOUND_AGAIN: { fr: 'renommée ou déménagée', en: 'renamed or moved' },
   MATCHED: { fr: 'organisation reconnue', en: 'matched with a known organisation' },
   KEPT_APART: {

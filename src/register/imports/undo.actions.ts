@@ -26,6 +26,7 @@ import { undoOwn } from './own.actions.ts';
 import { holdImport, type ImportNow, linksOfImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
 import { discardFile } from './upload.actions.ts';
+import { restoreValues } from './versions/actions.ts';
 
 export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
 
@@ -104,6 +105,7 @@ export async function takeBack(
   await unlinkWithdrawnMembers(tx, ctx);
   const withOwnValues = await actorsOfRows(tx, held.id, sql`remarks @> '[{"code": "OWN_VALUE"}]'`);
   await step(shares.own, withOwnValues, (ids) => undoOwn(tx, ctx, held, ids, author));
+  await restoreValues(tx, { ...by, importId: held.id });
   const touched = new Set<string>();
   let values = 0;
   await step(shares.values, await actorsWithValues(tx, held.id), async (ids) => {

@@ -15,5 +15,5 @@ export const identityReasons = [
 
 export type IdentityReason = (typeof identityReasons)[number];
 
-/** A list has two more clues: a row's contact, and an organisation that its previous edition had. */
-export type MatchReason = IdentityReason | 'CONTACT' | 'PREVIOUS_EDITION';
+/** A list has more clues: a row's contact, and an organisation that its previous edition had. */
+export type MatchReason = IdentityReason | 'CONTACT' | 'PREVIOUS_EDITION' | 'PREVIOUS_ROW';

@@ -400,6 +400,8 @@ export interface MappedColumn {
   readonly localRows?: LocalRows;
   /** Set on the column of names by the page: a namesake in another town of the perimeter is the same organisation. */
   readonly matchesNearby?: boolean;
+  /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */
+  readonly replaces?: readonly string[];
 }
 
 /** What becomes of the new organisations that are not known to be in the perimeter. */

@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { ActorField, ValueContent } from './actor-fields.rules.ts';
 import type { MatchReason } from './identity.rules.ts';
 import type { ImportField } from './import-fields.rules.ts';
 
@@ -113,6 +114,7 @@ export type RowNoteCode =
   | 'VERSION_MISSING'
   | 'PROFILE_MERGED'
   | 'FOUND_AGAIN'
+  | 'SUPERSEDED'
   | 'MAY_BE_KNOWN'
   | 'MATCHED'
   | 'KEPT_APART'
@@ -159,6 +161,14 @@ export interface RowRemark<Code extends RowCode = RowCode> {
     readonly firstName?: string | null;
     /** The id of the contact whose corrected address it replaces. */
     readonly replaces?: string;
+  };
+  /** What the list's earlier versions gave and this row does not. `gone`: the contents that will no longer be shown, nor replaced. */
+  readonly superseded?: {
+    readonly table: 'value' | 'figure';
+    readonly ids: readonly string[];
+    readonly gone?: readonly (readonly [ActorField, ValueContent])[];
+    /** For a figure that is no longer shown: the index of its column. */
+    readonly column?: number;
   };
   /** The listed actor that the row is, or may be. */
   readonly slug?: string;

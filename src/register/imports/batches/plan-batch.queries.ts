@@ -41,6 +41,7 @@ import { type SizeContext, withSize } from '../kinds/plan.rules.ts';
 import { type FilledColumn, filledColumns, withOwnValues } from '../own-columns.rules.ts';
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
+import { earlierValueIds, withOutdatedFigures } from '../versions/queries.ts';
 import { withStillPublic } from '../visibility/queries.ts';
 import { GivenByRows, type GivenTo, type StandingFigure } from './given.rules.ts';
 import type { IdentifiedRows, PlannedImport } from './identify.queries.ts';
@@ -106,13 +107,23 @@ async function planBatch(
   const standing = await standingValues(ctx.db, ids);
   const links = await standingLinks(ctx.db, storedIds(matched.filter((met) => met.links.length > 0)));
   const sites = await standingSites(ctx.db, storedIds(matched.filter((met) => met.row.site !== null)));
-  let rows: readonly PlannedRow[] = planRows(matched, terms, { values: standing, links, sites }, givenTo);
+  // A row cannot tell what the other rows about its organisation still give.
+  const single = ids.filter((id) => !planning.isRepeated(id));
+  const earlier = await earlierValueIds(ctx.db, columns, single);
+  let rows: readonly PlannedRow[] = planRows(
+    matched,
+    terms,
+    { values: standing, links, sites, earlier },
+    givenTo,
+  );
   await setImmediate();
   rows = await addFigures(ctx, planning, rows, ids);
+  rows = await withOutdatedFigures(ctx.db, rows, columns, single);
   rows = await addOwnValues(ctx, planning, rows, matched);
   rows = await withContacts(ctx, rows, columns, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));
-  if (isOwnFile(one)) rows = await withOwnNews(ctx, rows, { ...planning, standing });
+  if (isOwnFile(one) || earlier.size > 0)
+    rows = await withOwnNews(ctx, rows, { ...planning, standing, earlier });
   rows = await keepConfidential(ctx, planning, rows, ids);
   if (!isExport(one, columns)) rows = await withStillPublic(ctx, rows, columns);
   const exported = new Set(matched.flatMap(({ row }) => (row.exportEdits ? row.line : [])));
@@ -139,8 +150,9 @@ async function standingFigures(
   which: 'standing' | 'imported',
 ): Promise<StandingFigure[]> {
   if (actorIds.length === 0) return [];
-  const imported = sql`(select * from register.actor_figure
-    where (select state from register.import where id = import_id) = 'applied')`;
+  const imported = sql`(select * from register.actor_figure as given
+    where (select state from register.import where id = import_id) = 'applied'
+      and (select w.import_id from register.figure_withdrawal as w where w.figure_id = given.id) is null)`;
   // The view's `actor_id` is computed, so no index finds it.
   const theirs = sql`select id from register.actor_figure where actor_id = any(array(
     select unnest(${idArray(actorIds)}) union all select id from register.actor where ${among('survivor_id', actorIds)}))`;

@@ -34,6 +34,7 @@ import { type PlacedRows, PlanPlacer } from '../place-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
+import { supersedeInRows } from '../versions/actions.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
 import { batchLimits, inRowBatches, preparedAhead } from './limits.rules.ts';
 import { type RowSources, storeRowSources } from './row-sources.actions.ts';
@@ -139,7 +140,8 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   await storeVisibility(tx, visibilitiesAgain(placed), author.at);
   await storeValues(tx, placed.values, { sourceId: sources.listId, mark, readOn, ...origin });
   await storeSites(tx, placed.sites, origin);
-  await showValues(tx, placed.touched);
+  const corrected = await supersedeInRows(tx, placed.rows, origin);
+  await showValues(tx, [...new Set([...placed.touched, ...corrected])]);
   await writeOwnValues(tx, [...ownEdits(columns, placed.rows), ...countingEdits(placed)], author);
   const refusals = placed.rows
     .flatMap((row) => refusalsOfActorRow(row.cells, columns))

@@ -187,6 +187,9 @@ export function withExportEdits(row: PlannedRow, read: ExportEdits | undefined):
 }
 
 interface NewsContext {
+  readonly one: ImportNow;
+  /** The ids of the values that the list's earlier versions gave. */
+  readonly earlier: ReadonlySet<string>;
   readonly standing: ReadonlyMap<string, Standing>;
   readonly fields: readonly Field[];
   /** Whether several rows of the list are about this actor. */
@@ -195,18 +198,22 @@ interface NewsContext {
 
 /**
  * In the team's own list, a value that nobody gave before replaces the one shown, whatever the dates of their sources. A value that
- * was replaced earlier does not come back: the list is then the one that is out of date.
+ * was replaced earlier does not come back: the list is then the one that is out of date. Another source's list
+ * replaces only the name that its earlier version gave.
  */
 export async function withOwnNews(
   ctx: TableReader,
   rows: readonly PlannedRow[],
-  { standing, fields, isRepeated }: NewsContext,
+  { one: file, earlier, standing, fields, isRepeated }: NewsContext,
 ): Promise<readonly PlannedRow[]> {
   const newsOf = ({ actor, outcome, changes }: PlannedRow): Difference[] =>
-    changes.filter(({ field, kind, after }) => {
+    changes.filter(({ field, kind, before, after }) => {
       const values = standing.get(actor ?? '')?.values ?? [];
       const isSaid = values.some((one) => one.field === field && sameContent(one.content, after));
-      return outcome === 'updated' && kind === 'beside' && values.length > 0 && !isSaid;
+      const isRenamed =
+        field === 'name' && values.some((one) => earlier.has(one.id) && one.content === before);
+      const mayReplace = isRenamed || isOwnFile(file);
+      return mayReplace && outcome === 'updated' && kind === 'beside' && values.length > 0 && !isSaid;
     });
   const ids = rows.flatMap((row) => (newsOf(row).length > 0 ? (row.actor ?? []) : []));
   if (ids.length === 0) return rows;
@@ -266,6 +273,7 @@ export async function withFinalOutcomes(
       remarks.some(
         (one) =>
           one.edit ??
+          one.superseded ??
           one.own ??
           one.contact ??
           ['FIGURE_ADDED', 'FIGURE_CONFIDENTIAL', 'MAIL_REFUSED'].includes(one.code),

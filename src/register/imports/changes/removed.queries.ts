@@ -11,7 +11,7 @@ const removedFigure = sql`f.id in (select figure_id from register.figure_withdra
   and (f.import_id is null or f.import_id in (select id from register.import where state = 'applied'))`;
 
 const isNotUndone = sql`(f.import_id is null or f.import_id in (select id from register.company_fact_import where state = 'applied'))`;
-const removedFact = sql`f.id in (select fact_id from register.company_fact_withdrawal) and ${isNotUndone}`;
+const removedFact = sql`f.id in (select fact_id from register.company_fact_withdrawal where import_id is null) and ${isNotUndone}`;
 
 /** The removed figures of these actors, with the headcounts and turnovers that were entered as facts. Some may stand again. */
 export async function removedFigures(ctx: Reader, actorIds: readonly string[]): Promise<RemovedFigure[]> {
@@ -42,14 +42,15 @@ export async function removedFacts(ctx: Reader, ids: readonly string[]): Promise
   const actors = sql`(${among('a.id', ids)} or ${among('a.survivor_id', ids)})`;
   const type = indicatorType('a.territory_id');
   const { rows } = await sql<RemovedFact>`
-    select coalesce(a.survivor_id, a.id) as actor, f.import_id is not null as "wasImported", f.type, f.date, f.until, f.kind, f.cents,
+    select coalesce(a.survivor_id, a.id) as actor, f.import_id is not null as "wasImported", f.import_id as "importId",
+      f.type, f.date, f.until, f.kind, f.cents,
       f.currency, f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.confidential, f.note,
       (select coalesce(jsonb_agg(jsonb_build_object('name', p.name, 'slug', null) order by p.position), '[]')
         from register.company_fact_party as p where p.fact_id = f.id) as parties
     from register.company_fact as f join register.actor as a on a.id = f.actor_id
-    where ${actors} and (select true from register.company_fact_withdrawal where fact_id = f.id) and ${isNotUndone}
+    where ${actors} and (select w.import_id is null from register.company_fact_withdrawal as w where fact_id = f.id) and ${isNotUndone}
     union all
-    select coalesce(a.survivor_id, a.id), f.import_id is not null, ${type}, left(f.period, 4), null, null, f.amount_cents,
+    select coalesce(a.survivor_id, a.id), f.import_id is not null, null, ${type}, left(f.period, 4), null, null, f.amount_cents,
       case when f.amount_cents is not null then 'EUR' end, f.amount_cents, round(f.number)::int, null, null, false, false, null, '[]'
     from register.actor_figure as f join register.actor as a on a.id = f.actor_id
     join register.indicator as i on i.id = f.indicator_id

@@ -16,6 +16,7 @@ export interface RemovedFigure {
 export interface RemovedFact extends FactContent {
   readonly actor: string;
   readonly wasImported: boolean;
+  readonly importId?: string | null;
 }
 
 /** An empty own column whose question the company answered in confidence stays empty. `keys` are those columns, by actor. */

@@ -16,6 +16,8 @@ import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
 import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
+import { renamedRows } from '../versions/renamed.queries.ts';
+import { replacedImports } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
 /** A query for the actors that an import names, or for those that stand for them since a merge. */
@@ -24,7 +26,7 @@ function actorsOf(importId: string): RawBuilder<{ id: string }> {
     join register.actor as a on a.id = r.actor_id where r.import_id = ${importId}::uuid`;
 }
 
-/** The earlier imports with the same source or headings, and the same filter, the last first. */
+/** The versions that the team said it replaces; without any, the imports with the same source or headings and filter. The last first. */
 async function earlierEditions(
   ctx: Reader,
   one: ImportNow,
@@ -32,11 +34,13 @@ async function earlierEditions(
 ): Promise<ImportNow[]> {
   if (isExport(one, columns)) return [];
   const filterOf = (some: readonly MappedColumn[]): string | undefined => some.find(({ keep }) => keep)?.keep;
+  const replaced = replacedImports(columns);
   const headings = columns.map(({ heading }) => heading);
   return (await listImports(ctx.db, one.territoryId)).filter((earlier) => {
     const { judged, state, number, source } = earlier;
     if (!judged || earlier.holdsFacts || state !== 'applied' || Number(number) >= Number(one.number))
       return false;
+    if (replaced.length > 0) return replaced.includes(earlier.id);
     const isAlike =
       sourceWords(source) === sourceWords(one.source) ||
       likeness(headings, { ...judged, target: 'actors', answers: {} }) === 1;
@@ -56,7 +60,8 @@ const departuresMax = 500;
 
 /** The listed organisations that the previous edition had and this one has not. One that a rejected or doubtful row may name is not counted. */
 export async function departures(ctx: Reader, one: ImportNow): Promise<Departures | null> {
-  const previous = await previousEdition(ctx, one);
+  const isAnotherList = one.judged?.columns.some(({ replaces }) => replaces?.length === 0);
+  const previous = isAnotherList ? null : await previousEdition(ctx, one);
   if (previous === null) return null;
   const named = await namesOutside(ctx, one);
   const asked = one.state === 'draft' ? await rowsRemarked(ctx, one.id, 'MAY_BE_KNOWN') : [];
@@ -141,6 +146,18 @@ export async function findInEarlierEditions(
     newCount > 0 ? await previousActors(ctx, editions, present) : new Set(),
   );
   const actorOf = (slug = ''): KnownActor | undefined => directory.actors.at(absent.get(slug) ?? -1);
+  const [previous] = replacedImports(columns).length > 0 ? editions : [];
+  const alike = previous ? await renamedRows(ctx.db, previous, columns, rows, [...absent.keys()]) : [];
+  const take = (sure: boolean): void => {
+    for (const { line, slug, isSure } of alike) {
+      const actor = actorOf(slug);
+      if (!actor || isSure !== sure || renamed.has(line) || repeated.has(line)) continue;
+      const doubt = matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_ROW' });
+      renamed.set(line, isSure ? { ...doubt, code: 'FOUND_AGAIN' } : doubt);
+      absent.delete(slug);
+    }
+  };
+  take(true);
   const added: ReadRow[] = [];
   for await (const batch of withPauses(inRowBatches(rows, ({ row }) => row.cells))) {
     for (const [line, slug] of await importedBefore(ctx, editions, columns, batch)) {
@@ -148,7 +165,7 @@ export async function findInEarlierEditions(
       absent.delete(slug);
     }
     for (const { row, remarks, creates } of batch) {
-      if (creates !== 'new' || repeated.has(row.line)) continue;
+      if (creates !== 'new' || repeated.has(row.line) || renamed.has(row.line)) continue;
       const doubt = doubtOf(remarks);
       if (!doubt && newCount <= nearNamesMax) added.push({ ...row, cells: [], values: [] });
       const actor = actorOf(doubt?.slug);
@@ -161,6 +178,7 @@ export async function findInEarlierEditions(
     renamed.set(line, matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_EDITION' }));
     absent.delete(actor.slug);
   }
+  take(false);
   return { repeated, renamed };
 }
 

@@ -17,21 +17,25 @@ import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.r
 import { yearKey } from '../../model/figure.rules.ts';
 import type { ImportSource } from '../../model/import-plan.rules.ts';
 import type { RemovedFact } from '../changes/removed.rules.ts';
+import { corrections, type DroppedDeal, type EarlierList, isDeal } from '../versions/facts.rules.ts';
 import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';
 
-const outcomes = ['new', 'repeat', 'known', 'hidden', 'removed', 'withheld'] as const;
+const outcomes = ['new', 'repeat', 'known', 'hidden', 'removed', 'withheld', 'corrected'] as const;
 
 /**
  * `repeat`: another report of something already there, stored and counted once. `known`: identical to a stored fact, and skipped.
  * `hidden`: identical to a public fact, which it makes confidential. `removed`: identical to a fact that the team corrected or withdrew,
  * and skipped. `withheld`: it would publish a figure that the company answered in confidence, and is skipped.
+ * `corrected`: it takes the place of a fact of the list's earlier version.
  */
 export type Outcome = (typeof outcomes)[number];
 
 export interface Decision {
   readonly outcome: Outcome;
-  /** The public facts that a `hidden` one replaces. */
+  /** The public facts that a `hidden` one replaces, or the one that it corrects. */
   readonly replaces: readonly string[];
+  /** The fact that it corrects. If that one is confidential, so is this one. */
+  readonly before?: FactContent | undefined;
 }
 
 export interface StoredFacts {
@@ -49,6 +53,7 @@ export interface FactsStore {
   readonly teamOnly: ReadonlySet<string>;
   /** The ids of those whose funds do not count in the territory. */
   readonly countedApart?: ReadonlySet<string>;
+  readonly earlier?: EarlierList | undefined;
   read(actorIds: readonly string[]): Promise<StoredFacts>;
 }
 
@@ -108,7 +113,7 @@ class HeldFacts {
 }
 
 export function isStored(outcome: Outcome): boolean {
-  return outcome === 'new' || outcome === 'repeat' || outcome === 'hidden';
+  return outcome === 'new' || outcome === 'repeat' || outcome === 'hidden' || outcome === 'corrected';
 }
 
 interface GivenFact {
@@ -126,6 +131,8 @@ export interface FileFacts {
   readonly facts: CompactList<GivenFact>;
   /** How many of them each actor has. */
   readonly counts: ReadonlyMap<string, number>;
+  /** Whether the file would have this company's deal, if its list still did. */
+  covers?(company: string, fact: FactContent): boolean;
 }
 
 type Numbered = readonly [position: number, fact: GivenFact];
@@ -146,7 +153,11 @@ async function byBatch(
   file: TemporaryFile,
 ): Promise<Batch[]> {
   const countOf = (id: string): number => (counts.get(id) ?? 0) + (store.counts.get(id) ?? 0);
-  const batches = batchesByCount(counts.keys(), countOf, size).map(
+  const batches = batchesByCount(
+    new Set([...counts.keys(), ...(store.earlier?.names.keys() ?? [])]),
+    countOf,
+    size,
+  ).map(
     (actorIds): Batch => ({
       actorIds,
       confidential: new CompactList(file, blockSize),
@@ -164,16 +175,72 @@ async function byBatch(
   return batches;
 }
 
+interface Outdated {
+  /** By position in the file. */
+  readonly corrected: Map<number, FactReport | RemovedFact>;
+  readonly dropped: DroppedDeal[];
+}
+
+/** A form lists no more. The others are offered with the next version. */
+const droppedMax = 500;
+
+/** What the list's earlier versions gave to a batch's companies and the file no longer does, even if the team removed it. */
+async function outdatedFacts(
+  batch: Batch,
+  stored: StoredFacts,
+  { importIds, names }: EarlierList,
+  file: FileFacts,
+): Promise<Outdated> {
+  const found: Outdated = { corrected: new Map(), dropped: [] };
+  const rows = Map.groupBy([...batch.confidential, ...batch.others], ([, { actor }]) => actor.id);
+  const removed = Map.groupBy(stored.removed, (one) => one.actor);
+  for await (const id of withPauses(batch.actorIds)) {
+    const given = new Map(
+      rows
+        .get(id)
+        ?.toReversed()
+        .map((row) => [identity(row[1].content), row]),
+    );
+    const held = [...allReports(stored.facts.get(id)), ...(removed.get(id) ?? [])];
+    const outdated = held.filter(
+      (one) => importIds.includes(one.importId ?? '') && !given.has(identity(one)),
+    );
+    for (const one of held) given.delete(identity(one));
+    const paired = corrections(
+      outdated,
+      new Map([...given.values()].map(([at, { content }]) => [at, content])),
+    );
+    for (const [position, fact] of paired) found.corrected.set(position, fact);
+    const [company, taken] = [names.get(id) ?? '', new Set(paired.values())];
+    for (const fact of outdated)
+      if ('id' in fact && isDeal(fact) && !taken.has(fact))
+        found.dropped.push({ company, fact, isSuggested: file.covers?.(company, fact) ?? false });
+  }
+  return found;
+}
+
+/** What the team did to a fact also holds for its correction. */
+function asCorrection(decision: Decision, old: FactReport | RemovedFact | undefined): Decision {
+  if (!old || (decision.outcome !== 'new' && decision.outcome !== 'repeat')) return decision;
+  if (!('id' in old)) return { outcome: 'removed', replaces: [] };
+  return { outcome: 'corrected', replaces: [old.id], before: old };
+}
+
 async function* decideBatch(
   batch: Batch,
   store: FactsStore,
-  gains: Gains,
+  file: FileFacts,
+  { gains, dropped }: { readonly gains: Gains; readonly dropped: DroppedDeal[] },
 ): AsyncGenerator<[number, Decision]> {
   const stored = await store.read(batch.actorIds);
   const removed = Map.groupBy(stored.removed, (one) => one.actor);
   const held = new Map<string, HeldFacts>();
   const added = new Map<string, FactReport[]>();
-  const replaced = new Set<string>();
+  const outdated = store.earlier && (await outdatedFacts(batch, stored, store.earlier, file));
+  const offered = outdated?.dropped.slice(0, droppedMax - dropped.length) ?? [];
+  dropped.push(...offered);
+  const replaced = new Set(offered.flatMap(({ fact, isSuggested }) => (isSuggested ? fact.id : [])));
+  if (replaced.size > 0) for (const id of batch.actorIds) added.set(id, []);
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   for (const list of [batch.confidential, batch.others])
     for await (const [position, fact] of withPauses(list)) {
@@ -183,12 +250,19 @@ async function* decideBatch(
       held.set(id, own);
       const subject = yearKey(id, isYearTotal(content) ? 'raised' : content.type, content.date);
       const report = plannedReport(content, source, position);
-      const decision = own.plan(report, !content.confidential && store.confidential.has(subject));
+      const planned = own.plan(report, !content.confidential && store.confidential.has(subject));
+      const decision = asCorrection(planned, outdated?.corrected.get(position));
       yield [position, decision];
       if (!isStored(decision.outcome) || !isTotalled(content)) continue;
       for (const one of decision.replaces) replaced.add(one);
       if (!added.has(id)) added.set(id, []);
-      added.get(id)?.push(isHiddenIfNew || isHiddenByCompany ? { ...report, confidential: true } : report);
+      added
+        .get(id)
+        ?.push(
+          isHiddenIfNew || isHiddenByCompany || decision.before?.confidential
+            ? { ...report, confidential: true }
+            : report,
+        );
     }
   for await (const [id, reports] of withPauses(added)) {
     const before = allReports(stored.facts.get(id)).filter(isTotalled);
@@ -210,17 +284,22 @@ export async function decideFacts(
   store: FactsStore,
   size: number,
   advance: (share: number) => void,
-): Promise<{ decisionAt(position: number): Decision; readonly gains: readonly Gain[] }> {
+): Promise<{
+  decisionAt(position: number): Decision;
+  readonly gains: readonly Gain[];
+  readonly dropped: readonly DroppedDeal[];
+}> {
+  const dropped: DroppedDeal[] = [];
   const gains = new Gains();
   const codes = new Uint8Array(read.facts.length);
-  const replaced = new Map<number, readonly string[]>();
+  const replaced = new Map<number, Decision>();
   const file = new TemporaryFile('facts');
   try {
     const batches = await byBatch(read, store, size, file);
     for (const [rank, batch] of batches.entries()) {
-      for await (const [position, { outcome, replaces }] of decideBatch(batch, store, gains)) {
-        codes[position] = outcomes.indexOf(outcome);
-        if (replaces.length > 0) replaced.set(position, replaces);
+      for await (const [position, decision] of decideBatch(batch, store, read, { gains, dropped })) {
+        codes[position] = outcomes.indexOf(decision.outcome);
+        if (decision.replaces.length > 0) replaced.set(position, decision);
       }
       advance((rank + 1) / batches.length);
     }
@@ -229,7 +308,8 @@ export async function decideFacts(
   }
   const decisionAt = (position: number): Decision => ({
     outcome: present(outcomes[codes[position] ?? -1], 'each fact of the file is decided'),
-    replaces: replaced.get(position) ?? [],
+    replaces: [],
+    ...replaced.get(position),
   });
-  return { decisionAt, gains: gains.list() };
+  return { decisionAt, gains: gains.list(), dropped };
 }

@@ -56,6 +56,10 @@ export const matchReasonNames: Readonly<Record<MatchReason, Said>> = {
   SHARED_SIREN: { fr: 'même SIREN, autre nom', en: 'same SIREN, different name' },
   OTHER_SIREN: { fr: 'autre SIREN', en: 'different SIREN' },
   CONTACT: { fr: 'même contact', en: 'same contact' },
+  PREVIOUS_ROW: {
+    fr: 'même ligne dans la version précédente de cette liste',
+    en: 'same row in the previous version of this list',
+  },
   PREVIOUS_EDITION: {
     fr: 'nom proche dans l’import précédent de cette liste',
     en: 'similar name in the previous import of this list',

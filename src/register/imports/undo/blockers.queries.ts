@@ -1,6 +1,7 @@
 // The later work that must be undone before an import of organisations can be.
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
+import { versionsField } from '../versions/replaced.rules.ts';
 
 export interface LaterImport {
   readonly id: string;
@@ -29,7 +30,8 @@ const actorsMax = 30;
 
 /**
  * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
- * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched.
+ * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched;
+ * a later version of its list.
  * A unit that was matched automatically is undone with the import.
  * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
  */
@@ -90,7 +92,11 @@ export async function undoBlockers(
       select i.id, i.number::text as number, b.actors as "actorCount",
         case when i.organisation_id = (select organisation_id from register.import where id = ${importId}::uuid)
           then i.file_name end as "fileName"
-      from (select import_id, count(distinct slug)::int as actors from blocker group by 1) as b
+      from (select import_id, count(distinct slug)::int as actors from (select import_id, slug from blocker
+        union all
+        select id, null from register.import as later where state = 'applied' and strpos((select choices -> 'answers' ->> ${versionsField}::text
+          from register.import_choice where import_id = later.id order by rank desc limit 1), ${importId}::text) > 0
+      ) as one group by 1) as b
       join register.import as i on i.id = b.import_id
     )
     select

@@ -8,6 +8,7 @@ import { undoForm } from '../detail-forms.page.ts';
 import { importsPath } from '../layout.page.tsx';
 import type { ImportNow } from '../queries.ts';
 import { importRefusals, importStepsWords } from '../steps.messages.ts';
+import { versionWords } from '../versions/messages.ts';
 import { type UndoBlockers, undoBlockers } from './blockers.queries.ts';
 
 /** The form that undoes an import, or the later work to undo first. */
@@ -41,7 +42,7 @@ export function LaterWork({ visit, blockers }: { visit: Visit; blockers: UndoBlo
                 </a>
               )}
               {colon}
-              {w.laterImport(actorCount)}
+              {actorCount > 0 ? w.laterImport(actorCount) : versionWords.later[lang]}
             </li>
           );
         })}

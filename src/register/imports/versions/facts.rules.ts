@@ -1,0 +1,57 @@
+// Which of a company's facts, in a list's next version, correct those of the earlier ones.
+import { type FactContent, type FactReport, isYearTotal, measures } from '../../figure-data/fact.rules.ts';
+
+export interface EarlierList {
+  readonly importIds: readonly string[];
+  /** By id, the companies to which it gave a fact that stands. */
+  readonly names: ReadonlyMap<string, string>;
+}
+
+/** A deal that the earlier versions had, and this one has not. */
+export interface DroppedDeal {
+  readonly company: string;
+  readonly fact: FactReport;
+  /** Its withdrawal is suggested. It is not for a year before the file's first, nor where a row of the company is in error. */
+  readonly isSuggested: boolean;
+}
+
+export function isDeal(fact: FactContent): boolean {
+  return measures[fact.type] === 'deal' && !isYearTotal(fact);
+}
+
+const yearMs = 365 * 24 * 3600 * 1000;
+
+/** From 0, for another fact. Two deals a year apart or more must agree on both their amount and their stage. */
+function closeness(a: FactContent, b: FactContent): number {
+  const isSameDate = a.date === b.date;
+  if (!isDeal(a) || !isDeal(b))
+    return Number(
+      a.type === b.type && a.kind === b.kind && isSameDate && a.city === b.city && a.country === b.country,
+    );
+  const isSameAmount = a.cents !== null && a.cents === b.cents;
+  if (a.type !== b.type) return Number(isSameDate && isSameAmount);
+  const isSameStage = a.kind !== null && a.kind === b.kind;
+  const isNear = Math.abs(Date.parse(a.date) - Date.parse(b.date)) < yearMs;
+  if (!isSameDate && !(isSameAmount && (isNear || isSameStage))) return 0;
+  return 2 * Number(isSameDate) + 2 * Number(isSameAmount) + Number(isSameStage);
+}
+
+/** Each fact of a company is compared with each other, up to this many pairs. */
+const pairsMax = 250_000;
+
+/** By position in the file, the outdated fact that a new one corrects. The closest pairs are made first. */
+export function corrections<Old extends FactContent>(
+  outdated: readonly Old[],
+  added: ReadonlyMap<number, FactContent>,
+): Map<number, Old> {
+  const paired = new Map<number, Old>();
+  if (outdated.length * added.size > pairsMax) return paired;
+  const free = new Set(outdated);
+  const pairs = outdated
+    .flatMap((old) => [...added].map(([position, fact]) => ({ old, position, score: closeness(old, fact) })))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score);
+  for (const { old, position } of pairs)
+    if (!paired.has(position) && free.delete(old)) paired.set(position, old);
+  return paired;
+}

@@ -1,0 +1,110 @@
+// What a list's earlier versions gave to some actors, and that still stands.
+import { sql } from 'kysely';
+import type { ReadDb } from '#kit/db/database.ts';
+import { among, idArray } from '#kit/db/parameters.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
+import { keptConfidential } from '../../figure-data/figures.queries.ts';
+import { type ContentColumns, contentOf, sameFigure } from '../../model/figure.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { Departures } from '../changes/same-list.queries.ts';
+import { replacedOf } from '../plan-figures.rules.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+import type { EarlierList } from './facts.rules.ts';
+import { replacedImports } from './replaced.rules.ts';
+
+export async function earlierValueIds(
+  db: ReadDb,
+  columns: readonly MappedColumn[],
+  actorIds: readonly string[],
+): Promise<Set<string>> {
+  const imports = replacedImports(columns);
+  if (imports.length === 0 || actorIds.length === 0) return new Set();
+  // With `offset 0` the values are found by actor, and not among all those of the imports.
+  const { rows } = await sql<{ id: string }>`
+    select id from (select id, import_id from register.field_value where ${among('actor_id', actorIds)} offset 0) as theirs
+    where import_id = any(${idArray(imports)})`.execute(db);
+  return new Set(rows.map(({ id }) => id));
+}
+
+type EarlierFigure = ContentColumns &
+  Readonly<Record<'id' | 'actor' | 'code' | 'indicatorId' | 'period', string>>;
+
+function figureRemarks(
+  row: PlannedRow,
+  { figure, index, heading }: MappedColumn,
+  all: readonly EarlierFigure[],
+): RowRemark[] {
+  const earlier = all.filter(({ code, period }) => code === figure?.code && period === figure.year);
+  const last = earlier.at(-1);
+  if (!last) return [];
+  const given = row.figures?.find(
+    ({ indicator, period }) => indicator.id === last.indicatorId && period === last.period,
+  );
+  if (!given && cleanCell(row.cells[index] ?? '').text !== '') return [];
+  const ids = earlier
+    .filter((one) => !given || !sameFigure(given.content, contentOf(one)))
+    .map(({ id }) => id);
+  if (ids.length === 0) return [];
+  const isReplaced = row.remarks.some(
+    ({ code, text }) => code === 'FIGURE_ADDED' && text?.startsWith(heading),
+  );
+  if (isReplaced) return [{ code: 'SUPERSEDED', text: heading, superseded: { table: 'figure', ids } }];
+  const superseded = { table: 'figure', ids, column: index } as const;
+  return [{ code: 'SUPERSEDED', text: heading, replaced: replacedOf(contentOf(last)), superseded }];
+}
+
+/** Marks the figures that these rows change or leave blank. One that was corrected by hand or is confidential stays. */
+export async function withOutdatedFigures(
+  db: ReadDb,
+  planned: readonly PlannedRow[],
+  columns: readonly MappedColumn[],
+  actorIds: readonly string[],
+): Promise<readonly PlannedRow[]> {
+  const imports = replacedImports(columns);
+  if (imports.length === 0 || actorIds.length === 0 || !columns.some(({ figure }) => figure)) return planned;
+  const { rows } = await sql<EarlierFigure>`
+    select f.id, f.actor_id as actor, i.code, i.id as "indicatorId", f.period, f.number::text as number, f.amount_cents, f.words,
+      f.unknown_reason
+    from (select * from register.actor_figure where ${among('actor_id', actorIds)} offset 0) as f
+    join register.indicator as i on i.id = f.indicator_id
+    where f.import_id = any(${idArray(imports)}) and not ${keptConfidential}
+      and not exists (select from register.figure_withdrawal where figure_id = f.id)
+      and not exists (select from register.actor_figure where replaces = f.id) order by f.rank`.execute(db);
+  const byActor = Map.groupBy(rows, ({ actor }) => actor);
+  return planned.map((row) => {
+    const remarks = columns.flatMap((column) =>
+      figureRemarks(row, column, byActor.get(row.actor ?? '') ?? []),
+    );
+    return remarks.length > 0 ? { ...row, remarks: [...row.remarks, ...remarks] } : row;
+  });
+}
+
+export async function earlierList(
+  db: ReadDb,
+  importIds: readonly string[] = [],
+): Promise<EarlierList | undefined> {
+  if (importIds.length === 0) return undefined;
+  const { rows } = await sql<{ id: string; name: string }>`
+    select id, name from register.actor where state = 'listed' and id = any(array(
+      select distinct register.survivor(actor_id) from register.standing_company_fact where ${among('import_id', importIds)}))
+    order by slug`.execute(db);
+  return { importIds, names: new Map(rows.map(({ id, name }) => [id, name])) };
+}
+
+/** The companies whose last fact this version withdrew, and that only its list had named. */
+export async function companiesWithoutFacts(
+  db: ReadDb,
+  importId: string,
+  earlier: readonly string[],
+): Promise<Departures['actors']> {
+  const { rows } = await sql<Departures['actors'][number]>`
+    select slug, name, rank from register.actor as a where state = 'listed' and id = any(array(
+        select (select actor_id from register.company_fact where id = w.fact_id)
+        from register.company_fact_withdrawal as w where w.import_id = ${importId}::uuid))
+      and not exists (select from register.standing_company_fact where actor_id = a.id)
+      and not exists (select from register.standing_value
+        where actor_id = a.id and (import_id is null or import_id <> all(${idArray(earlier)})))
+    order by sort_name collate "C"`.execute(db);
+  return rows;
+}

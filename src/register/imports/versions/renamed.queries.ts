@@ -1,0 +1,79 @@
+// A new name whose row is otherwise that of an organisation which has left the list.
+import { sql } from 'kysely';
+import { withPauses } from '#kit/base/sequence.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
+import { isContactColumn } from '../changes/contacts.rules.ts';
+import type { MatchedRow } from '../plan-import.rules.ts';
+import type { ImportNow } from '../queries.ts';
+
+export interface RenamedRow {
+  readonly line: number;
+  readonly slug: string;
+  /** It has that organisation's own link, text or identifier. Otherwise it only has all the same cells. */
+  readonly isSure: boolean;
+}
+
+/** Beyond so many departures, the file is another list. */
+const absentMax = 2_000;
+
+/** A plain number may be the row's rank, so it counts only under the heading of an identifier. */
+function identifies({ field, heading }: MappedColumn, cell: string): boolean {
+  if (field !== null) return field.startsWith('summary_') && cell.length >= 20;
+  const isIdentifier = /\b(?:id|uuid|identifiant|matricule|reference|ref)\b/.test(headingKey(heading));
+  return /^https?:\/\/\S+\/\S/.test(cell) || (isIdentifier && cell !== '');
+}
+
+export async function renamedRows(
+  db: ReadDb,
+  previous: ImportNow,
+  columns: readonly MappedColumn[],
+  matched: Iterable<MatchedRow>,
+  absent: readonly string[],
+): Promise<RenamedRow[]> {
+  if (absent.length === 0 || absent.length > absentMax) return [];
+  const { rows } = await sql<{ slug: string; siren: string | null; cells: string[] }>`
+    select a.slug, a.siren, r.cells from register.actor as a, lateral (
+      select cells, import_id from register.import_row
+      where actor_id = any(array(select a.id union all select id from register.actor where survivor_id = a.id)) offset 0) as r
+    where a.slug = any(${absent}::text[]) and r.import_id = ${previous.id}::uuid order by a.slug`.execute(db);
+  const shared = columns.flatMap((column) => {
+    const before = previous.judged?.columns.find(({ heading }) => heading === column.heading);
+    return before && column.field !== 'name' && !isContactColumn(column)
+      ? { column, before: before.index }
+      : [];
+  });
+  const keysOf = (cells: readonly string[]): string[] => [
+    ...shared.flatMap(({ column }, at) =>
+      identifies(column, cells[at] ?? '') ? `own ${at} ${cells[at]}` : [],
+    ),
+    ...(cells.filter(Boolean).length >= 3 ? [cells.join('\t')] : []),
+  ];
+  const earlier = Map.groupBy(
+    rows.flatMap((row) => {
+      const cells = shared.map(({ before }) => row.cells[before] ?? '');
+      return keysOf(cells).map((key) => ({ ...row, key, cells }));
+    }),
+    ({ key }) => key,
+  );
+  // Null for a key that tells no row from the others.
+  const found = new Map<string, RenamedRow | null>();
+  for await (const { row, creates } of withPauses(matched)) {
+    const cells = shared.map(({ column }) => row.cells[column.index] ?? '');
+    for (const key of keysOf(cells)) {
+      const [before, other] = earlier.get(key) ?? [];
+      if (!before) continue;
+      const same = cells.filter((cell, at) => cell !== '' && cell === before.cells[at]).length;
+      const isSure =
+        key.startsWith('own ') &&
+        same * 2 >= cells.filter(Boolean).length &&
+        (same > 1 || key.includes('://'));
+      const isOtherUnit = row.siren !== null && before.siren !== null && row.siren !== before.siren;
+      const isOnly = !other && !isOtherUnit && !found.has(key) && creates !== 'no';
+      found.set(key, isOnly ? { line: row.line, slug: before.slug, isSure } : null);
+    }
+  }
+  return [...found.values()]
+    .filter((one) => one !== null)
+    .sort((a, b) => Number(b.isSure) - Number(a.isSure));
+}

@@ -1,0 +1,83 @@
+// What a row takes back of the values that its list gave before.
+import { addedValues, addsUp, deniedValues, type Standing, shownValue } from '../../actors/values.rules.ts';
+import {
+  type ActorField,
+  type FieldValue,
+  sameContent,
+  type ValueContent,
+} from '../../model/actor-fields.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { Difference } from '../../model/import-plan.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { GivenValue } from '../read-row.rules.ts';
+
+/** Fields that the same cells may fill. A company that moves abroad loses its commune. */
+const groups: readonly (readonly string[])[] = [
+  ['commune', 'commune_code', 'postcode', 'address', 'city', 'country'],
+  ['siren', 'siret'],
+  ['position', 'latitude', 'longitude'],
+];
+
+function groupOf(field: string, columns: readonly MappedColumn[]): readonly string[] {
+  if (field.startsWith('summary_') && columns.some(({ isBilingual }) => isBilingual))
+    return ['summary_fr', 'summary_en'];
+  return groups.find((group) => group.includes(field)) ?? [field];
+}
+
+export interface NextVersion {
+  readonly values: readonly GivenValue[];
+  readonly cells: readonly string[];
+  readonly columns: readonly MappedColumn[];
+  /** The ids of the values that the earlier versions gave. */
+  readonly earlier: ReadonlySet<string>;
+}
+
+/** A cell that is blank or says something else corrects; a missing column or an unreadable cell does not. Names stay, as former ones. */
+function isOutdated({ field, content }: FieldValue, { values, cells, columns }: NextVersion): boolean {
+  if (field === 'name' || values.some((one) => one.field === field && sameContent(one.content, content)))
+    return false;
+  const group = groupOf(field, columns);
+  const own = columns.filter((one) =>
+    group.includes(one.placeRole === 'fallback' ? 'address' : (one.field ?? '')),
+  );
+  const isBlank = field !== 'kind' && own.every(({ index }) => !cells[index]?.trim());
+  return own.length > 0 && (isBlank || values.some((one) => group.includes(one.field)));
+}
+
+function shownOf({ values, choices }: Standing, field: ActorField): ValueContent[] {
+  const own = values.filter((one) => one.field === field);
+  const shown = addsUp(field) ? addedValues(own) : [shownValue(own, choices.get(field) ?? null)?.value];
+  return shown.flatMap((one) => one?.content ?? []);
+}
+
+/** `changesOf` plans a row's values among those that stand. A value that the team chose stays, and one that it removed stays out. */
+export function correctedValues(
+  stored: Standing,
+  next: NextVersion,
+  changesOf: (values: readonly GivenValue[], standing: Standing) => Difference[],
+): { changes: Difference[]; remarks: RowRemark[] } {
+  const own = stored.values.filter(({ id, mergedFrom }) => next.earlier.has(id) && !mergedFrom);
+  if (own.length === 0) return { changes: changesOf(next.values, stored), remarks: [] };
+  const denied = [...deniedValues(stored.values)].filter((one) => own.includes(one));
+  const values = next.values.filter(
+    ({ field, content }) => !denied.some((one) => one.field === field && sameContent(one.content, content)),
+  );
+  const outdated = own.filter((one) => stored.choices.get(one.field) !== one.id && isOutdated(one, next));
+  const rest = { ...stored, values: stored.values.filter((one) => !outdated.includes(one)) };
+  const fields = [...new Set(outdated.map(({ field }) => field))];
+  const changes = changesOf(values, rest).map((change): Difference => {
+    const { field, kind, after } = change;
+    if (!fields.includes(field) || addsUp(field) || kind === 'beside') return change;
+    const [before = after] = shownOf(stored, field);
+    return { ...change, before, kind: sameContent(before, after) ? 'confirms' : 'shown' };
+  });
+  const gone = fields
+    .filter((field) => !changes.some((one) => one.field === field && one.kind === 'shown'))
+    .flatMap((field) =>
+      shownOf(stored, field)
+        .filter((content) => !shownOf(rest, field).some((kept) => sameContent(kept, content)))
+        .map((content) => [field, content] as const),
+    );
+  const superseded = { table: 'value', ids: outdated.map(({ id }) => id), gone } as const;
+  return { changes, remarks: outdated.length > 0 ? [{ code: 'SUPERSEDED', superseded }] : [] };
+}
