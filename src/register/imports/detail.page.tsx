@@ -38,6 +38,8 @@ import {
   unseenRows,
 } from './detail-forms.page.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
+import { storedGain } from './headline/rules.ts';
+import { headlineTable } from './headline/table.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { PerimeterCounts } from './perimeter/counts.component.tsx';
 import {
@@ -47,6 +49,7 @@ import {
   importOfFile,
   type Judged,
   lineRanges,
+  listChangingRows,
   listImportRows,
   listRemarkedRows,
 } from './queries.ts';
@@ -176,6 +179,31 @@ async function drawRows(
   );
 }
 
+async function drawChanges(
+  visit: Visit,
+  one: ImportNow,
+  judged: Judged,
+  remarks: readonly RemarkCount[],
+): Promise<VNode> {
+  const pages = Math.ceil((judged.counts.updated - unseenRows(remarks)) / pageSize);
+  const number = Math.min(askedPage(visit, 'changements'), pages);
+  const rows =
+    pages > 0
+      ? await listChangingRows(visit.ctx, one.id, { limit: pageSize, offset: (number - 1) * pageSize })
+      : [];
+  return (
+    <Changes
+      visit={visit}
+      one={one}
+      path={`${importsPath}/${one.id}`}
+      judged={judged}
+      rows={rows}
+      page={number}
+      pages={pages}
+    />
+  );
+}
+
 async function drawSummary(
   visit: Visit,
   one: ImportNow,
@@ -189,7 +217,6 @@ async function drawSummary(
   const nameIndex = judged.columns.find((column) => column.field === 'name')?.index ?? null;
   const named = await firstRemarkedRows(visit.ctx, one.id, nameIndex);
   const counts = await countChanges(visit.ctx, one.id);
-  const updated = await listImportRows(visit.ctx, one.id, ['updated'], { limit: pageSize, offset: 0 });
   // The other columns of an export repeat or describe those that are read.
   const isDescriptive = (heading: string): boolean =>
     isExport(one, judged.columns) && /_|^(?:mark|profile|source|Fonds levés|Funds raised)$/.test(heading);
@@ -231,8 +258,9 @@ async function drawSummary(
           totals={await amountTotals(visit.ctx.db, one.id, made, visit.lang)}
         />
       )}
+      {draft && (await headlineTable(visit, storedGain(made)))}
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
-      <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
+      {await drawChanges(visit, one, judged, remarks)}
       <ChangeCounts visit={visit} counts={counts} />
       <Dropped lang={visit.lang} remarks={remarks} named={named} hidden={counts.get('beside') ?? 0} />
       {doubtfulCodes(remarks).length > 0 && (

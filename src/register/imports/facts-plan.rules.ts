@@ -134,7 +134,11 @@ export interface Directory {
 export type FactsRegister = Directory &
   FactsStore & { readonly choices?: ReadonlyMap<string, CompanyChoices> };
 
-function staysPrivate(content: FactContent, actorId: string, { teamOnly, choices }: FactsRegister): boolean {
+export function staysPrivate(
+  content: FactContent,
+  actorId: string,
+  { teamOnly, choices }: FactsRegister,
+): boolean {
   return content.confidential || teamOnly.has(actorId) || isDeclaredBy(content, choices?.get(actorId));
 }
 

@@ -52,6 +52,7 @@ import type { PlannedFact } from './facts-plan.rules.ts';
 import { type FactsLayout, namedMax } from './facts-table.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
+import { headlineTable } from './headline/table.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
 import { factsPerimeterCounts, NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
@@ -331,7 +332,8 @@ export const previewForm: ActScreens = actScreens({
     const draft = found(await plannedImport(ctx, id, civilDay(ctx.now())));
     const choices = upload && (await draftChoices(ctx.db, upload));
     const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id, { withFacts: true }) : null;
-    return { ...draft, upload, choices, blockers, version: await versionSummary(visit, draft) };
+    const changes = [await headlineTable(visit, draft.plan?.headline), await versionSummary(visit, draft)];
+    return { ...draft, upload, choices, blockers, changes };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
@@ -358,7 +360,7 @@ export const previewForm: ActScreens = actScreens({
       <>
         {draft.plan && <FactsPublication lang={visit.lang} plan={draft.plan} upload={draft.upload} />}
         <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
-        {draft.version}
+        {draft.changes}
         <Preview visit={visit} draft={draft} />
         <NotLocalRows visit={visit} rows={draft.leftOut.notLocal} />
       </>

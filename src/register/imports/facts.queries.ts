@@ -30,6 +30,8 @@ import {
   readFileFacts,
 } from './facts-plan.rules.ts';
 import type { FactsLayout } from './facts-table.rules.ts';
+import { factsGain } from './headline/queries.ts';
+import type { Headline } from './headline/rules.ts';
 import { findImport } from './queries.ts';
 import { earlierList } from './versions/queries.ts';
 
@@ -127,6 +129,7 @@ async function readRegister(
 }
 
 export interface DraftPlan extends FactsPlan {
+  readonly headline: Headline;
   readonly companies: NewCompanies | null;
 }
 
@@ -157,7 +160,11 @@ async function planImport(ctx: JobReader, one: StoredImport, today: string): Pro
   );
   const earlier = await earlierList(ctx.db, one.layout.replaces);
   const plan = await planFacts(draft, { ...register, earlier }, today, { advance });
-  return { ...plan, companies };
+  return {
+    ...plan,
+    companies,
+    headline: await factsGain(ctx, today, plan, register, { ...companies, places }),
+  };
 }
 
 export interface PlannedImport extends StoredImport {

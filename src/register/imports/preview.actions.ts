@@ -3,6 +3,7 @@ import { journalPosition } from '#journal/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -23,6 +24,8 @@ import { keepPlan } from './batches/kept-plan.actions.ts';
 import { storeRows } from './batches/stored-rows.actions.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
+import { listGain } from './headline/queries.ts';
+import { withGain } from './headline/rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
@@ -92,6 +95,7 @@ export async function judgeImport(
   const marked = columns.map((column) => (column.field === 'name' ? { ...column, replaces } : column));
   const chosen = { columns: marked, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
   const plan = await planOfImport(ctx, draft, chosen, rows, { advance });
+  const gain = await listGain(ctx, civilDay(ctx.now()), plan, columns);
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
   const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
@@ -110,7 +114,7 @@ export async function judgeImport(
         counts: plan.counts,
         difference: plan.difference,
       });
-      await storeChoices(tx, held, choices, acting.id, ctx.now());
+      await storeChoices(tx, held, withGain(choices, gain), acting.id, ctx.now());
       return ok(null);
     },
   });

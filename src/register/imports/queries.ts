@@ -283,6 +283,19 @@ export async function listImportRows(
   return rows;
 }
 
+/** The updated rows that change something which is shown. */
+export async function listChangingRows(
+  ctx: Pick<Ctx, 'db'>,
+  importId: string,
+  part: { readonly limit: number; readonly offset: number },
+): Promise<ImportRow[]> {
+  const { rows } = await sql<ImportRow>`select ${rowColumns} from register.import_row as r
+    left join register.actor as a on a.id = r.actor_id
+    where r.import_id = ${importId}::uuid and r.outcome = 'updated' and not r.remarks @> '[{"code": "NOTHING_SHOWN"}]'
+    order by r.line limit ${part.limit} offset ${part.offset}`.execute(ctx.db);
+  return rows;
+}
+
 /** The rows that have one of these remarks, in the order of the file, and how many there are. */
 export async function listRemarkedRows(
   ctx: Pick<Ctx, 'db'>,

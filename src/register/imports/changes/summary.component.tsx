@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
 import { ActorLink } from '../../core/actor-link.component.tsx';
@@ -20,7 +21,7 @@ import { summaryWords } from './summary.messages.ts';
 import type { RemarkCount, RemarkedRow } from './summary.queries.ts';
 
 /** The column, the old value and the new one, for each cell of a row that will show another value. */
-function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
+function visibleChanges({ cells, changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
   const values = changes
     .filter(({ kind }) => kind !== 'beside' && kind !== 'confirms')
     .map(({ field, kind, before, after, held = before === null ? [] : [before] }) => [
@@ -28,7 +29,15 @@ function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly 
       [...new Set(held.map((content) => contentText(field, content, lang)))].join(' ; ').slice(0, 300),
       `${kind === 'added' ? '+ ' : ''}${contentText(field, after, lang).slice(0, 300)}`,
     ]);
-  const others = remarks.flatMap(({ code, edit, stored, replaced, text = '' }) => {
+  const others = remarks.flatMap(({ code, edit, stored, replaced, superseded, text = '' }) => {
+    if (superseded && replaced)
+      return [[text, figureText(replaced, lang), cells[superseded.column ?? -1] ?? '']];
+    if (superseded?.gone)
+      return superseded.gone.map(([field, content]) => [
+        actorFieldNames[field][lang],
+        contentText(field, content, lang).slice(0, 300),
+        '',
+      ]);
     if (edit) return [[...edit.shown[lang]]];
     if (code === 'MAIL_REFUSED') return [[summaryWords.contact[lang], '', refusalWords.field[lang]]];
     if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text || summaryWords.onProfile[lang]]];
@@ -46,11 +55,13 @@ interface ChangesProps {
   readonly one: ImportNow;
   readonly path: string;
   readonly judged: Judged;
-  /** The first updated ones. */
+  /** One page of those that change something which is shown. */
   readonly rows: readonly ImportRow[];
+  readonly page: number;
+  readonly pages: number;
 }
 
-export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode {
+export function Changes({ visit, one, path, judged, rows, page, pages }: ChangesProps): VNode {
   const w = inLang(summaryWords, visit.lang);
   const cells = rows.flatMap((row) =>
     visibleChanges(row, visit.lang).map((cell) => [
@@ -78,16 +89,25 @@ export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode
       ]}
     />
   );
-  const more = updated > rows.length && (
-    <p>
-      <a href={visit.href(`${path}?voir=updated#lignes`)}>{w.more(updated)}</a>
-    </p>
+  const more = pages > 1 && (
+    <>
+      <PageLinks
+        visit={visit}
+        label={w.otherChanges}
+        address={(to) => `${path}?changements=${to}#changes`}
+        page={page}
+        pages={pages}
+      />
+      <p>
+        <a href={visit.href(`${path}?voir=updated#lignes`)}>{w.more(updated)}</a>
+      </p>
+    </>
   );
   return (
     <>
       {table('changes', one.state === 'draft' ? w.willChange : w.changed, cells.slice(0, rowsInSight))}
       {cells.length > rowsInSight ? (
-        <FoldedRows title={w.otherChanges} isOpen={false}>
+        <FoldedRows title={w.otherChanges} isOpen={visit.url.searchParams.has('changements')}>
           {table('other-changes', w.otherChanges, cells.slice(rowsInSight))}
           {more}
         </FoldedRows>

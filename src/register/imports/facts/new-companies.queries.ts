@@ -28,6 +28,7 @@ export interface CompanyRows {
 export interface NewCompanies extends CompanyRows {
   /** The fingerprint of their plan. */
   readonly difference: string;
+  readonly planned: Iterable<PlannedRow>;
   readonly count: number;
   /** How many listed companies get a value that they lacked. */
   readonly completed: number;
@@ -169,6 +170,7 @@ export async function planNewCompanies(
   }
   return {
     ...given,
+    planned: plan.rows,
     completed: completed.size,
     difference: plan.difference,
     count: plan.counts.created,

@@ -1,0 +1,56 @@
+import { sumCents } from '#kit/base/money.ts';
+import { withPauses } from '#kit/base/sequence.ts';
+import type { Reader } from '../../core/territory.queries.ts';
+import { importedIndicators } from '../../figures/built-in.rules.ts';
+import { readIndicators } from '../../figures/indicators.queries.ts';
+import { measuredActors } from '../../figures/measure.queries.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { countedPerimeter } from '../../places/local-rows.queries.ts';
+import type { NewCompanies } from '../facts/new-companies.queries.ts';
+import { isStored } from '../facts/outcomes.rules.ts';
+import { type FactsPlan, type FactsRegister, staysPrivate } from '../facts-plan.rules.ts';
+import type { ImportPlan } from '../plan.queries.ts';
+import { Forecast, type Headline, withJobs } from './rules.ts';
+
+async function startForecast(ctx: Reader, day: string): Promise<Forecast> {
+  return new Forecast({
+    organisations: new Map((await measuredActors(ctx)).map((one) => [one.id, one])),
+    indicators: importedIndicators(await readIndicators(ctx.db, ctx.territory)),
+    perimeter: await countedPerimeter(ctx),
+    day,
+  });
+}
+
+export async function listGain(
+  ctx: Reader,
+  day: string,
+  { rows, repeated }: ImportPlan,
+  columns: readonly MappedColumn[],
+): Promise<Headline> {
+  const forecast = await startForecast(ctx, day);
+  for await (const row of withPauses(rows)) {
+    forecast.addRow(row, columns);
+    if (row.actor && (repeated.get(row.actor)?.last ?? 0) <= row.line) forecast.settle(row.actor);
+  }
+  return forecast.gain();
+}
+
+export async function factsGain(
+  ctx: Reader,
+  day: string,
+  { facts, gains, published }: FactsPlan,
+  register: FactsRegister,
+  { planned = [], places }: Partial<NewCompanies> & Pick<NewCompanies, 'places'>,
+): Promise<Headline> {
+  const forecast = await startForecast(ctx, day);
+  for await (const row of withPauses(planned)) forecast.addRow(row, []);
+  for (const [id, { counting }] of places) if (counting) forecast.change(id, (one) => ({ ...one, counting }));
+  for await (const { actor, content, outcome } of withPauses(published.has('headcount') ? facts : []))
+    if (content.type === 'headcount' && isStored(outcome) && !staysPrivate(content, actor.id, register))
+      forecast.change(actor.id, (one) =>
+        withJobs(one, 'headcounts', Number(content.date), String(content.number)),
+      );
+  const gain = forecast.gain();
+  const rounds = gains.filter(({ type }) => type === 'round').map(({ local }) => local);
+  return { ...gain, cents: gain.cents + sumCents(rounds) };
+}
