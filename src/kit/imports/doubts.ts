@@ -167,6 +167,34 @@ export function askMissingColumns(
   return columns;
 }
 
+export function doubleQuestion(field: string | null | undefined): string {
+  return `column-for-${field}`;
+}
+
+/** Asks which of several columns holds a field, where Totem itself found them all. */
+export function askDoubledColumns(
+  target: ImportTarget,
+  columns: Columns,
+  ask: Ask,
+  isGuessed: (column: ColumnChoice) => boolean,
+): Columns {
+  return columns.map((column) => {
+    const field = fieldOf(target, column);
+    const same = columns.filter((one) => one.field === column.field);
+    if (!field || field.repeats || same.length < 2 || !same.every(isGuessed)) return column;
+    const answer = ask({
+      name: doubleQuestion(field.name),
+      label: questionWords.missingColumn(field.label),
+      options: same.map((one) => ({
+        value: String(one.index),
+        label: { fr: columnName(one), en: columnName(one) },
+      })),
+    });
+    const { index, heading, keep } = column;
+    return answer === undefined || answer === String(index) ? column : { index, heading, keep, field: null };
+  });
+}
+
 /** Settles the ambiguous dates and numbers of each column from the whole file, and asks once where nothing does. */
 export function askNotation(
   target: ImportTarget,

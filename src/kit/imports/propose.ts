@@ -178,7 +178,7 @@ export function proposeColumns(
   const isSameList = earlier !== undefined && likeness(headings, earlier) === 1;
   const before = new Map(memoryKeys(earlier?.columns ?? []).map((key, at) => [key, earlier?.columns[at]]));
   const keys = memoryKeys(headings.map((heading) => ({ heading })));
-  return headings.map((heading, index) => {
+  const columns = headings.map((heading, index) => {
     const last = before.get(keys[index] ?? '');
     // In another list, a heading that was simply accepted is judged again: « Nom » may name a person there.
     const isKept =
@@ -189,6 +189,14 @@ export function proposeColumns(
     const column = { index, heading, field: isKept ? last.field : (suggested[index] ?? null) };
     const remembered = isSameList ? { ...column, keep: last?.keep } : column;
     return withUnit(target, sheet, headerLine, remembered, isSameList ? last : undefined);
+  });
+  // A field that was chosen for one column last time is not suggested for another too.
+  return columns.map((column) => {
+    const { index, heading, keep, field } = column;
+    const chosen = columns.find((one) => one.field === field && suggested[one.index] !== field) ?? column;
+    return chosen === column || fieldOf(target, column)?.repeats
+      ? column
+      : { index, heading, keep, field: null };
   });
 }
 

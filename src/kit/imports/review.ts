@@ -8,7 +8,13 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { storeSheetRows } from '../tables/stored-rows.ts';
 import { type ChoiceFault, choiceFaults, questionFault, valueField } from './answers.ts';
-import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
+import {
+  askDoubledColumns,
+  askMissingColumns,
+  askNotation,
+  askUnreadColumns,
+  doubleQuestion,
+} from './doubts.ts';
 import { guessFields } from './guess.ts';
 import { withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
@@ -96,7 +102,14 @@ async function settledFields(
     isSuggested: (question) => !hasColumns(form) && answers[question] === undefined,
   });
   const named = await askUnreadColumns(target, withRefusals, rows, { ask, removed });
-  const columns = askRunningTotals(target, named, { titles, ask, guessed }).map((column) =>
+  const isGuessed = ({ index, field }: ColumnChoice): boolean =>
+    !isFromProgram(form) && (!hasColumns(form) || guessed[index] === field);
+  const single = askDoubledColumns(target, named, ask, isGuessed);
+  const columns = askRunningTotals(target, target.askFields?.(single, rows, ask) ?? single, {
+    titles,
+    ask,
+    guessed,
+  }).map((column) =>
     column.field === choices.columns[column.index]?.field
       ? column
       : withUnit(target, sheet, headerLine, column),
@@ -188,7 +201,10 @@ export async function reviewChoices(
         before,
         (value) => form?.values[valueField(value)] ?? released.get(value.column),
       );
-  faults.push(...choiceFaults(target, choices));
+  const doubled = columns
+    .filter(({ field }) => questions.asked.some(({ name }) => name === doubleQuestion(field)))
+    .map(({ index }) => `c${index}`);
+  faults.push(...choiceFaults(target, choices).filter(({ field }) => !doubled.includes(field ?? '')));
   const isReadable = faults.length === 0 && questions.asked.every((one) => one.answer !== undefined);
   if (hasColumns(form)) faults.push(...formFaults(form, target, choices, skipsValues ? [] : unknown));
   return {

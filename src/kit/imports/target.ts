@@ -120,6 +120,8 @@ export interface ImportTarget {
     headings: readonly string[],
     rows: readonly SheetRow[],
   ): (string | null)[];
+  /** Asks about columns that no field reads, and gives them back with the fields that were answered. */
+  askFields?(columns: readonly ColumnChoice[], rows: StoredRows, ask: Ask): readonly ColumnChoice[];
   /** Asks what the chosen columns leave open, such as a year, and gives them back with the answers. */
   settle?(columns: readonly ColumnChoice[], rows: StoredRows, ask: Ask): readonly ColumnChoice[];
 }

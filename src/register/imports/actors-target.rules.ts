@@ -40,6 +40,7 @@ import { keptAddress } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
 import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
+import { askAmountColumns } from './proposals/amount-columns.rules.ts';
 import { fieldsByValues } from './proposals/by-values.rules.ts';
 import { namesRaised, subjectOf } from './proposals/figure-headings.rules.ts';
 import { noYear, withListYears, yearColumnOf } from './proposals/figure-years.rules.ts';
@@ -283,6 +284,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     fillers: [...organisationWords.split(', '), 'principal', 'main', 'officiel', 'official'],
     fieldOfHeading: (heading) => suggestedField(heading, own, terms.indicators),
     review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
+    askFields: (columns, rows, ask) => askAmountColumns(target, terms.indicators, columns, rows, ask),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
       const { thisYear, usualYear = thisYear } = terms;

@@ -36,6 +36,7 @@ import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
+import { askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
@@ -111,6 +112,7 @@ export async function reviewOf(
         )
       : read;
   const review = asksChanges ? await askReplaced(ctx, one, asked) : asked;
+  if (asksChanges && file.target !== factsTarget) await askWhoCounts(review);
   await askVisibility(review, {
     isPublicSource: citesPublicSource(one.source),
     asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',

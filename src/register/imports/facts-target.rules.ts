@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
 import {
   type Choices,
@@ -267,6 +268,21 @@ function dealDateColumn(
   return other === undefined ? only : -1;
 }
 
+/** An amount that is only another one converted goes, and so does a second column of stages or of one year's figure. */
+function withoutCopies(fields: readonly (string | null)[], headings: readonly string[]): (string | null)[] {
+  const isForeign = (at: number): boolean => (splitCurrency(headings[at] ?? '').currency ?? 'EUR') !== 'EUR';
+  const keys = headings.map(
+    (heading, at) => `${fields[at]} ${yearsOfHeading(heading)} ${groupOfHeading(heading)}`,
+  );
+  return fields.map((field, index) => {
+    const same = keys.flatMap((key, at) => (key === keys[index] ? at : []));
+    const first = same.find((at) => !isForeign(at)) ?? same[0];
+    const isDatedFigure = holdsFacts(field) && yearsOfHeading(headings[index] ?? '').length > 0;
+    const isCopy = field === 'kind' || isDatedFigure || (field === 'value' && isForeign(index));
+    return isCopy && index !== first ? null : field;
+  });
+}
+
 /** « Devise » may hold « k€ », and a column of types may have any heading. */
 function review(
   named: readonly (string | null)[],
@@ -274,7 +290,7 @@ function review(
   rows: readonly SheetRow[],
 ): (string | null)[] {
   const hasFigures = named.some((field) => isFactType(field) && field !== 'round');
-  const fields = withColumnsByValues(named, headings, rows, hasFigures);
+  const fields = withColumnsByValues(withoutCopies(named, headings), headings, rows, hasFigures);
   const namesTypes = (field: string | null, index: number): boolean => {
     const cells = field === null ? samplesOf(rows, index) : [];
     return cells.filter((cell) => parseFactType(cell) !== null).length * 2 > cells.length;

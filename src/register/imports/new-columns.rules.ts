@@ -27,6 +27,7 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
+import { holdsLargeAmounts } from './proposals/amount-columns.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
 import { noYear } from './proposals/figure-years.rules.ts';
 import { holdsEuros } from './proposals/raised-to-date.rules.ts';
@@ -117,8 +118,11 @@ async function isRead(
   if (isRaised && isUndated && !mayBeYearly(heading, cells)) return false;
   // Under « Levée de fonds », a list may also say yes or no.
   if (isRaised && !(isInEuros && (await most((cell) => /\d/.test(cell))))) return false;
-  const isClear = column.power !== null && isInEuros && (isRaised || holdsNumbers(cells));
-  return !/[$£]/.test(unitOf(cells) ?? '') && (isClear || !isUndated);
+  const isClear =
+    column.power !== null &&
+    isInEuros &&
+    (isRaised || holdsNumbers(cells) || holdsLargeAmounts(heading, cells));
+  return isInEuros && !/[$£]/.test(unitOf(cells) ?? '') && (isClear || !isUndated);
 }
 
 /** The columns that Totem itself adds to a file: those of an export, and the reason in the file of refused rows. */
@@ -167,6 +171,14 @@ function createdFor(
   )?.name;
 }
 
+function isSecondFigure({ index, field, heading }: ColumnChoice, all: readonly ColumnChoice[]): boolean {
+  const [year] = field?.startsWith('figure:') ? yearsOfHeading(heading) : [];
+  return (
+    year !== undefined &&
+    all.slice(0, index).some((one) => one.field === field && yearsOfHeading(one.heading)[0] === year)
+  );
+}
+
 /** Completes the suggested columns from every row of the file. What the team chose for an earlier import stays. */
 export async function withPrivateColumns(
   choices: Choices,
@@ -209,7 +221,9 @@ export async function withPrivateColumns(
   const columns = read.map((column) => {
     const cells = cellsOf(rows, column.index);
     const isLone = !hasLinks && column.field?.startsWith('link_') && cells.some(Boolean);
-    return isLone ? (inEarlierColumn(column) ?? asPrivate(column, cells)) : column;
+    return isLone || isSecondFigure(column, read)
+      ? (inEarlierColumn(column) ?? asPrivate(column, cells))
+      : column;
   });
   return { ...choices, columns: withSummaryLanguage(columns, rows) };
 }

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { type LazySequence, lazy, withPauses } from '#kit/base/sequence.ts';
+import { plainWords } from '#kit/base/text.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
@@ -37,6 +38,7 @@ import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';
 import { withBetterKept } from './identity/better-values.rules.ts';
 import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
+import { namesAcademic } from './kinds/words.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { correctedValues } from './versions/values.rules.ts';
@@ -201,6 +203,14 @@ interface Matching {
   readonly isLast: boolean;
 }
 
+/** With its closing date, a closed organisation is imported, and counts in the years before. */
+function hasClosed({ cells, values }: ReadRow, { columns }: ImportTerms): boolean {
+  const isSaid = columns.some(({ index, closedValues }) =>
+    closedValues?.includes(plainWords(cells[index] ?? '')),
+  );
+  return isSaid && !values.some(({ field }) => field === 'active_until');
+}
+
 function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }: Matching): Met {
   if (isHeaderAgain(row, terms.columns))
     return { remarks: [{ code: 'HEADER_REPEATED' }], outcome: 'unchanged', actor: null, creates: 'no' };
@@ -209,6 +219,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
   const isNote = hasKind && row.siren === null && (isLast || isSummaryRow(row.cells));
   const remarks: RowRemark[] = [
     ...(isNote ? [{ code: 'NOT_AN_ACTOR' as const }] : []),
+    ...(hasClosed(row, terms) ? [{ code: 'HAS_CLOSED' as const }] : []),
     ...row.remarks,
     ...nameAlerts(row.name, row.legalStanding, row.values),
     ...addressRemarks(row, list),
@@ -432,7 +443,8 @@ function valuesOf(row: ReadRow, creates: MatchedRow['creates'], terms: ImportTer
   const kind = creates === 'no' || says('kind') ? null : terms.defaultKind;
   const inclusion = says('inclusion') ? null : terms.defaultInclusion;
   const added: GivenValue[] = [];
-  if (kind !== null) added.push({ field: 'kind', content: kind });
+  const isAcademic = terms.columns.some((one) => one.findsAcademics) && namesAcademic(row.name);
+  if (kind !== null) added.push({ field: 'kind', content: isAcademic ? 'academic' : kind });
   if (inclusion !== null) added.push({ field: 'inclusion', content: inclusion });
   return [...row.values, ...added];
 }

@@ -26,6 +26,7 @@ import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
 import { listGain } from './headline/queries.ts';
 import { withGain } from './headline/rules.ts';
+import { withWhoCounts } from './kinds/questions.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
@@ -55,7 +56,8 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>
     column.field === 'name' ? { ...column, ...ofNewRows } : withHeadcountNote(target, column),
   );
-  return withUnits(withListingHosts(withUsualLanguage(mapped, all), all), all, nameOf);
+  const counted = mapped.map((column) => withWhoCounts(column, choices, all));
+  return withUnits(withListingHosts(withUsualLanguage(counted, all), all), all, nameOf);
 }
 
 /**

@@ -118,6 +118,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'déjà dans l’annuaire public, et y reste : changez sa visibilité dans le tableau',
     en: 'already in the public directory, and stays there: change its visibility in the table',
   },
+  HAS_CLOSED: {
+    fr: 'fermée selon le fichier ; si elle est dans l’annuaire, saisissez-y sa fin d’activité',
+    en: 'closed according to the file; if it is in the directory, enter its closing date there',
+  },
   ROW_HIDDEN: {
     fr: 'la ligne est masquée ou filtrée dans le classeur',
     en: 'the row is hidden or filtered out in the workbook',

@@ -400,6 +400,10 @@ export interface MappedColumn {
   readonly localRows?: LocalRows;
   /** Set on the column of names by the page: a namesake in another town of the perimeter is the same organisation. */
   readonly matchesNearby?: boolean;
+  /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
+  readonly findsAcademics?: boolean;
+  /** The values, in plain words, which say that an organisation has closed. */
+  readonly closedValues?: readonly string[];
   /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */
   readonly replaces?: readonly string[];
 }

@@ -27,6 +27,7 @@ export type RowAlertCode =
   | NotLocalCode
   | 'NOT_AN_ACTOR'
   | 'ROW_HIDDEN'
+  | 'HAS_CLOSED'
   | 'NAME_IS_URL'
   | 'NAME_IS_SENTENCE'
   | 'NAME_IS_PERSON'
@@ -185,6 +186,7 @@ const held: readonly RowCode[] = [
   ...notLocalCodes,
   'NOT_AN_ACTOR',
   'ROW_HIDDEN',
+  'HAS_CLOSED',
   'NAME_IS_URL',
   'NAME_IS_SENTENCE',
   'NAME_IS_PERSON',

@@ -86,12 +86,14 @@ async function previousEdition(ctx: Reader, one: ImportNow): Promise<ImportNow |
   return null;
 }
 
-/** The `nameKey` of the rows that were rejected or set aside. */
+/** The `nameKey` of the rows that were rejected or set aside. A closed organisation has left the list. */
 async function namesOutside(ctx: Reader, { id, judged }: ImportNow): Promise<Set<string>> {
   const index = judged?.columns.findIndex(({ field }) => field === 'name') ?? -1;
   const { rows } = await sql<{ name: string }>`
     select distinct coalesce(left(cells ->> ${index < 0 ? null : index}::int, 400), '') as name from register.import_row
-    where import_id = ${id}::uuid and outcome in ('refused', 'alert')`.execute(ctx.db);
+    where import_id = ${id}::uuid and outcome in ('refused', 'alert') and not remarks @> '[{"code": "HAS_CLOSED"}]'`.execute(
+    ctx.db,
+  );
   const keys = new Set<string>();
   for await (const { name } of withPauses(rows)) keys.add(nameKey(name));
   return keys;

@@ -18,7 +18,9 @@ function fit({ field, words, cells }: Sample, { isKind }: KnownTerms): number {
   if (field !== null || otherHeading.test(words) || mostly('website', cells) || mostly('email', cells))
     return 0;
   if (classifyingHeading.test(words)) return share >= 0.4 ? 1 + share : 0;
-  const isPlain = (cell: string): boolean => readKind(cell) !== null || (!cell.includes(' ') && isKind(cell));
+  const isPlain = (cell: string): boolean =>
+    readKind(cell) !== null ||
+    ((!cell.includes(' ') || /^(?:unit[ée]|[ée]quipe|research) /i.test(cell)) && isKind(cell));
   return share >= 0.6 && shareOf(cells, isPlain) >= 0.3 && cells.length > 1 ? share : 0;
 }
 

@@ -51,7 +51,9 @@ export function withSize(
   const isDefault =
     stated === undefined && creates !== 'no' && columns.some((one) => one.defaultsToUnknownSize);
   if (isDefault || row.isSizeUnknown)
-    return change && before !== code ? withOwnKind(code, label.fr) : planned;
+    return change?.after === unknownSizeKind.parent && before !== code
+      ? withOwnKind(code, label.fr)
+      : planned;
   if (before !== code || typeof stated !== 'string') return planned;
   if (stated === 'sme') return withOwnKind(null, `${label.fr} → ${kindField.show(stated, 'fr')}`);
   if (change?.kind !== 'beside' || held !== code) return planned;

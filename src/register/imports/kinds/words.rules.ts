@@ -11,7 +11,7 @@ const kindNouns: Readonly<Record<Kind, string>> = {
   large_company:
     'eti|grande?s? (?:groupe|compte|entreprise)|^groupes?$|taille intermediaire|^corporates?$|multinationale?|large (?:compan|enterprise|group)\\w*|mid ?cap',
   academic:
-    'ecole|universit\\w+|labo|laborato\\w+|school|college|lycee|academi\\w+|enseignement|grand etablissement|(?:centre|organisme|institut|etablissement)s? de (?:recherche|formation)|research (?:cent|instit|organi|lab)\\w*',
+    'unites? (?:mixte|propre|de recherche|d appui)|umr|upr|equipes? (?:d accueil|de recherche)|research unit|ecole|universit\\w+|labo|laborato\\w+|school|college|lycee|academi\\w+|enseignement|grand etablissement|(?:centre|organisme|institut|etablissement)s? de (?:recherche|formation)|research (?:cent|instit|organi|lab)\\w*',
   cluster: 'cluster|poles? de competitivite|grappe',
   accelerator:
     'incubat(?:eu|o)r|accelerat(?:eu|o)r|pepiniere|technopole|start ?up studio|accompagnement|accompagnateur|satt',
@@ -40,4 +40,12 @@ export function suggestedKind(label: string): string {
   if (other !== undefined) return other;
   if (named.length === 1) return named[0] ?? '';
   return named.length > 1 || companyNouns.test(words) ? unknownSizeKind.code : '';
+}
+
+const academicName =
+  /\b(?:business school|school of|universite|university|umr ?\d*)\b|\becole (?:nationale|normale|superieure|centrale|polytechnique|des mines|d ingenieurs?|de (?:management|commerce))\b|\binstitut (?:national|polytechnique|universitaire)\b|^(?:laboratoire (?:de|des|du|d)|unite mixte|lycee|iut) /;
+
+/** « Laboratoires Untel » is usually a company, and so is a "Driving School". */
+export function namesAcademic(name: string): boolean {
+  return academicName.test(plainWords(name));
 }

@@ -155,7 +155,8 @@ async function countSides(review: Review, { perimeter, isListed }: PerimeterCont
 const memberWords = /\b(?:adherente?s?|adhesions?|cotisations?|membres?|members?|memberships?)\b/;
 
 /** A list is taken as national when two rows in three are outside, or nine in ten if it speaks of members. */
-function suggestions({ target, choices }: Review, { inside, outside }: Sides, title: string): LocalRows {
+function suggestions(review: Review, { inside, outside }: Sides, title: string): LocalRows {
+  const { target, choices } = review;
   const isFacts = target === factsTarget;
   const texts = [title, choices.sheet, ...choices.columns.map(({ heading }) => heading)];
   const isOwnList =
@@ -164,8 +165,9 @@ function suggestions({ target, choices }: Review, { inside, outside }: Sides, ti
     ? outside.rows >= 9 * Math.max(inside.rows, 1)
     : outside.rows >= 2 * Math.max(inside.rows, 1);
   // Where a file gives only regions or departments, its rows without a town are the ones that may be local.
-  const hasTowns = choices.columns.some(
-    ({ field }) => field !== 'department' && placeFields.test(field ?? ''),
+  const hasTowns = columnsOf(review).some(
+    ({ field, placeRole }) =>
+      placeRole === 'fallback' || (field !== 'department' && placeFields.test(field ?? '')),
   );
   if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts ? 'leave' : 'unknown' };
   const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);

@@ -21,7 +21,9 @@ export function holdsEuros({ heading, cells }: Pick<Sample, 'heading' | 'cells'>
 /** Its heading says that it is a total, or it stands beside the last round. */
 export function raisedToDateColumn(samples: readonly Sample[]): Changes {
   if (samples.some(({ field }) => field === raisedToDateField)) return [];
-  const hasLastRound = samples.some(({ words }) => raising.test(words) && lastRound.test(words));
+  const hasLastRound = samples.some(
+    ({ words }) => (raising.test(words) || /\b(?:round|tour)\b/.test(words)) && lastRound.test(words),
+  );
   const found = samples.find((sample) => {
     const { field, heading, words } = sample;
     if ((field !== null && field !== raisedField) || yearsOfHeading(heading).length > 0) return false;

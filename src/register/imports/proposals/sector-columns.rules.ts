@@ -20,6 +20,8 @@ const otherHeading =
 const businessModel =
   /^(?:(?:[bcd](?: ?(?:2|to) ?[bcg])+|saas|marketplace|abonnement|subscription|commission|freemium|licen[cs]e|licensing|advertising|publicite)s? ?)+$/;
 
+const ownership = /^(?:public|publique|priv[ée]e?|private)$/i;
+
 function isModel(cell: string): boolean {
   return businessModel.test(plainWords(cell));
 }
@@ -76,7 +78,8 @@ function seriesOf({ words }: Sample): string {
 export function sectorColumns(samples: readonly Sample[], known: KnownTerms): Changes {
   const headed = samples.filter(({ field }) => field === 'domains');
   const models = headed.filter(
-    ({ cells }) => shareOf(cells, (cell) => isModel(cell) && /2|to/i.test(cell)) > 0.8,
+    ({ cells }) =>
+      shareOf(cells, (cell) => (isModel(cell) && /2|to/i.test(cell)) || ownership.test(cell)) > 0.8,
   );
   const kept = headed.filter((one) => !models.includes(one));
   const fits = kept.length > 0 ? [] : samples.map((one) => fit(one, known));

@@ -1,6 +1,7 @@
 // The later work that must be undone before an import of organisations can be.
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
+import { localJobsCode } from '../../figures/measured-figures.rules.ts';
 import { versionsField } from '../versions/replaced.rules.ts';
 
 export interface LaterImport {
@@ -32,6 +33,7 @@ const actorsMax = 30;
  * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
  * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched;
  * a later version of its list.
+ * A typed town or number of local jobs does not: the import's own task asks for them.
  * A unit that was matched automatically is undone with the import.
  * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
  */
@@ -55,12 +57,13 @@ export async function undoBlockers(
     select distinct 'LATER_IMPORT', a.slug, a.name, v.import_id
       from register.standing_value as v join register.actor as a on a.id = v.actor_id
       where v.actor_id = any(array(select actor_id from created)) and v.import_id is distinct from ${importId}::uuid
-        and (v.import_id is not null or a.archive_reason is null)
+        and (v.import_id is not null or (a.archive_reason is null and v.field <> 'commune'))
         and not exists (select from register.unit_decision as d where d.value_id = v.id)
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, f.import_id
       from register.standing_figure as f join register.actor as a on a.id = f.actor_id
-      where f.import_id is distinct from ${importId}::uuid and (f.import_id is not null or a.archive_reason is null) and (select true
+      where f.import_id is distinct from ${importId}::uuid and (f.import_id is not null or (a.archive_reason is null
+        and f.indicator_id not in (select id from register.indicator where code = ${localJobsCode}))) and (select true
         from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all

@@ -1,0 +1,111 @@
+// Asks about the rows that would count as active companies, and may be closed ones, schools or laboratories.
+import type { Said } from '#kit/base/i18n.ts';
+import { firstDistinct, withPauses } from '#kit/base/sequence.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { columnName } from '#kit/imports/answers.ts';
+import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
+import type { Review } from '#kit/imports/review.ts';
+import type { ChosenRows } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
+import { isCompanyKind } from '../../figure-data/fact.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { namesAcademic } from './words.rules.ts';
+
+const words = {
+  closed: (column: string, values: string): Said => ({
+    fr: `Dans la colonne ${column}, « ${values} » désigne-t-il une organisation fermée ?`,
+    en: `In column ${column}, does “${values}” mean that the organisation has closed?`,
+  }),
+  leave: {
+    fr: 'Oui : mettre de côté ces lignes, sauf si elles datent la fermeture',
+    en: 'Yes: set these rows aside, unless they give a closing date',
+  },
+  keep: { fr: 'Non : les importer comme les autres', en: 'No: import them like the others' },
+  academic: {
+    fr: 'Ces noms sont-ils ceux d’écoles ou de laboratoires ?',
+    en: 'Are these the names of schools or laboratories?',
+  },
+  apart: { fr: 'Oui : ne pas les compter parmi les entreprises', en: 'Yes: do not count them as companies' },
+  companies: { fr: 'Non : leur donner le type par défaut', en: 'No: give them the default type' },
+} as const;
+
+const closed =
+  /^(?:(?:entreprise|societe|activite|definitivement|permanently|en|is|est) )?(?:(?:ferme|cesse|radie|liquide|disparu)e?s?|dissou(?:s|te)|cessation(?: d activite)?|liquidation(?: judiciaire)?|faillite|closed(?: down)?|dead|defunct|dissolved|ceased(?: trading)?|bankrupt|liquidated|shut ?down|out of business)(?: (?:en|in|le|depuis))?[\d ]*$/;
+/** These may also describe a membership. */
+const inactive = /^(?:inacti(?:f|ve)s?|en sommeil|dormante?|arretee?)$/;
+const active = /^(?:is |est )?(?:acti(?:f|ve)|en activite|operating)$/;
+const otherStatus =
+  /\b(?:dossier|adhesion|membership|deal|levee|round|tour|ticket|candidature|lead|opportun\w+)\b/;
+const statusesMax = 30;
+
+type Column = Pick<MappedColumn, 'index' | 'heading'>;
+
+/** The values of a column that say so, in plain words. Sirene writes A for active, C for ceased and F for closed. */
+function closedValues({ index, heading }: Column, rows: ChosenRows): { values: string[]; isSure: boolean } {
+  const all = firstDistinct(rows.filled(index), statusesMax + 1).map(plainWords);
+  const title = plainWords(heading);
+  const those = (pattern: RegExp, isSure: boolean): { values: string[]; isSure: boolean } => ({
+    values: all.length > statusesMax ? [] : [...new Set(all.filter((one) => pattern.test(one)))],
+    isSure: isSure && !otherStatus.test(title),
+  });
+  if (all.some((one) => closed.test(one))) return those(closed, true);
+  if (all.every((one) => /^[acf]?$/.test(one))) return those(/^[cf]$/, /etat|statu|state/.test(title));
+  if (closed.test(title)) return those(/^(?:oui|yes|true|vrai|x|1)$/, true);
+  if (active.test(title)) return those(/^(?:non|no|false|faux|0)$/, /activite|operating/.test(title));
+  return those(inactive, false);
+}
+
+function closedQuestion({ index, heading }: Column): string {
+  return questionName('closed', index, heading);
+}
+
+const academicQuestion: ImportQuestion = {
+  name: 'academicNames',
+  label: words.academic,
+  options: [
+    { value: 'yes', label: words.apart },
+    { value: 'no', label: words.companies },
+  ],
+  suggested: 'yes',
+};
+
+export async function askWhoCounts({
+  choices: { columns, answers },
+  rows,
+  questions,
+}: Review): Promise<void> {
+  const at = (name: string): number => columns.findIndex(({ field }) => field === name);
+  if (at('slug') >= 0) return;
+  for await (const column of withPauses(
+    columns.filter(({ field }) => field === null || field.startsWith('column:')),
+  )) {
+    const { values, isSure } = closedValues(column, rows);
+    if (values.length === 0) continue;
+    questions.ask({
+      name: closedQuestion(column),
+      label: words.closed(
+        columnName(column),
+        values.map((one) => (one.length > 1 ? one : one.toUpperCase())).join(', '),
+      ),
+      options: (['leave', 'keep'] as const).map((value) => ({ value, label: words[value] })),
+      suggested: isSure ? 'leave' : 'keep',
+      remembered: true,
+    });
+  }
+  if (!isCompanyKind(answers['kind']?.split('.')[0] ?? '')) return;
+  const [nameAt, kindAt] = [at('name'), at('kind')];
+  for await (const { cells } of withPauses(rows)) {
+    const name = cells[nameAt] ?? '';
+    if (!cells[kindAt] && namesAcademic(name))
+      questions.ask(academicQuestion, name.slice(0, 80).toWellFormed());
+  }
+}
+
+/** A column with the answers that the planner needs. */
+export function withWhoCounts(column: MappedColumn, { answers }: Choices, rows: ChosenRows): MappedColumn {
+  if (column.field === 'name' && answers[academicQuestion.name] === 'yes')
+    return { ...column, findsAcademics: true };
+  return answers[closedQuestion(column)] === 'leave'
+    ? { ...column, closedValues: closedValues(column, rows).values }
+    : column;
+}
