@@ -3,8 +3,10 @@ import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
+import { duplicatesAmong } from '../model/merges.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { directoryInYear, type YearReading, type YearStatus } from '../model/year.rules.ts';
+import { directoryInYear, withTodaysMerges, type YearReading, type YearStatus } from '../model/year.rules.ts';
+import { memberDirectory } from './directory.queries.ts';
 import { subjectsOn } from './label-on-day.queries.ts';
 import { cachedMembers } from './queries.ts';
 import {
@@ -43,7 +45,39 @@ export async function finalYears(ctx: Reader): Promise<YearStatus[]> {
     .filter((one) => one.state === 'final');
 }
 
-/** The final years whose last version has other figures than a territory's spreadsheet has now. */
+interface KeptProfiles {
+  readonly slugs: string[];
+  readonly mergedKeys: string[];
+}
+
+/** Whether a year has two profiles that are one today, or one for two. */
+const hasOtherMerges = cached({
+  dependsOn: ['network'],
+  limit: 30,
+  load: async (ctx: Reader, year: number): Promise<boolean> => {
+    for (const { kept, member } of await resultSubjects(ctx, `${year}-12-31`, 'final')) {
+      if (!kept || !member) continue;
+      const archived = member.content?.parts?.archived ?? [];
+      const { rows } =
+        await sql<KeptProfiles>`select jsonb_path_query_array(content, '$.organisations[*].slug') as slugs,
+          jsonb_path_query_array(content, '$.archived[*] ? (exists (@.mergedInto)).key') as "mergedKeys" from network.year
+        where owner_id = ${kept.ownerId} and year = ${year} and version = ${kept.version} and directory_id = ${kept.directoryId}`.execute(
+          ctx.db,
+        );
+      const { slugs, mergedKeys } = present(rows[0], 'no version is deleted');
+      if (duplicatesAmong(slugs, archived).size > 0) return true;
+      if (mergedKeys.every((key) => archived.some((one) => one.key === key && one.mergedInto))) continue;
+      const [stored, today] = [
+        await keptDirectory(ctx, kept, null, 'final'),
+        await memberDirectory(ctx, member),
+      ];
+      if (stored && today && withTodaysMerges(stored, today).organisations.length > slugs.length) return true;
+    }
+    return false;
+  },
+});
+
+/** The final years whose last version has other figures than a territory's spreadsheet has now, or other merges than its directory. */
 export async function yearsToPublishAgain(ctx: Reader): Promise<number[]> {
   const years = (await finalYears(ctx)).map(({ year }) => year);
   if (years.length === 0) return [];
@@ -56,7 +90,10 @@ export async function yearsToPublishAgain(ctx: Reader): Promise<number[]> {
     ({ year, memberId, declared }) =>
       figuresUpTo(declared, year) !== figuresUpTo(today.get(memberId) ?? declared, year),
   );
-  return years.filter((year) => changed.some((one) => one.year === year));
+  const wrong: number[] = [];
+  for (const year of years)
+    if (changed.some((one) => one.year === year) || (await hasOtherMerges(ctx, year))) wrong.push(year);
+  return wrong;
 }
 
 export async function yearReading(

@@ -91,6 +91,11 @@ export const archivedShape = z
       key: z.string().regex(/^[0-9a-f]{16}$/),
       years: z.array(z.int()),
       ...countedShape.partial().shape,
+      mergedInto: z
+        .string()
+        .regex(/^[0-9a-f]{16}$/)
+        .optional()
+        .describe('The key of the organisation that it was merged into, whose figures it repeats'),
     }),
   )
   .max(archivedLimit)

@@ -39,6 +39,8 @@ export interface ReadDirectory {
   readonly perimeter: readonly string[];
   readonly organisations: readonly Organisation[];
   readonly archived: Archived;
+  /** In a past year: those merged since with the organisation whose slug is `into`. They count again if they are separated. */
+  readonly duplicates?: readonly (Organisation & { readonly into: string })[];
   /** A spreadsheet's, in place of organisations. */
   readonly declared: readonly Total[] | null;
   /** Of its latest cohort. */

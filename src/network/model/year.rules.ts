@@ -10,6 +10,7 @@ import {
   type ReadDirectory,
   type Staffed,
 } from './directory.rules.ts';
+import { duplicatesAmong } from './merges.rules.ts';
 import { lineShape } from './summary.rules.ts';
 
 export const yearStatusShape = z.object({
@@ -30,10 +31,11 @@ type Headcounts = readonly PublishedHeadcount[];
 /** A value that is neither published today nor said to be corrected may have been made confidential. */
 function notHidden(kept: Headcounts, today: Headcounts): Headcounts {
   return kept.flatMap((one) => {
-    const now = today.find(({ year }) => year === one.year);
     const isPublic = (value: number, high: number | null): boolean =>
-      Boolean(
-        now && (now.isCorrected || (now.value === value && now.high === high) || now.others?.includes(value)),
+      today.some(
+        (now) =>
+          now.year === one.year &&
+          (now.isCorrected || (now.value === value && now.high === high) || now.others?.includes(value)),
       );
     if (!isPublic(one.value, one.high)) return [];
     return one.others ? { ...one, others: one.others.filter((value) => isPublic(value, value)) } : one;
@@ -45,9 +47,12 @@ function jobsInYear(
   today: Staffed,
   year: number,
   reading: YearReading,
+  separated: readonly Staffed[] = [],
 ): Pick<Staffed, 'headcounts' | 'localJobs' | 'listedJobs'> {
   const read = (of: (one: Staffed) => Headcounts): Headcounts =>
-    reading === 'final' ? notHidden(of(kept), of(today)) : of(today).filter((one) => one.year <= year);
+    reading === 'final'
+      ? notHidden(of(kept), [today, ...separated].flatMap(of))
+      : of(today).filter((one) => one.year <= year);
   return {
     headcounts: read((one) => one.headcounts),
     localJobs: read((one) => one.localJobs),
@@ -68,14 +73,69 @@ function archivedInYear(kept: ReadDirectory, today: ReadDirectory): Archived {
   });
 }
 
+/** By the key of a kept organisation, the profiles that the year has as merged into it, and that are listed again. */
+function separatedSince(kept: ReadDirectory, today: ReadDirectory): Map<string | undefined, Organisation[]> {
+  const archived = new Set(today.archived.map(({ key }) => key));
+  const survivors = new Map(
+    kept.archived
+      .filter((one) => one.mergedInto && !archived.has(one.key))
+      .map((one) => [one.key, one.mergedInto]),
+  );
+  const slugs = new Set(survivors.size > 0 ? kept.organisations.map(({ slug }) => slug) : []);
+  const listed = today.organisations.filter(
+    ({ slug }) => survivors.size > 0 && !slugs.has(slug) && survivors.has(archivedKey(slug)),
+  );
+  return Map.groupBy(listed, ({ slug }) => survivors.get(archivedKey(slug)));
+}
+
+/** A kept directory in which each of today's organisations counts once, whatever was merged or separated since. */
+export function withTodaysMerges(kept: ReadDirectory, today: ReadDirectory): ReadDirectory {
+  const { duplicates: before = [] } = kept;
+  const separated = separatedSince(kept, today);
+  const returned = (separated.size > 0 ? kept.organisations : [])
+    .flatMap(({ slug }) => separated.get(archivedKey(slug)) ?? [])
+    .filter(({ slug }) => !before.some((one) => one.slug === slug));
+  const all = [...kept.organisations, ...before.map(({ into: _, ...one }) => one), ...returned];
+  const merged = duplicatesAmong(
+    all.map(({ slug }) => slug),
+    today.archived,
+  );
+  // Nothing says that a duplicate which is hidden today was separated.
+  for (const { slug, into } of before) {
+    const key = archivedKey(slug);
+    if (
+      !today.archived.some((one) => one.key === key) &&
+      !today.organisations.some((one) => one.slug === slug)
+    )
+      merged.set(slug, into);
+  }
+  const duplicates = all.flatMap((one) => {
+    const into = merged.get(one.slug);
+    return into ? { ...one, into, name: null, headcounts: [], localJobs: [], listedJobs: undefined } : [];
+  });
+  if (duplicates.length + before.length + returned.length === 0) return kept;
+  const keys = new Set(duplicates.map(({ slug }) => archivedKey(slug)));
+  return {
+    ...kept,
+    organisations: all.filter(({ slug }) => !merged.has(slug)),
+    duplicates,
+    archived: [
+      ...kept.archived.filter(({ key }) => !keys.has(key)),
+      ...today.archived.filter(({ key }) => keys.has(key)),
+    ],
+  };
+}
+
 /** `today` is null once the territory has left the network. */
 export function directoryInYear(
-  kept: ReadDirectory,
+  stored: ReadDirectory,
   today: ReadDirectory | null,
   year: number,
   reading: YearReading,
 ): ReadDirectory {
-  if (!today) return { ...kept, url: null, isRemoved: true };
+  if (!today) return { ...stored, url: null, isRemoved: true };
+  const kept = reading === 'final' ? stored : withTodaysMerges(stored, today);
+  const separated = separatedSince(kept, today);
   const archived = new Map(today.archived.map((one) => [one.key, one]));
   const organisations: Organisation[] = [];
   for (const [then, now] of paired(kept.organisations, today.organisations)) {
@@ -88,7 +148,13 @@ export function directoryInYear(
     organisations.push({
       ...described,
       name: now?.name ?? null,
-      ...jobsInYear(then, current, year, reading),
+      ...jobsInYear(
+        then,
+        current,
+        year,
+        reading,
+        separated.size > 0 ? separated.get(archivedKey(then.slug)) : [],
+      ),
     });
   }
   return {

@@ -22,6 +22,7 @@ import {
   type Staffed,
 } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
+import { duplicatesAmong } from '../model/merges.rules.ts';
 import type { Baseline, Counted } from './baseline.rules.ts';
 
 export interface Question {
@@ -112,14 +113,34 @@ function presentFigure(
   return isLocal ? jobsIn(now, standing, year) : headcountIn(listedJobsOf(now), year);
 }
 
+/** A duplicate that was merged since did not leave. Its figures stand for those that its survivor lacked. */
+function withoutDuplicates(
+  all: readonly Counted[],
+  directory: Pick<ReadDirectory, 'organisations' | 'archived'>,
+): readonly Counted[] {
+  const merged = duplicatesAmong(
+    all.map(({ slug }) => slug),
+    directory.archived,
+  );
+  if (merged.size === 0) return all;
+  for (const { slug } of directory.organisations) merged.delete(slug);
+  const bySurvivor = Map.groupBy(all, ({ slug }) => merged.get(slug));
+  return (bySurvivor.get(undefined) ?? []).map((one) => {
+    const { jobs, localJobs } =
+      [one, ...(bySurvivor.get(one.slug) ?? [])].find((each) => each.jobs ?? each.localJobs) ?? one;
+    return { ...one, jobs, localJobs };
+  });
+}
+
 export function compareWith(
-  { on, organisations }: Baseline,
+  { on, organisations: frozen }: Baseline,
   directory: Pick<ReadDirectory, 'organisations' | 'archived'>,
   question: Question,
 ): Comparison {
   const { day, unit, standingOf } = question;
   const archived = new Map(directory.archived.map((one) => [one.key, one]));
-  const restated = new Set<Restatement>();
+  const organisations = withoutDuplicates(frozen, directory);
+  const restated = new Set<Restatement>(organisations.length < frozen.length ? ['correction'] : []);
   let withheld = 0;
   /** Null if it did not count. */
   const startOf = (then: Counted, now: Organisation | undefined): Start | null => {

@@ -11,11 +11,15 @@ export async function archivedOrganisations(ctx: Ctx): Promise<Archived> {
   const all = (await formerlyListed(ctx, archivedLimit)).map((one) => ({
     key: archivedKey(one.slug),
     years: one.years,
+    ...(one.survivor && { mergedInto: archivedKey(one.survivor) }),
     kind: one.kind,
     communeCode: one.communeCode,
     ...(one.counting && { counting: one.counting }),
     staff: staffOf(one),
   }));
   const [detailed = [], ...others] = inGroups(all, detailedBytes);
-  return [...detailed, ...others.flat().map(({ key, years }) => ({ key, years }))];
+  return [
+    ...detailed,
+    ...others.flat().map(({ key, years, mergedInto }) => ({ key, years, ...(mergedInto && { mergedInto }) })),
+  ];
 }

@@ -28,6 +28,8 @@ export async function correctedJobYears(ctx: Reader): Promise<Map<string, number
 
 interface FormerOrganisation extends PublishedJobs {
   readonly slug: string;
+  /** The slug of the profile that it was merged into, whose kind and figures it then has. */
+  readonly survivor: string | null;
   readonly kind: string;
   readonly counting: Counting | null;
   readonly communeCode: string | null;
@@ -38,7 +40,7 @@ interface FormerOrganisation extends PublishedJobs {
 /** The public organisations that were archived or merged, first listed first, with their public jobs. */
 export async function formerlyListed(ctx: Reader, limit: number): Promise<FormerOrganisation[]> {
   const { rows } = await sql<Omit<FormerOrganisation, 'years' | keyof PublishedJobs> & { id: string }>`
-    select former.slug, a.id, a.kind, a.commune_code as "communeCode", 
+    select former.slug, nullif(a.slug, former.slug) as survivor, a.id, a.kind, a.commune_code as "communeCode", 
       (select value #>> '{}' from register.standing_own_value where actor_id = a.id and field = ${countingKey}) as counting
     from register.actor as former join register.actor as a on a.id = coalesce(former.survivor_id, former.id)
     where former.state <> 'listed' and former.visibility = 'public' and a.visibility = 'public' and ${owned(ctx, 'former')}
