@@ -123,6 +123,7 @@ export { figureTotals, latestTotals } from './dashboards/totals.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export type { DirectoryBlock } from './data-blocks/rules.ts';
 export type { FindCohorts } from './directory/marks.rules.ts';
+export { listDuplicates } from './duplicates/pairs.queries.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';

@@ -103,3 +103,12 @@ export function nameOf(rank: number): string {
   const starts = ['Arve', 'Belca', 'Cimo', 'Dorsa', 'Eltra', 'Fasto', 'Grave'];
   return starts[rank % 7] + ['lune', 'drix', 'ranat', 'mecko', 'phys'][Math.floor(rank / 7)];
 }
+
+/** One company listed twice. Only the first profile has figures, so merging them removes a company and nothing else. */
+export function listedTwice(): [Organisation, Organisation] {
+  const shared = { kind: 'sme', town: 'Grenoble', choice: '', founded: '', closed: '' };
+  return [
+    { ...shared, name: 'Bolide', staff: [{ year: 2025, low: 170, high: 170 }], localJobs: [], rounds: [] },
+    { ...shared, name: 'Zolide', staff: [], localJobs: [], rounds: [] },
+  ];
+}

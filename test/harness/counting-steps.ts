@@ -3,6 +3,7 @@ import { saveForm } from './actor-steps.ts';
 import { type Organisation, perimeterCode } from './counting-model.ts';
 import { addFact } from './fact-steps.ts';
 import { confirmImport, judgeList } from './import-steps.ts';
+import { mergeProfiles, separateProfile } from './merge-steps.ts';
 import type { Visitor } from './visitor.ts';
 
 const years = [2023, 2024, 2025, 2026];
@@ -36,4 +37,12 @@ export async function enterOrganisations(lead: Visitor, organisations: Organisat
     for (const one of rounds) await add('round', one, one.millions * 1e6);
   }
   await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: perimeterCode });
+}
+
+/** Merges the two profiles of `listedTwice`, or separates them. */
+export async function setMerged(lead: Visitor, isMerged: boolean, keepsFirst: boolean): Promise<void> {
+  const page = isMerged
+    ? await mergeProfiles(lead, ['bolide', 'zolide'], keepsFirst ? 'Bolide' : 'Zolide')
+    : await separateProfile(lead, keepsFirst ? 'zolide' : 'bolide');
+  page.withStatus(200);
 }

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { yearWords } from '#network/members/years.messages.ts';
+import { yearsToPublishAgain } from '#network/members/years.queries.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
 import { definitionTexts } from '#network/model/messages.ts';
 import { nationalWords } from '#network/national/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { saveForm } from '../harness/actor-steps.ts';
-import { expectedFigures, someOrganisations } from '../harness/counting-model.ts';
-import { enterOrganisations } from '../harness/counting-steps.ts';
+import { expectedFigures, listedTwice, someOrganisations } from '../harness/counting-model.ts';
+import { enterOrganisations, setMerged } from '../harness/counting-steps.ts';
 import { addFact } from '../harness/fact-steps.ts';
 import { LabelLife } from '../harness/label-life.ts';
 import { networkJson, order } from '../harness/network-site.ts';
@@ -44,6 +45,9 @@ const life = fc.record({
   isSpreadsheetFirst: fc.boolean(),
   directories: times(2, someOrganisations(size)),
   changes: times(days.length, times(2, times(4, change))),
+  keepsFirst: fc.boolean(),
+  // Whether the company that is listed twice is merged, on each day. One territory always merges after New Year, then separates.
+  merged: fc.tuple(fc.constant([false, true, false, true]), times(days.length, fc.boolean())),
   removed: fc.constantFrom('Armor', 'Iroise', 'Causses'),
 });
 
@@ -91,6 +95,12 @@ async function applyChange(territory, { kind, rank, value }, year) {
   await save(lead, [row, { counting: one.choice, commune: one.town }]);
 }
 
+async function merge({ lead, organisations }, isMerged, { keepsFirst }) {
+  const duplicate = organisations.at(-1);
+  if (isMerged !== Boolean(duplicate.isMerged)) await setMerged(lead, isMerged, keepsFirst);
+  duplicate.isMerged = isMerged;
+}
+
 /** A year keeps who counted, then their figures. Each copy knows its original, which may be hidden later. */
 class Model {
   years = new Map();
@@ -111,6 +121,7 @@ class Model {
     const kept = this.years.get(year);
     for (const one of kept.directories.flat()) {
       one.staff = one.original.staff.map((original) => ({ ...original, original }));
+      one.isMerged = one.original.isMerged;
       if (isCorrection) one.choice = one.original.choice;
     }
     Object.assign(kept, { declared: { ...this.declared }, versions: kept.versions + 1 });
@@ -119,7 +130,8 @@ class Model {
   expected(year) {
     const { directories, declared, versions } = this.years.get(year) ?? this.present();
     const shown = (one) => ({ ...one, staff: one.staff.filter((figure) => !figure.original?.isHidden) });
-    const [Armor, Iroise] = directories.map((all) => expectedFigures(all.map(shown), year));
+    const counts = (one) => !(versions > 0 ? one : one.original).isMerged;
+    const [Armor, Iroise] = directories.map((all) => expectedFigures(all.filter(counts).map(shown), year));
     const Causses = {
       jobs: Object.entries(declared).findLast(([of]) => Number(of) <= year)[1],
       companies: 0,
@@ -166,7 +178,7 @@ async function openNetwork(world, home, sample) {
   ].map((one, rank) => ({
     ...one,
     lead: null,
-    organisations: sample.directories[rank].map((each) => ({
+    organisations: [...sample.directories[rank], ...listedTwice()].map((each) => ({
       ...each,
       rounds: [],
       staff: each.staff.filter(({ year }) => year < 2026),
@@ -185,7 +197,7 @@ async function openNetwork(world, home, sample) {
   for (const step of sample.isSpreadsheetFirst ? imports.reverse() : imports) await step();
   for (const territory of territories) {
     await enterOrganisations(territory.lead, territory.organisations);
-    for (const [rank, one] of territory.organisations.slice(2).entries())
+    for (const [rank, one] of territory.organisations.slice(2, -1).entries())
       await setStaff(territory, one, 2026, 20 + rank);
   }
   const [site, officeSite] = [await serve(home), await serve(world)];
@@ -213,6 +225,8 @@ for (const [number, sample] of sampleLives(life, 1).entries())
         const office = await signIn(day);
         for (const [rank, territory] of territories.entries())
           for (const one of sample.changes[turn][rank]) await applyChange(territory, one, year);
+        for (const [rank, territory] of territories.entries())
+          await merge(territory, sample.merged[rank][turn], sample);
         model.declared[2026] = 9000 + turn;
         await importDeclared(office, [`Causses;2026;${9000 + turn}`]);
         await check([...model.years.keys(), year]);
@@ -223,13 +237,21 @@ for (const [number, sample] of sampleLives(life, 1).entries())
           nationalWords.mixed,
           (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('Causses')}`,
         );
-      const office = await signIn('correction');
-      await office.send((await office.get(yearsPath)).form(yearWords.publish), {
-        year: '2026',
-        reason: 'Chiffres révisés',
-      });
-      model.close(2026, { isCorrection: true });
-      await check([2026]);
+      // A final year stays as it is after a separation or a merge, and the office is asked to correct it.
+      for (const [turn, isMerged] of [true, false, true].entries()) {
+        await signIn(`merge ${turn}`);
+        await merge(territories[0], isMerged, sample);
+        await check([2026], []);
+        assert.deepEqual(await yearsToPublishAgain(world.ctx), [2026]);
+        const office = await signIn(`correction ${turn}`);
+        await office.send((await office.get(yearsPath)).form(yearWords.publish), {
+          year: '2026',
+          reason: 'Chiffres révisés',
+        });
+        model.close(2026, { isCorrection: true });
+        await check([2026]);
+        assert.deepEqual(await yearsToPublishAgain(world.ctx), []);
+      }
       await order(
         world,
         'remove',

@@ -9,11 +9,12 @@ import {
   expectedFigures,
   isActive,
   isLocalCompany,
+  listedTwice,
   nameOf,
   perimeterCode,
   someOrganisations,
 } from '../harness/counting-model.ts';
-import { enterOrganisations } from '../harness/counting-steps.ts';
+import { enterOrganisations, setMerged } from '../harness/counting-steps.ts';
 import { sampleLives } from '../harness/random-life.ts';
 import { draftReport } from '../harness/report-steps.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
@@ -173,15 +174,17 @@ const life = fc.tuple(someOrganisations(size), fc.array(change, { minLength: siz
 
 for (const [rank, [sample, changes]] of sampleLives(life, 2).entries())
   story(`random territory ${rank + 1} has the model's figures everywhere`, async (world) => {
-    const organisations = structuredClone(sample);
+    const organisations = [...structuredClone(sample), ...listedTwice()];
     const territory = await openTerritory(world, organisations);
     const years = [thisYear - 1, thisYear];
     for (const year of years) await draftReport(territory.lead, year);
-    const check = async () => {
-      await checkToday(territory, organisations);
-      for (const year of years) await checkYear(territory, organisations, year);
+    const check = async (counted) => {
+      await checkToday(territory, counted);
+      for (const year of years) await checkYear(territory, counted, year);
     };
-    await check();
+    await setMerged(territory.lead, true, rank % 2 === 0);
+    await check(organisations.slice(0, -1));
+    await setMerged(territory.lead, false, rank % 2 === 0);
     await applyChanges(territory, organisations, changes);
-    await check();
+    await check(organisations);
   });

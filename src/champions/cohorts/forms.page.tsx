@@ -4,6 +4,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { cohortPath } from '../core/cohort.rules.ts';
 import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
@@ -15,13 +16,16 @@ import { withVerdict } from '../selection/run.rules.ts';
 import { SharedSirenNotice } from '../selection/shared-sirens.component.tsx';
 import { publishCohort, withdrawCohort } from './actions.ts';
 import { loadCohort } from './cohort.page.tsx';
+import { likelyDuplicates } from './duplicates.queries.ts';
 import { cohortWords } from './messages.ts';
 import { resultKey } from './snapshot.rules.ts';
 
 export const publicationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const ruleSet = await loadRuleSet(visit);
-    return { ruleSet, run: await runFor(visit, ruleSet) };
+    const run = await runFor(visit, ruleSet);
+    const ids = withVerdict(run, 'in').map(({ company }) => company.id);
+    return { ruleSet, run, duplicates: await likelyDuplicates(visit.ctx, ruleSet.owner, ids) };
   },
   fields: (_, { ruleSet: { version, content }, run }) =>
     ask
@@ -31,7 +35,7 @@ export const publicationForm: ActScreens = fieldScreens({
         return result !== resultKey(version, run) && 'RESULT_CHANGED';
       })
       .check((_, { today }) => content.asOf > today && { code: 'DATE_TO_COME', day: content.asOf }),
-  page: (visit, { ruleSet, run }) => {
+  page: (visit, { ruleSet, run, duplicates }) => {
     const { lang } = visit;
     const w = inLang(cohortWords, lang);
     const [rows, undecided] = [withVerdict(run, 'in'), withVerdict(run, 'undecided').length];
@@ -45,6 +49,9 @@ export const publicationForm: ActScreens = fieldScreens({
         <>
           <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={ruleSetPath(ruleSet)} />
           <SameSirenNotice run={run} lang={lang} />
+          {duplicates.length > 0 && (
+            <Notice kind="warning" text={w.likelyDuplicates(duplicates.join(', '))} />
+          )}
           <DecisionTable
             {...{ visit, run, rows }}
             id="page"

@@ -7,6 +7,10 @@ export const cohortWords = {
   noCohort: { fr: 'Aucune promotion n’est publiée.', en: 'No cohort has been published.' },
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
+  likelyDuplicates: {
+    fr: (names: string) => `Doublons possibles, à vérifier dans « À traiter » avant de publier : ${names}.`,
+    en: (names: string) => `Possible duplicates, to check in your inbox before publishing: ${names}.`,
+  },
   publishLead: {
     fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa voie de sélection ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou indécises ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',
     en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its track or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or undecided, are not public: each company can read its own through its personal link.',

@@ -178,8 +178,10 @@ export function rowIdentity(
   { cells, place }: TableRow,
 ): RowIdentity {
   const cell: Cell = (name) => cells[columns.findIndex((one) => one.name === name)] ?? '';
-  const found = Object.values(companies).includes(anotherCompany) && candidatesOf(directory, cell, place);
-  const question = found && found.otherTown ? companyQuestion(cell, found, place) : '';
+  const found = Object.values(companies).includes(anotherCompany)
+    ? candidatesOf(directory, cell, place)
+    : null;
+  const question = found?.otherTown ? companyQuestion(cell, found, place) : '';
   const isApart = companies[question] === anotherCompany;
   return { key: sirenOf(cell) ?? (isApart ? question : null), isApart };
 }

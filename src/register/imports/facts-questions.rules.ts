@@ -74,7 +74,11 @@ interface Doubt {
 }
 
 /** A local site is preselected only on a page that shows the question. */
-function askCompany({ questions }: Review, { cell, found, place }: Doubt, isShown: boolean): void {
+function askCompany(
+  { questions }: Review,
+  { cell, found, place }: Doubt,
+  isShown: boolean,
+): string | undefined {
   const { candidates, otherTown, mayBeSite } = found;
   const site = `${localSiteAnswer}${candidates[0]?.slug}`;
   const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
@@ -86,7 +90,7 @@ function askCompany({ questions }: Review, { cell, found, place }: Doubt, isShow
     .join(', ');
   const mayBeNew = mayBeUnlisted(cell('company'), cell('website'), found);
   const mayBeAnother = mayBeNew || (otherTown && !(cell('siren') && candidates[0]?.sirens.length));
-  questions.ask({
+  return questions.ask({
     name: companyQuestion(cell, found, place),
     label: words.company(said.slice(0, 150).toWellFormed()),
     ...(otherTown && { hint: words.otherTown, remembered: true }),
@@ -137,7 +141,13 @@ async function askCompanies(
       doubts.push({ cell, found, place });
   }
   askNewCompanies(review, unlisted, isShown);
-  for (const doubt of doubts) askCompany(review, doubt, isShown);
+  const others = doubts.filter((doubt) => askCompany(review, doubt, isShown) === anotherCompany);
+  // Where no other company is new, this answer raises that question.
+  askNewCompanies(
+    review,
+    { count: others.length, examples: others.slice(0, 3).map(({ cell }) => cell('company')) },
+    isShown,
+  );
 }
 
 /** `isShown` is false when a form was sent, which may lead straight to the preview. */

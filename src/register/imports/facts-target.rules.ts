@@ -364,7 +364,9 @@ export const factsTarget: ImportTarget = {
   required: [['company', 'slug', 'siren', 'website', 'email']],
   fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],
   // Crunchbase's conversions and totals, the profit and the form of the accounts in INPI's files, and what Totem's export adds.
-  ignores: (heading) =>
+  // A column that names only seed rounds and series changes no total.
+  ignores: (heading, cells) =>
+    cells.every((cell) => /^(?:seed|series_|late_stage)/.test(readTypeOrKind(cell) ?? '')) ||
     /\(in [A-Z]{3}\)$|^total .* currency$|^(?:type.bilan|r[ée]sultat.*(?:net|exploitation).*|party_actors|counted|disputed|source_\w+|read_on|licence)$/i.test(
       heading,
     ),

@@ -64,10 +64,9 @@ export async function renamedRows(
       const [before, other] = earlier.get(key) ?? [];
       if (!before) continue;
       const same = cells.filter((cell, at) => cell !== '' && cell === before.cells[at]).length;
-      const isSure =
-        key.startsWith('own ') &&
-        same * 2 >= cells.filter(Boolean).length &&
-        (same > 1 || key.includes('://'));
+      // A link that ends with a record's number is enough. A text may have been copied, and an identifier given again.
+      const isMostlySame = same > 1 && same * 2 >= cells.filter(Boolean).length;
+      const isSure = key.startsWith('own ') && (isMostlySame || /^own \d+ https?:\S+\/\d+\/?$/.test(key));
       const isOtherUnit = row.siren !== null && before.siren !== null && row.siren !== before.siren;
       const isOnly = !other && !isOtherUnit && !found.has(key) && creates !== 'no';
       found.set(key, isOnly ? { line: row.line, slug: before.slug, isSure } : null);

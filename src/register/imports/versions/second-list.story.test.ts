@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../../test/harness/actor-steps.ts';
+import { caseBytes } from '../../../../test/harness/cases.ts';
+import {
+  applied,
+  headline,
+  leadInGrenoble,
+  previewed,
+  undo,
+} from '../../../../test/harness/list-versions.ts';
+import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
+import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
+import { onPeople } from '../../../../test/harness/world.ts';
+import { summaryWords } from '../changes/summary.messages.ts';
+import { raisedToDateField } from '../column-values.rules.ts';
+import { importRefusals, importStepsWords } from '../steps.messages.ts';
+
+function preview(lead: Visitor, file: string, answers?: Record<string, string>): Promise<SeenPage> {
+  return file.includes('\n')
+    ? previewed(lead, file, `liste-${file.length}.csv`, answers)
+    : previewed(lead, caseBytes(`second-import/${file}.csv`), `${file}.csv`, answers);
+}
+
+async function imported(lead: Visitor, file: string, answers?: Record<string, string>): Promise<SeenPage> {
+  return applied(lead, await preview(lead, file, answers));
+}
+
+onPeople('later lists, imported as proposed, give the right companies and funds', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await imported(lead, 'members-january');
+  const february = await preview(lead, 'members-february');
+  for (const text of ['Calorive', 'Échirolles', 'Robotique']) february.row(summaryWords.willChange, text);
+  await applied(lead, february);
+  await storedRow(world, 'register.actor', { slug: 'thermavel', name: 'Calorive' });
+  assert.doesNotMatch((await world.visitor().get('/acteurs/quartelle')).text, /Robotique/);
+  const expected = [
+    ['rounds-january', 66, 24.7],
+    ['rounds-february', 66, 21.7],
+    ['rounds-elsewhere', 66, 21.7],
+    ['rounds-one-siren', 67, 51.7],
+    ['rounds-two-amounts', 69, 57.7],
+    ['funding-column', 72, 57.7],
+    ['next-town', 72, 57.7],
+    ['laboratories', 72, 57.7],
+    ['closed', 73, 57.7],
+    ['national-no-address', 74, 57.7],
+  ] as const;
+  for (const [file, companies, millions] of expected) {
+    await imported(lead, file);
+    const [count, , euros = 0] = await headline(lead);
+    assert.deepEqual([file, count, euros / 1e6], [file, companies, millions]);
+  }
+  await storedRow(world, 'register.standing_figure', { amount_cents: 12_100_000_000n });
+  await storedRow(world, 'register.actor', { slug: 'talmera', website: null });
+  const schools = await storedRows(world, 'register.actor', { kind: 'academic' });
+  assert.deepEqual(
+    schools.map((one) => one['subdomains']),
+    [[], [], [], []],
+  );
+  assert.deepEqual(await storedRows(world, 'register.actor', { slug: 'xandore' }), []);
+});
+
+onPeople('a round placed elsewhere follows the answer, until its import is undone', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await imported(lead, 'Nom;Type;Ville;Site;Effectif 2025\nSilvaperle;PME;Grenoble;silvaperle.example;90');
+  const rows = ['15/04/2024;5 M€', '15/04/2025;75 M€'].map((end) => `Silvaperle;Versailles;${end}`);
+  const file = ['Entreprise;Ville;Date;Montant', ...rows].join('\n');
+  const answers = { silvaperle: [1, 90, 80e6, 1], 'site:silvaperle': [1, 0, 0, 1], '+': [1, 90, 0, 2] };
+  for (const [company, expected] of Object.entries(answers)) {
+    const done = await imported(lead, file, { company, newCompanies: 'public', outside: 'keep' });
+    const listed = await storedRows(world, 'register.actor', { state: 'listed' });
+    assert.deepEqual([...(await headline(lead)), listed.length], expected);
+    await undo(lead, done);
+    assert.deepEqual(await headline(lead), [1, 90, 0]);
+  }
+  await imported(lead, file, { asksChanges: '' });
+  assert.deepEqual(await headline(lead), [1, 90, 80e6]);
+});
+
+onPeople('a next version leaves hand edits and other sources, and is undone first', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const head = 'Nom;Type;Ville;Site\n';
+  await imported(lead, `${head}Orvandis;PME;Meylan;orvandis.example`);
+  await imported(lead, 'Société;Site web\nOrvandis;orvandis.example');
+  await saveForm(lead, '/acteurs/orvandis/modifier', { commune: 'Eybens' });
+  await imported(lead, `${head}Orvandis;PME;Grenoble;`);
+  await storedRow(world, 'register.actor', { commune: 'Eybens', website: 'https://orvandis.example' });
+
+  const january = await imported(lead, 'rounds-january');
+  const { id } = await storedRow(world, 'register.company_fact', { date: '2025-03-28' });
+  await saveForm(lead, `/acteurs/orvandis/faits/nouveau?remplace=${id}`, { value: '9 M€', euros: '' });
+  (await imported(lead, 'rounds-february')).shows(summaryWords.left);
+  assert.equal((await headline(lead))[2], 22e6);
+  const refused = await lead.send(january.form(importStepsWords.undo), {});
+  assert.deepEqual(refused.refusals(importRefusals), { _form: 'DECISIONS_REST_ON_IT' });
+});
+
+onPeople('another year’s rounds, and a row in error, withdraw nothing', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = (year: number, amount: string): string =>
+    `Entreprise;Ville;Date;Montant;Tour\nOrvandis;Meylan;28/03/${year};1 M€;Seed\nArdonex;Meylan;28/04/${year};${amount};Seed`;
+  await imported(lead, file(2024, '2 M€'));
+  await imported(lead, file(2025, '2 M€'));
+  await imported(lead, file(2025, 'beaucoup'));
+  assert.deepEqual(await headline(lead), [2, 0, 6e6]);
+});
+
+onPeople('amounts under any heading are asked about, and a typed town blocks no undo', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = 'Nom;Type;Ville;Cagnotte\nOrvandis;PME;;€12m\nArdonex;PME;Meylan;€500k';
+  const done = await imported(lead, file, { amounts: raisedToDateField });
+  await storedRow(world, 'register.standing_figure', { amount_cents: 1_200_000_000n });
+  await saveForm(lead, '/acteurs/orvandis/modifier', { commune: 'Eybens' });
+  const { rank } = await storedRow(world, 'register.actor', { slug: 'ardonex' });
+  await saveForm(lead, `/territoire/decompte/selection/choix?ligne=${rank}`, { [`jobs-${rank}`]: '12' });
+  assert.deepEqual(await headline(lead), [2, 12, 0]);
+  await undo(lead, done);
+  assert.deepEqual(await headline(lead), [0, 0, 0]);
+});
+
+onPeople('of two columns of amounts, the team chooses one', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = 'Entreprise;Ville;Date;Montant;Montant levé;Tour\nOrvandis;Meylan;2025;1 M€;2 M€;Seed';
+  await imported(lead, file, { column: '4' });
+  assert.deepEqual(await headline(lead), [1, 0, 2e6]);
+});
+
+onPeople('names in other scripts are as many organisations', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await imported(lead, 'names-mixed-scripts');
+  await imported(lead, 'names-other-scripts');
+  assert.equal((await storedRows(world, 'register.actor')).length, 8);
+});
