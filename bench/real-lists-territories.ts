@@ -27,28 +27,58 @@ export interface LocalFigures {
   readonly names: ReadonlySet<string>;
   readonly jobs: number;
   readonly euros: ReadonlyMap<number, number>;
+  /** The names of those that raised funds, the best funded first. */
+  readonly bestFunded: readonly string[];
 }
 
 const largeEmployer = 500;
 
+/** The total that a directory states, or the sum of the rounds if that is more. */
+function totalRaised(lists: readonly RealList[], name: string): number {
+  const own = lists.map((list) => ({
+    ...list,
+    rows: list.rows.filter((row) => letters(row[list.name] ?? '') === name),
+  }));
+  const stated = own
+    .flatMap(({ rows }) => rows)
+    .map((row) => {
+      const [, number = '0', unit = 'k'] = /^€([\d.]+)([kmb])$/.exec(row['financement'] ?? '') ?? [];
+      return Math.round(Number(number) * 1000 ** ('kmb'.indexOf(unit) + 1));
+    });
+  return Math.max(
+    ...stated,
+    [...fundsRaised(own).values()].reduce((sum, euros) => sum + euros, 0),
+  );
+}
+
 /**
  * Companies are told by their name alone. One is local from the first row that places it inside, and brings the figures of that file
- * and of later ones. The staff of a large employer is not counted.
+ * and of later ones. The staff of a large employer is not counted, nor is a round that its row places in a town outside.
  */
 export function localFigures(lists: readonly RealList[], codes: readonly string[]): LocalFigures {
   const [communes, townsOf] = [communesOf(codes), townFinder()];
   const staff = new Map<string, number>();
+  const isElsewhere = (cell = ''): boolean =>
+    townsOf(cell).length > 0 && !townsOf(cell).some((code) => communes.has(code));
   const local = lists.map((list) => {
     for (const row of list.rows) {
       const name = letters(row[list.name] ?? '');
       if (!staff.has(name) && townsOf(row[list.town ?? ''] ?? '').some((code) => communes.has(code)))
         staff.set(name, Number.parseInt(row['employees'] ?? '', 10) || 0);
     }
-    return { ...list, rows: list.rows.filter((row) => staff.has(letters(row[list.name] ?? ''))) };
+    return {
+      ...list,
+      rows: list.rows.filter((row) => staff.has(letters(row[list.name] ?? '')) && !isElsewhere(row['hq'])),
+    };
   });
   return {
     names: new Set(staff.keys()),
     jobs: [...staff.values()].reduce((sum, count) => sum + (count < largeEmployer ? count : 0), 0),
     euros: fundsRaised(local),
+    bestFunded: [...staff.keys()]
+      .map((name) => ({ name, euros: totalRaised(local, name) }))
+      .filter(({ euros }) => euros > 0)
+      .sort((a, b) => b.euros - a.euros || a.name.localeCompare(b.name))
+      .map(({ name }) => name),
   };
 }

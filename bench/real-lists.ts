@@ -261,8 +261,13 @@ async function compareTerritory(
     ['Jobs, at least', Number(territory.jobs.minimum), expected.jobs],
     ...comparedFunds(territory.raised, expected.euros),
   ]);
-  const file = await (await fetch(`${url}/acteurs.csv?local=yes`)).text();
+  const file = await (await fetch(`${url}/acteurs.csv?local=yes&sort=raised`)).text();
   const names = parse<{ name: string }>(file, { bom: true, columns: true }).map((row) => letters(row.name));
+  const best = expected.bestFunded.slice(0, 15);
+  const found = best.filter((one) => names.slice(0, 15).includes(one));
+  say(
+    `Of the fifteen best funded, Totem has ${found.length}. Totem: ${names.slice(0, 15).join(', ')}. Calculation: ${best.join(', ')}.`,
+  );
   say(`${organisations} organisations are listed. Questions in each file: ${questions.join(', ')}.`);
   say(
     `Only in Totem: ${names.filter((one, at) => !expected.names.has(one) || names.indexOf(one) < at).join(', ')}`,

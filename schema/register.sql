@@ -466,10 +466,13 @@ CREATE TABLE register.company_fact_withdrawal (
   fact_id uuid NOT NULL,
   at timestamptz NOT NULL,
   mandate_id uuid NOT NULL,
+  import_id uuid,
   CONSTRAINT company_fact_withdrawn_once PRIMARY KEY (fact_id),
+  FOREIGN KEY (import_id) REFERENCES register.company_fact_import(id),
   FOREIGN KEY (fact_id) REFERENCES register.company_fact(id) /* checked by statement */,
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id) /* checked by statement */
 );
+CREATE INDEX company_fact_withdrawal_import ON register.company_fact_withdrawal (import_id) WHERE import_id IS NOT NULL;
 CREATE TRIGGER company_fact_withdrawal_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.company_fact_withdrawal FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE register.company_settings (

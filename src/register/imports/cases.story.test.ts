@@ -138,7 +138,12 @@ onPeople('an amount takes the unit of its heading, and the preview shows it as s
   const ambiguous = await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275');
   assert.deepEqual(amounts(await checkColumns(lead, ambiguous, { decimals: ',' })), ['1 275']);
   assert.match((await checkColumns(lead, ambiguous, { asks: '' })).text, /séparateur ambigu, valeur ignorée/);
-  assert.match((await judgeList(lead, 'Nom;CA 2013 ($)\nAlpha;12')).text, /une autre devise/);
+  const dollars = await beginImport(lead, 'Nom;CA 2013 ($)\nAlpha;12');
+  assert.match(dollars.form('Aperçu').fields['c1'] ?? '', /^column:/);
+  assert.match(
+    (await checkColumns(lead, dollars, { c1: titled.form('Aperçu').fields['c1'] ?? '' })).text,
+    /une autre devise/,
+  );
   const decimals = await preview(lead, 'three-decimals.xlsx');
   assert.deepEqual(amounts(decimals), ['1 275 000', '300 000', '2 500 000']);
   await confirmImport(lead, decimals);

@@ -65,8 +65,10 @@ onPeople(
         columns.map(([heading, field]) => [heading, field]),
       );
       assert.deepEqual(
-        questionsOf(proposed).filter((name) => !name.startsWith('year-')),
-        ['kind', 'visibility'],
+        questionsOf(proposed)
+          .filter((name) => !name.startsWith('year-'))
+          .map((name) => name.split('-')[0]),
+        ['amounts', 'kind', 'visibility'],
       );
       const preview = await checkColumns(lead, proposed);
       // The second list's names resemble the first's.
@@ -166,7 +168,7 @@ onPeople(
     const twice = await preview('Nom;Étage;Secteur\nTalvenor;B;Santé\nTalvenor;C;Santé');
     assert.equal((await remarksOf(world, twice)).includes('TYPED_KEPT'), false);
     await confirmImport(lead, twice);
-    const added = await preview('Nom;Secteur\nTalvenor;Énergie');
+    const added = await preview('Nom;Secteur\nTalvenor;Santé, Énergie');
     assert.match(added.text, /Santé.* \+ .*nergie/);
   },
 );

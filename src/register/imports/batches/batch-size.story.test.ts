@@ -103,7 +103,12 @@ async function editedExport(lead) {
 async function importAndUndo(world) {
   const lead = await world.enter('mandate/territory-lead');
   const steps = [];
-  const note = async () => steps.push(await registerOf(world));
+  const note = async () => {
+    const tables = await registerOf(world);
+    // The ids of corrected values differ from one run to the next.
+    for (const { superseded } of tables.flat().flatMap((row) => row.remarks ?? [])) superseded?.ids.fill('');
+    steps.push(tables);
+  };
   const first = await preview(lead, firstList);
   const difference = first.root.querySelector('[name=difference]').getAttribute('value');
   const refused = (await lead.get(`${first.path}/refus.csv`)).body;

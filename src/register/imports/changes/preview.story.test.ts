@@ -7,7 +7,9 @@ import { summaryWords } from './summary.messages.ts';
 
 const names = Array.from({ length: 60 }, (_, rank) => `Atelier ${(rank * 7919 + 50000).toString(36)}`);
 const rowsInView = (page) =>
-  page.root.querySelectorAll('main tbody tr').filter((row) => !row.closest('details:not([open])'));
+  page.root
+    .querySelectorAll('main tbody tr')
+    .filter((row) => !row.closest('details:not([open])') && !row.closest('table').querySelector('#headline'));
 
 onPeople('a long preview shows a summary and the doubtful rows, and the rest on request', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

@@ -60,8 +60,7 @@ const departuresMax = 500;
 
 /** The listed organisations that the previous edition had and this one has not. One that a rejected or doubtful row may name is not counted. */
 export async function departures(ctx: Reader, one: ImportNow): Promise<Departures | null> {
-  const isAnotherList = one.judged?.columns.some(({ replaces }) => replaces?.length === 0);
-  const previous = isAnotherList ? null : await previousEdition(ctx, one);
+  const previous = await previousEdition(ctx, one);
   if (previous === null) return null;
   const named = await namesOutside(ctx, one);
   const asked = one.state === 'draft' ? await rowsRemarked(ctx, one.id, 'MAY_BE_KNOWN') : [];

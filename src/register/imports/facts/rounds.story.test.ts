@@ -121,7 +121,7 @@ onPeople('a listed company gets only what it lacks, until the import is undone',
       .sort();
   const before = await profiles();
   const rows = ['ELVADIS;', 'Grivane;', 'Fontrelle;oui', 'Hurlevane;'].map(
-    (start) => `${start};Lille;2025;1 M€;Seed`,
+    (start) => `${start};${start === 'Grivane;' ? 'Nantes' : 'Lille'};2025;1 M€;Seed`,
   );
   const file = ['Entreprise;Confidentiel;Ville;Date;Montant;Tour', ...rows].join('\n');
   (await preview(lead, file, { newCompanies: 'team' })).lacks(factImportWords.completed);

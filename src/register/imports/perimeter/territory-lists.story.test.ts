@@ -71,7 +71,7 @@ onPeople('members elsewhere stay listed, and a national list brings only local r
     'Arvelune (https://www.notion.so/Arvelune-1a2b?pvs=21)',
     'Dorsavel (https://wiki.example/d)',
   ];
-  const rounds = `company;amount;round;date;city\n${links.map((name) => `${name};1 M€;Series A;2026-10-20;Paris`).join('\n')}`;
+  const rounds = `company;amount;round;date;city\n${links.map((name) => `${name};1 M€;Series A;2026-10-20;`).join('\n')}`;
   assert.equal((await send(lead, rounds)).form('Aperçu').fields['newCompanies'], undefined);
   const last = await imported(
     lead,

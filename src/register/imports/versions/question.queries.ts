@@ -1,14 +1,18 @@
 // Asks which earlier import a file replaces. Two lists may have the same headings, so the rows decide what is suggested.
 import { sql } from 'kysely';
 import { type Sequence, withPauses } from '#kit/base/sequence.ts';
+import { parseSiren } from '#kit/base/siren.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { asksChangesField } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
+import { websiteKey } from '../../actors/domains.rules.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
+import { sourceWords } from '../../sources/rules.ts';
+import { isOwnFile } from '../changes/edits.queries.ts';
 import { earlierChoices } from '../choices.queries.ts';
 import { readStoredList } from '../facts/parts.queries.ts';
 import { findFactsImport } from '../facts.queries.ts';
@@ -32,8 +36,13 @@ function factKeys({ columns, rows, year = '' }: Pick<FactsTable, 'columns' | 'ro
   });
 }
 
-function nameAt({ columns }: Choices): number {
-  return columns.findIndex(({ field }) => field === 'name');
+/** A renamed organisation keeps its SIREN or its website. */
+function actorKeys({ columns }: Choices, cells: readonly string[]): string[] {
+  return columns.flatMap(({ field, index }) => {
+    const cell = cells[index] ?? '';
+    if (field === 'name') return nameKey(withoutNameLinks(cell)) || [];
+    return (field === 'website' ? websiteKey(cell) : field === 'siren' && parseSiren(cell)) || [];
+  });
 }
 
 interface Candidate {
@@ -41,7 +50,7 @@ interface Candidate {
   readonly choices: Choices;
 }
 
-const sampledRows = 2_000;
+const sampledRows = 1_000;
 const candidatesMax = 8;
 
 async function firstRows(
@@ -54,11 +63,11 @@ async function firstRows(
       0,
       sampledRows,
     );
-  const { rows } = await sql<{ name: string }>`select coalesce(cells ->> ${nameAt(choices)}::int, '') as name
-    from register.import_row where import_id = ${id}::uuid order by line limit ${sampledRows}`.execute(
+  const { rows } = await sql<{ cells: string[] }>`
+    select cells from register.import_row where import_id = ${id}::uuid order by line limit ${sampledRows}`.execute(
     ctx.db,
   );
-  return rows.map(({ name }) => [nameKey(name)]);
+  return rows.map(({ cells }) => actorKeys(choices, cells));
 }
 
 function isExported({ columns }: Choices): boolean {
@@ -87,6 +96,13 @@ async function candidatesFor(
     .slice(0, candidatesMax);
 }
 
+/** Under another title, a row or two in common prove nothing. */
+function mayFollow(one: ImportNow, earlier: ImportNow, sharedRows: number): boolean {
+  const [{ source }, { source: before }] = [one, earlier];
+  if (source.publisher !== before.publisher || source.readOn < before.readOn) return false;
+  return sharedRows > 2 || isOwnFile(one) || sourceWords(source) === sourceWords(before);
+}
+
 export async function askReplaced(ctx: Reader, one: ImportNow, review: Review): Promise<Review> {
   const { choices, rows, questions, target } = review;
   const isFacts = target === factsTarget;
@@ -99,7 +115,7 @@ export async function askReplaced(ctx: Reader, one: ImportNow, review: Review): 
   if (candidates.length === 0) return review;
   const own: RowKeys = isFacts
     ? factKeys(await factsTable(answeredChoices(review), rows))
-    : rows.map(({ cells }) => [nameKey(withoutNameLinks(cells[nameAt(choices)] ?? ''))]);
+    : rows.map(({ cells }) => actorKeys(choices, cells));
   const keys = new TextCounts();
   for await (const some of withPauses(own)) for (const key of some) keys.add(key);
   const likely: Candidate[] = [];
@@ -107,7 +123,7 @@ export async function askReplaced(ctx: Reader, one: ImportNow, review: Review): 
     const before = await firstRows(ctx, candidate);
     const shared = before.filter((some) => some.some((key) => keys.get(key) > 0)).length;
     const isMost = shared * 2 >= before.length && shared * 4 >= Math.min(rows.length, sampledRows);
-    if (isMost && candidate.earlier.source.publisher === one.source.publisher) likely.push(candidate);
+    if (isMost && mayFollow(one, candidate.earlier, shared)) likely.push(candidate);
   }
   const answer = questions.ask({
     name: replacesField,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
+import { criteriaFields, writeRules } from '../../../../test/harness/champions-steps.ts';
 import {
   applied,
   headline,
@@ -38,12 +39,12 @@ onPeople('later lists, imported as proposed, give the right companies and funds'
     ['rounds-february', 66, 21.7],
     ['rounds-elsewhere', 66, 21.7],
     ['rounds-one-siren', 67, 51.7],
-    ['rounds-two-amounts', 69, 57.7],
-    ['funding-column', 72, 57.7],
-    ['next-town', 72, 57.7],
-    ['laboratories', 72, 57.7],
-    ['closed', 73, 57.7],
-    ['national-no-address', 74, 57.7],
+    ['rounds-two-amounts', 67, 57.7],
+    ['funding-column', 70, 57.7],
+    ['next-town', 70, 57.7],
+    ['laboratories', 70, 57.7],
+    ['closed', 71, 57.7],
+    ['national-no-address', 72, 57.7],
   ] as const;
   for (const [file, companies, millions] of expected) {
     await imported(lead, file);
@@ -130,4 +131,13 @@ onPeople('names in other scripts are as many organisations', async (world) => {
   await imported(lead, 'names-mixed-scripts');
   await imported(lead, 'names-other-scripts');
   assert.equal((await storedRows(world, 'register.actor')).length, 8);
+});
+
+onPeople('a selected company’s likely duplicate is named before its cohort is published', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await imported(lead, 'Nom;Type;Ville;CA 2025\nTarvelo;PME;Meylan;9 M€\nGroupe Tarvelo;PME;Meylan;', {
+    accounts: 'public',
+  });
+  const rules = await writeRules(lead, 'Champions', criteriaFields('turnover >= 5 M€'));
+  assert.match((await lead.get(`${rules.path}/publication`)).text, /Tarvelo \/ (?:Groupe )?Tarvelo/);
 });
