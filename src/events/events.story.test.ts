@@ -29,6 +29,7 @@ import { eventWords } from './core/messages.ts';
 import { editWords } from './editing/messages.ts';
 import { eventYear, nextEvents } from './public.ts';
 import { eraseExpiredRegistrations } from './registrations/actions.ts';
+import { participationsOf } from './registrations/history.queries.ts';
 import { mailWords, registrationRefusals, registrationWords as w } from './registrations/messages.ts';
 import { readRegistrations } from './registrations/queries.ts';
 
@@ -393,7 +394,10 @@ onPeople('an event’s questions are answered, corrected, exported, copied and e
   const row = await storedRow(world, 'events.registration', { name: 'Ana' });
   await lead.post(editor, { act: 'remove', key: '2' });
   await lead.post(`${list}/${row.id}`, { organisation: 'Algo' });
+  const subject = { ids: [], names: ['Algo Lab SAS'] };
+  assert.deepEqual(await participationsOf(world.ctx, subject, 5), []);
   await saveForm(lead, `${list}/${row.id}`, { organisation: 'Algolab' });
+  assert.equal((await participationsOf(world.ctx, subject, 5)).length, 1);
   await saveForm(lead, `${list}/nouvelle`, { name: 'Bob' });
   assert.partialDeepStrictEqual(await exported(lead, await lead.get(list)), [
     { Organisation: 'Algolab', Repas: 'Zqlégumes', Fonction: 'Gérante' },

@@ -58,7 +58,7 @@ export async function checkColumns(
   return visitor.navigate(form.action, new URLSearchParams({ ...form.fields, ...fields }));
 }
 
-/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, days come first, and no row is left out for its town. */
+/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, days come first, no row is left out for its town, and it replaces no list. */
 export async function judgeList(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
@@ -74,6 +74,8 @@ export async function judgeList(
     dates: 'day-first',
     outside: 'keep',
     noTown: 'local',
+    academicNames: 'no',
+    replaces: 'none',
   });
 }
 

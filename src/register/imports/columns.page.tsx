@@ -47,7 +47,7 @@ import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
-import { askReplaced } from './versions/question.queries.ts';
+import { askReplaced } from './versions/question.page.ts';
 import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 

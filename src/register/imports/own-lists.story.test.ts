@@ -68,7 +68,7 @@ onPeople(
         questionsOf(proposed)
           .filter((name) => !name.startsWith('year-'))
           .map((name) => name.split('-')[0]),
-        ['amounts', 'kind', 'visibility'],
+        [...(columns === frenchAirtable ? ['amounts'] : []), 'kind', 'visibility'],
       );
       const preview = await checkColumns(lead, proposed);
       // The second list's names resemble the first's.

@@ -160,7 +160,7 @@ onPeople(
         'Nuvelis / Nom / Algorel / Nuvelis',
         'Orbanis / Nom / Bioxane / Orbanis',
         'Palmora / Nom / Cobaltis / Palmora',
-        'Delvora / Commune / Sète / Agde',
+        'Delvora / Commune / Sète (34301) / Agde (34003)',
       ],
     );
     says(page, identityWords.pair.fr(6, 'Estavele Robotique', 'Estavelle Robotique'));
