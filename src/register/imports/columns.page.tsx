@@ -8,7 +8,7 @@ import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { samplesOf } from '#kit/imports/column-values.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
-import { asksChangesField } from '#kit/imports/questions.ts';
+import { asksChangesField, isFromProgram } from '#kit/imports/questions.ts';
 import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
@@ -94,7 +94,7 @@ export async function reviewOf(
   rows?: Promise<ChosenRows>,
 ): Promise<Review> {
   const { form } = given;
-  const asksChanges = form?.text(asksChangesField) !== '';
+  const asksChanges = form?.text(asksChangesField) !== '' && !isFromProgram(form);
   const answers = { ...file.choices.answers, ...(asksChanges && { [asksChangesField]: 'yes' }) };
   const read = await reviewChoices(
     { ...file, choices: { ...file.choices, answers } },
