@@ -5,7 +5,7 @@ import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { choiceWords, personWords, previewWords } from '#kit/imports/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
-import { mainOrganisation } from '#people/public.ts';
+import { findScope, mainOrganisation } from '#people/public.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { apiAs } from '../../test/harness/api-client.ts';
@@ -394,10 +394,12 @@ onPeople('an event’s questions are answered, corrected, exported, copied and e
   const row = await storedRow(world, 'events.registration', { name: 'Ana' });
   await lead.post(editor, { act: 'remove', key: '2' });
   await lead.post(`${list}/${row.id}`, { organisation: 'Algo' });
+  const { territory_id } = await storedRow(world, 'events.event', { id });
+  const reader = { ...world.ctx, territory: await findScope(world.ctx, 'territory', String(territory_id)) };
   const subject = { ids: [], names: ['Algo Lab SAS'] };
-  assert.deepEqual(await participationsOf(world.ctx, subject, 5), []);
+  assert.deepEqual(await participationsOf(reader, subject, 5), []);
   await saveForm(lead, `${list}/${row.id}`, { organisation: 'Algolab' });
-  assert.equal((await participationsOf(world.ctx, subject, 5)).length, 1);
+  assert.equal((await participationsOf(reader, subject, 5)).length, 1);
   await saveForm(lead, `${list}/nouvelle`, { name: 'Bob' });
   assert.partialDeepStrictEqual(await exported(lead, await lead.get(list)), [
     { Organisation: 'Algolab', Repas: 'Zqlégumes', Fonction: 'Gérante' },
