@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { accountData } from './account/data.ts';
+import { addressesData } from './addresses/data.ts';
 import { outboxData } from './core/outbox.data.ts';
 import { endingsData } from './endings/data.ts';
 import { functionsData } from './functions/data.ts';
@@ -26,5 +27,6 @@ export const peopleData: readonly DataDeclaration[] = [
   accountData,
   webhooksData,
   endingsData,
+  addressesData,
   privacyData,
 ];

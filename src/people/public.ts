@@ -1,5 +1,7 @@
 export { isEmail } from '#kit/base/email.ts';
 export { formerNames } from './account/former-names.queries.ts';
+export type { StoredChange as AddressQuestion } from './addresses/plan.rules.ts';
+export { readAddressQuestions } from './addresses/queries.ts';
 export { addressesHiddenFromDemo, hiddenFromDemo, mayInvite, uninvitableAmong } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
 export {
@@ -88,7 +90,7 @@ export { languagesOf, type MessageState, messageStates } from './outbox/queries.
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
 export { listPasskeys } from './passkeys/queries.ts';
 export { passkeysPath } from './passkeys/rules.ts';
-export { readErasedAddresses } from './privacy/addresses.queries.ts';
+export { readErasedAddresses, readErasedPeople } from './privacy/addresses.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export {

@@ -20,6 +20,8 @@ import { type BulkOrigin, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
+export { answerAddressQuestion } from './addresses/changes.writes.ts';
+export { recordAddresses, type WrittenPerson } from './addresses/writes.ts';
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { aboutLink, newLink } from './links/rules.ts';
 export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';

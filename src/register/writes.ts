@@ -20,7 +20,6 @@ export {
 } from './companies/people.writes.ts';
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
 export { endAddresses } from './contacts/access.writes.ts';
-export { followNewAddresses } from './contacts/address-change.writes.ts';
 export { proposeOwnCorrection } from './own-page/correction.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */

@@ -90,6 +90,7 @@ export async function declarationFaults(world: World): Promise<string[]> {
       continue;
     }
     if ((table.personal || table.address) && !table.people) faults.push(`${name} needs \`people\``);
+    if (table.address && !table.addressFrom) faults.push(`${name} needs \`addressFrom\``);
     for (const column of columns) {
       const fault = faultOf(column, table);
       if (fault) faults.push(`${column.name} ${fault}`);

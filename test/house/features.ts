@@ -43,6 +43,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'webhooks',
     'endings',
     'privacy',
+    'addresses',
     'workspace',
     'example',
   ],

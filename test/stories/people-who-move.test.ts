@@ -116,7 +116,7 @@ onPeople('a new address keeps its card, its registrations and its refusal', asyn
     startsAt: '2027-03-04T09:00:00Z',
     venue: 'online',
   });
-  await api.done('POST', '/registrations', { eventId: event.id, name: 'Aaron Autre', email: tom });
+  await api.done('POST', '/registrations', { eventId: event.id, name: 'JAY Tom', email: tom });
   await mailAllContacts(world, team, 'Lettre');
   await unsubscribeAddress(world, tom);
   const email = 'tom.jay@fauvel.invalid';

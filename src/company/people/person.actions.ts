@@ -2,15 +2,9 @@ import type { JournalEvent } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { endRolesIn } from '#people/writes.ts';
+import { endRolesIn, recordAddresses } from '#people/writes.ts';
 import type { CompanyPerson } from '#register/public.ts';
-import {
-  clearMemberAddress,
-  contactIdOf,
-  endAddresses,
-  followNewAddresses,
-  updateContact,
-} from '#register/writes.ts';
+import { clearMemberAddress, contactIdOf, endAddresses, updateContact } from '#register/writes.ts';
 import {
   type Change,
   type Changed,
@@ -70,8 +64,12 @@ async function saveDetails(
   // Under its old address first, so that the memberships that name it follow the change.
   const id = await contactIdOf(tx, company, person ?? { ...values, contactId: null }, at);
   await updateContact(tx, company, { ...values, id });
-  if (person)
-    await followNewAddresses(tx, [{ ...person, id }], { at, data: reader.data }, editor ? 'company' : 'team');
+  await recordAddresses(
+    tx,
+    [{ id, before: person && { ...person, id } }],
+    { at, data: reader.data },
+    editor ? 'company' : 'team',
+  );
 }
 
 async function giveRoles(change: Change, person: CompanyPerson | null, values: PersonValues): Events {

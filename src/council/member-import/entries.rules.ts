@@ -35,6 +35,7 @@ export type Omission =
   | 'HEADING'
   | 'NO_SEAT'
   | 'HAS_LEFT'
+  | 'ERASED'
   | 'NO_SUBSTITUTES'
   | 'SUBSTITUTE_OF_NOBODY'
   | 'SUBSTITUTE_SITS'
@@ -236,7 +237,7 @@ function isNote(cell: string): boolean {
 }
 
 /** The members and substitutes that the rows name. A subheading such as « Suppléants » applies to the rows below it. */
-export function readEntries(file: ImportFile, reader: Reader): Entry[] {
+export function readEntries(file: ImportFile, reader: Reader, erased?: ReadonlySet<string>): Entry[] {
   const fields = [...new Set(file.choices.columns.flatMap((column) => column.field ?? []))];
   const people: Stated[] = [];
   let section = '';
@@ -261,5 +262,8 @@ export function readEntries(file: ImportFile, reader: Reader): Entry[] {
     } else reader.remarks.push({ line, name: row.cell('name') || (filled[0] ?? ''), omission: 'NOBODY' });
   }
   const hasPresident = people.some((one) => one.role.kind === 'president');
-  return people.flatMap((one) => entriesOf(one, hasPresident, reader));
+  const entries = people.flatMap((one) => entriesOf(one, hasPresident, reader));
+  for (const { line, name, email } of entries)
+    if (erased?.has(email)) reader.remarks.push({ line, name, omission: 'ERASED' });
+  return entries.filter((one) => !erased?.has(one.email));
 }

@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { personWords } from '#kit/imports/messages.ts';
 import type { Omission, RowFault } from './entries.rules.ts';
 
 /** The import of members from a file. The keys in capitals are the codes of the refusals. */
@@ -161,6 +162,7 @@ export const omissionWords: Readonly<Record<Omission, Said>> = {
     en: 'This heading applies to the rows below it.',
   },
   NO_SEAT: { fr: 'Cette personne ne siège pas.', en: 'This person has no seat.' },
+  ERASED: personWords.erased,
   HAS_LEFT: { fr: 'Le mandat de cette personne a pris fin.', en: 'This person’s term has ended.' },
   NO_SUBSTITUTES: {
     fr: 'Le droit applicable à cette assemblée ne prévoit pas de suppléants.',

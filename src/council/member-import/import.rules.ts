@@ -213,7 +213,7 @@ export function planImport(file: ImportFile, roster: Roster, decide: Decide): Li
   const terms = [...assembly.holdings, ...assembly.substitutes];
   const holdsSeat = ({ personId }: KnownPerson, { number }: Entry): boolean =>
     terms.some((one) => one.personId === personId && one.number === number && one.endsOn === null);
-  const entries = mergeRepeats(readEntries(file, reader), reader);
+  const entries = mergeRepeats(readEntries(file, reader, roster.erasedAddresses), reader);
   const found = identify(entries, { roster, candidates: roster.people, holdsSeat, decide });
   const members = planMembers(
     found.filter((one) => one.standsFor === null),

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { declaredSeals, verifyTable } from '#journal/public.ts';
-import { choiceWords, previewWords, uploadWords } from '#kit/imports/messages.ts';
+import { choiceWords, personWords, previewWords, uploadWords } from '#kit/imports/messages.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { eraseAddress } from '../../../test/harness/community-steps.ts';
 import { listFixture } from '../../../test/harness/import-file.ts';
 import { accepted, laterOn } from '../../../test/harness/own-council.ts';
 import { newAssembly, newCouncil, sendMembers } from '../../../test/harness/real-assembly.ts';
@@ -247,4 +249,25 @@ onPeople('an import mails the new members only when asked to', async (world) => 
     assert.equal((await storedRows(world, 'people.person', { email: to })).length, 1);
     assert.equal((await outbox(world, { to })).length, count);
   }
+});
+
+onPeople('a list does not bring back an erased person', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: 'Onyx', kind: 'startup' });
+  await saveForm(team, '/acteurs/onyx/contacts/nouveau', { email: 'remi@onyx.invalid' });
+  await eraseAddress(world, 'remi@onyx.invalid');
+  const clerk = await newCouncil(world);
+  await accepted(clerk, '/conseil/assemblee', {
+    name: 'Conseil',
+    profile: 'community',
+    seats: '6',
+    sourceTitle: 'Arrêté',
+  });
+  const rows = [
+    '1;Lise Orvanne;;2026-04-12;lise@onyx.invalid',
+    '2;Rémi Salvan;;2026-04-12;remi@onyx.invalid',
+  ];
+  const preview = (await upload(clerk, importPath, [head, ...rows].join('\n'))).shows(personWords.erased);
+  await clerk.send(preview.form(filled(w.save, 1)));
+  assert.equal(await openTerms(world, 'council.seat'), '1 Lise Orvanne');
 });

@@ -15,6 +15,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ImportFile, ImportResult, UploadPage } from '#kit/imports/spec.ts';
 import { MailNotice } from '#people/parts.tsx';
+import { readErasedAddresses } from '#people/public.ts';
 import { memberWords } from '../members/messages.ts';
 import type { MembersFound } from '../members/queries.ts';
 import {
@@ -119,7 +120,11 @@ export async function rosterFor(
   const cells = [...rows, ...unreadRows].flatMap((row) => [row.cell('email'), row.cell('substituteEmail')]);
   const emails = cells.flatMap((cell) => /[^\s<>]+@[^\s<>]+/.exec(cell.toLowerCase()) ?? []);
   if (visit.site.demo) await checkInvited(visit, emails);
-  return readRoster(ctx.db, await ownMembersOf(visit), emails);
+  const roster = await readRoster(ctx.db, await ownMembersOf(visit), emails);
+  const erased = emails
+    .filter(await readErasedAddresses(ctx))
+    .filter((email) => !roster.takenAddresses.has(email));
+  return { ...roster, erasedAddresses: new Set(erased) };
 }
 
 export async function importingFor(

@@ -20,6 +20,8 @@ export interface Roster {
   readonly people: readonly KnownPerson[];
   /** The addresses of the file that an account has, here or elsewhere. */
   readonly takenAddresses: ReadonlySet<string>;
+  /** Those whose owner had their data erased, and has had no account since. */
+  readonly erasedAddresses?: ReadonlySet<string>;
   /** By person: 0 for the president, from 1 for vice-presidents. */
   readonly ranks: ReadonlyMap<string, number>;
   /** What the secretariat set by hand, and no file fills in again: `ranks`, `<person> commune`, `<person> email`. */

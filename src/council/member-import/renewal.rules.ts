@@ -76,7 +76,7 @@ export function planRenewal(
   );
   const recent = new Set([...replaced, ...termsEnded(assembly, corrected)].map((one) => one.personId));
   const candidates = people.filter((one) => recent.has(one.personId));
-  const entries = mergeRepeats(readEntries(file, reader), reader);
+  const entries = mergeRepeats(readEntries(file, reader, roster.erasedAddresses), reader);
   const found = identify(entries, { roster, candidates, holdsSeat: () => false, decide });
   const elected = found.filter((one) => one.standsFor === null);
   const ranks = ranksOf(elected, new Set(), decide);

@@ -7,6 +7,7 @@ import { notifies, notifyQuestion } from '#kit/forms/notify-question.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { readErasedPeople } from '#people/public.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
@@ -49,7 +50,8 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   },
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => attendeesTarget,
-  plan: async ({ ctx }, { place }, file) => planImport(await readRegistrations(ctx, place.event.id), file),
+  plan: async ({ ctx }, { place }, file) =>
+    planImport(await readRegistrations(ctx, place.event.id), file, await readErasedPeople(ctx)),
   preview: (visit, rows, { event }) => {
     const freed = rows.filter((row) => row.state === 'cancelled').length;
     const mails = toWaitingList(visit, event, freed);

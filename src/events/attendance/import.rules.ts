@@ -3,7 +3,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { personWords } from '#kit/imports/messages.ts';
-import { type Person, personFault, personOf } from '#kit/imports/person-columns.ts';
+import { type IsErased, type Person, personFault, personOf } from '#kit/imports/person-columns.ts';
 import { askWhichPerson, PersonIndex, personLabel } from '#kit/imports/person-index.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
@@ -140,12 +140,18 @@ function heldFinder(held: readonly Held[], { rows, ask }: ImportFile): (person: 
 }
 
 /** Gathers the rows by person, and accounts for those that name nobody or change nothing. */
-function groupsOf(held: readonly Held[], file: ImportFile, preview: PreviewRow[]): Group[] {
+function groupsOf(
+  held: readonly Held[],
+  file: ImportFile,
+  preview: PreviewRow[],
+  isErased: IsErased,
+): Group[] {
   const { lang, ask } = file;
   const [statementOf, exactOf, heldOf] = [statementReader(file), exactFinder(held), heldFinder(held, file)];
   const groups = new Map<string, Group[]>();
   const add = (person: Person, entry: Entry): Said | null => {
     const known = heldOf(person);
+    if (!known && isErased(person)) return personWords.erased;
     if (!known && person.name === null)
       return person.email === null ? personWords.noName : words.unknownAddress;
     const key = known?.id ?? nameKey(person.name ?? '');
@@ -220,11 +226,15 @@ function decide(held: Held, entry: Entry, ask: Ask): Decision {
 }
 
 /** `held` includes the removed registrations. */
-export function planImport(held: readonly Held[], file: ImportFile): ImportPlan<ImportedRegistration> {
+export function planImport(
+  held: readonly Held[],
+  file: ImportFile,
+  isErased: IsErased = () => false,
+): ImportPlan<ImportedRegistration> {
   const { lang, ask } = file;
   const rows: PreviewRow[] = [];
   const addresses = new Set(held.filter(isActive).map((row) => row.email));
-  const items = groupsOf(held, file, rows).flatMap((group, rank): ImportedRegistration | [] => {
+  const items = groupsOf(held, file, rows, isErased).flatMap((group, rank): ImportedRegistration | [] => {
     const { person, held: known } = group;
     const name = person.name ?? known?.name ?? '';
     const entry = mainEntry(group, ask);

@@ -9,6 +9,7 @@ export const invitationsData: DataDeclaration = {
       plain: 'token_hash lang',
       personal: 'name organisation',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
+      addressFrom: 'copy',
       address: { email: 'email', name: 'name' },
     },
   },

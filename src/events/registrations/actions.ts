@@ -16,7 +16,13 @@ import { found } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { addMessage, countMailboxRequest, revokeLinksWhere, undoImportedRefusals } from '#people/writes.ts';
+import {
+  addMessage,
+  countMailboxRequest,
+  recordAddresses,
+  revokeLinksWhere,
+  undoImportedRefusals,
+} from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
@@ -138,7 +144,7 @@ export function register(
         return ok(null);
       }
       const id = newId(ctx.now());
-      await store(locked, [{ ...person, id, state: 'waiting', attended: false }]);
+      await store({ ...locked, isOwnRequest: true }, [{ ...person, id, state: 'waiting', attended: false }]);
       await storeAnswers(tx, id, answered);
       await confirm(locked, id);
       return ok(answersByMail ? null : await addLink(locked, id));
@@ -227,6 +233,8 @@ export function saveRegistration(
         );
       await updateRow(locked.tx, 'events.registration', id, { name, email, organisation, lang });
       await store(locked, [row]);
+      if (before)
+        await recordAddresses(locked.tx, [{ id, before }], { at: locked.ctx.now(), data: locked.ctx.data });
       await storeAnswers(locked.tx, id, answered);
       // As after an import, no seat is given to somebody who would not be told.
       if (sender.isSilent) return ok(null);

@@ -30,6 +30,10 @@ export const registrationsData: DataDeclaration = {
           exported: 'rows',
         },
       },
+      addressFrom: {
+        kind: 'registrant',
+        territory: '(select territory_id from events.event where id = event_id)',
+      },
       address: { email: 'email', name: 'name' },
     },
   },

@@ -6,7 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { deadAmong } from '#people/public.ts';
-import { addMessages, newLink, storeLinks } from '#people/writes.ts';
+import { addMessages, newLink, recordAddresses, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { eventMail, urlOf } from './mail.rules.ts';
@@ -29,22 +29,23 @@ export interface Locked extends Sender {
 
 /** Adds rows, or sets the state and attendance of stored ones. With `changeId`, it can be undone. */
 export async function store(
-  { ctx, tx, event }: Locked,
+  { ctx, tx, event, isOwnRequest }: Locked & { readonly isOwnRequest?: true },
   rows: readonly RegistrationValues[],
   changeId: string | null = null,
 ): Promise<void> {
   if (rows.length === 0) return;
   const given = rowsAsJson(placed(await readRegistrations({ db: tx }, event.id), rows));
-  await sql`insert into events.registration as r
+  const stored = await sql<{ id: string; isNew: boolean }>`insert into events.registration as r
       (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id, imported)
     select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid, imported
     from jsonb_to_recordset(${given}::jsonb) as given
       (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text, imported jsonb)
     on conflict (id) do update set state = excluded.state, seat = excluded.seat, attended = excluded.attended,
       change_id = excluded.change_id, imported = excluded.imported,
-      earlier = jsonb_build_object('state', r.state, 'attended', r.attended, 'imported', r.imported)`.execute(
-    tx,
-  );
+      earlier = jsonb_build_object('state', r.state, 'attended', r.attended, 'imported', r.imported)
+    returning id, earlier is null as "isNew"`.execute(tx);
+  const added = stored.rows.flatMap(({ id, isNew }) => (isNew ? { id, before: null } : []));
+  if (!isOwnRequest) await recordAddresses(tx, added, { at: ctx.now(), data: ctx.data });
 }
 
 /** A new personal link for each registration: the paths, in the same order. */

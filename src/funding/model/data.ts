@@ -1,11 +1,12 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
-import { activeApplicants } from './retention.queries.ts';
+import { activeApplicants, callEnds } from './retention.queries.ts';
 import { serialObligation } from './serial.writes.ts';
 
 export const modelData: DataDeclaration = {
   download: 'financements/',
   obligations: [serialObligation],
   activeApplicants,
+  callEnds,
   tables: {
     'funding.application': {
       page: "'/financements/dossiers/' || id",

@@ -10,6 +10,7 @@ export const signUpData: DataDeclaration = {
       plain: 'token_hash siret country call',
       personal: 'name organisation',
       people: { email: { kind: 'outside', erase: 'delete', exported: 'rows' } },
+      addressFrom: 'owner',
       address: { email: 'email', name: 'case when confirmed_at is null then name end' },
     },
   },

@@ -2,7 +2,8 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { jurorLinkKind } from './link-kind.rules.ts';
 import { jurorTopic } from './mail-topic.queries.ts';
 
-const panelEnd = 'coalesce(p.closed_at, p.due_on)';
+const panelEnd = `coalesce(p.closed_at, p.due_on,
+  (select greatest(at, p.at) from call_end where subject = p.subject and at is not null))`;
 
 export const panelsData: DataDeclaration = {
   download: { none: 'Confidential to a call’s jury' },
@@ -40,6 +41,7 @@ export const panelsData: DataDeclaration = {
       people: {
         email: { kind: 'outside', erase: { clear: 'name email organisation siren' }, exported: 'rows' },
       },
+      addressFrom: 'appointed',
       address: { email: 'email', name: 'name' },
     },
     'jury.link': {

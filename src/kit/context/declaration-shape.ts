@@ -97,6 +97,14 @@ interface Address {
   readonly id?: string;
 }
 
+/** A territory's list of people, with the columns `id`, `name` and `email`. Its writers call `recordAddresses`. */
+export interface PeopleList {
+  readonly kind: 'contact' | 'member' | 'registrant';
+  /** A column, or SQL on the table: the id of the row's territory. */
+  readonly territory: string;
+  readonly where?: string;
+}
+
 /** Each text or JSON column is named in `plain`, `text`, `erasedText`, `personal`, `people` or `authors`. */
 export interface TableData {
   /** Hold nothing about a person: codes, hashes, ids of things. */
@@ -111,8 +119,13 @@ export interface TableData {
   /** Who wrote the row, by the reason for keeping that. Short for `people` that are kept, and counted in an export. */
   readonly authors?: Readonly<Partial<Record<KeptKind, Columns>>>;
   readonly address?: Address | readonly Address[];
+  /**
+   * Required with `address`. Outside a list, an address is typed by its `owner`, is a `copy` of a stored one, or is `appointed`:
+   * entered for one role, and never used for mailings.
+   */
+  readonly addressFrom?: PeopleList | 'owner' | 'copy' | 'appointed';
   readonly expires?: Expiry;
-  /** For jurors and applicants, whose period the administrator sets. `from` is SQL on the table: when its call ended. */
+  /** For jurors and applicants, whose period the administrator sets. `from` is SQL on the table and on `call_end`: when its call ended. */
   readonly expiresAfterCall?: Pick<Expiry, 'from' | 'erase'>;
   /** SQL on the table: the path of a row's page. The erasure page links a mention to its row's page, or to that of a row that it names. */
   readonly page?: string;
@@ -176,6 +189,8 @@ export interface AddressMove {
   readonly to: string;
   /** The territory whose team changed it. Null when the person confirmed it, for the whole site. */
   readonly territoryId: string | null;
+  /** The person's names, if any is known. A record under another name does not move. */
+  readonly names?: readonly string[];
 }
 
 export interface ErasedPerson {
@@ -208,6 +223,8 @@ export interface Declaration<Ctx> {
   readonly followAddresses?: (tx: Tx, moves: readonly AddressMove[]) => Promise<void>;
   /** Selects the applicant organisations that it still needed after this time, whose accounts must not expire. */
   readonly activeApplicants?: (since: Date) => RawBuilder<unknown>;
+  /** SQL that selects the journal subject of each of its calls and when it ended: the rows of `call_end (subject, at)`. */
+  readonly callEnds?: string;
   /** After the commit of an erasure that began at this time: removes stored files. */
   readonly afterErasure?: (ctx: Ctx, at: Date) => Promise<void>;
   /** In a transaction that erased messages, on request or by age. */

@@ -190,6 +190,10 @@ export const choiceFaultWords = {
 } as const;
 
 export const personWords = {
+  erased: {
+    fr: 'Cette personne a fait effacer ses données. Si elle est revenue, ou si c’est un homonyme, ajoutez-la par le formulaire.',
+    en: 'This person had their data erased. If they have come back, or this is a namesake, add them with the form.',
+  },
   noName: { fr: 'Le nom manque.', en: 'The name is missing.' },
   badEmail: { fr: 'L’adresse électronique n’est pas valide.', en: 'The e-mail address is not valid.' },
   tooLong: { fr: 'Une cellule dépasse 256 caractères.', en: 'A cell has more than 256 characters.' },

@@ -202,3 +202,6 @@ export function personFault({ name, email, organisation }: Person): Said | null 
     return personWords.tooLong;
   return email === null || isEmail(email) ? null : personWords.badEmail;
 }
+
+/** Whether this person had their data erased. */
+export type IsErased = (person: Pick<Person, 'name' | 'email'>) => boolean;

@@ -78,3 +78,56 @@ export function namesIn(cell: string): string[] {
   const surname = fullName('', names.at(-1) ?? '').replace(/^\S+ ?/, '');
   return names.map((name) => (name.includes(' ') ? fullName('', name) : fullName(name, surname)));
 }
+
+/** Equal but for one letter that is added, removed or replaced, or two that are swapped. */
+function isOneLetterApart(one: string, other: string): boolean {
+  let start = 0;
+  while (start < one.length && one[start] === other[start]) start += 1;
+  const [a, b] = [one.slice(start), other.slice(start)];
+  return (
+    a.slice(1) === b.slice(1) || a.slice(1) === b || a === b.slice(1) || a === `${b[1]}${b[0]}${b.slice(2)}`
+  );
+}
+
+function mainWords(name: string): string[] {
+  return nameKey(name)
+    .split(' ')
+    .filter((word) => !particle.test(word));
+}
+
+/** As « Maud Perin » for « Maud Perrin ». */
+export function isMisspeltName(one: string, other: string): boolean {
+  return mainWords(one).every((word) => mainWords(other).some((near) => isOneLetterApart(word, near)));
+}
+
+/** Whether two different names may be one person's, after a typing mistake or a marriage. */
+export function isSimilarName(one: string, other: string): boolean {
+  return (
+    isMisspeltName(one, other) ||
+    mainWords(one).some((word) => word.length > 1 && mainWords(other).includes(word))
+  );
+}
+
+const spelledWordsMax = 6;
+
+/** Whether an address is made of this name's words and initials, with one whole word at least: maud@, m.perrin@, perrinm2@. */
+export function spellsName(email: string, name: string | null): boolean {
+  const letters = (text: string): string => plainWords(text).replace(/\P{L}/gu, '');
+  const spells = (rest: string, words: readonly string[], hasWord: boolean): boolean =>
+    rest === ''
+      ? hasWord
+      : words.some((word, index) => {
+          if (rest[0] !== word[0]) return false;
+          const others = words.toSpliced(index, 1);
+          const isWhole = word.length > 1 && rest.startsWith(word);
+          return (
+            (isWhole && spells(rest.slice(word.length), others, true)) ||
+            spells(rest.slice(1), others, hasWord)
+          );
+        });
+  const words = nameKey(name ?? '')
+    .split(' ')
+    .slice(0, spelledWordsMax)
+    .map(letters);
+  return spells(letters(email.split(/[+@]/)[0] ?? ''), words, false);
+}

@@ -18,6 +18,7 @@ export const lettersData: DataDeclaration = {
       text: 'structure_name',
       people: { recipient_email: { kind: 'outside', erase: { clear: 'recipient_email' }, exported: 'rows' } },
       authors: { label: 'person_id mandate_id' },
+      addressFrom: 'appointed',
       address: { email: 'recipient_email' },
       download: { none: 'Means of access' },
     },
@@ -34,6 +35,7 @@ export const lettersData: DataDeclaration = {
           through: [signedLetters, 'id', 'recipient_email'],
         },
       },
+      addressFrom: 'copy',
       address: {
         email: `(select recipient_email from ${signedLetters} as letter where id = letter_id)`,
         name: 'name',

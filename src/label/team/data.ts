@@ -34,6 +34,7 @@ export const teamData: DataDeclaration = {
           through: [readingMessages, 'link_id', 'recipient'],
         },
       },
+      addressFrom: 'copy',
       address: {
         email: '(select recipient from people.outbox_message where id = reading_recipient.message_id)',
         name: 'reader',

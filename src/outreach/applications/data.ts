@@ -1,12 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { placeDraftTopic } from './closing-drafts.queries.ts';
-import { activeApplicants, applicationEnd } from './retention.queries.ts';
+import { activeApplicants, applicationEnd, callEnds } from './retention.queries.ts';
 import { applicationSeries } from './series.queries.ts';
 
 export const applicationsData: DataDeclaration = {
   download: 'appels/',
   mail: [placeDraftTopic],
   activeApplicants,
+  callEnds,
   numbers: [applicationSeries],
   tables: {
     'outreach.application': {
@@ -15,6 +16,7 @@ export const applicationsData: DataDeclaration = {
       text: 'name registration draft answers earlier reason',
       people: { contact_email: { kind: 'contact', erase: { clear: 'contact_email' }, exported: 'count' } },
       merge: { actor_id: 'holder' },
+      addressFrom: 'owner',
       address: { email: 'contact_email' },
       expiresAfterCall: { from: applicationEnd, erase: { clear: 'contact_email' } },
     },

@@ -6,3 +6,5 @@ export const applicationEnd =
 export function activeApplicants(since: Date): RawBuilder<unknown> {
   return sql`select organisation_id from outreach.application where ${sql.raw(applicationEnd)} >= ${since}`;
 }
+
+export const callEnds = `select 'outreach/call/' || id, greatest(results_at, closes_on) from outreach.call`;

@@ -6,6 +6,7 @@ export const missionSurveyData: DataDeclaration = {
     'outreach.mission_answer': {
       plain: 'mission delegate token_hash answer',
       people: { email: { kind: 'contact', erase: { clear: 'email' }, exported: 'count' } },
+      addressFrom: 'copy',
       address: { email: 'email' },
       expires: {
         from: 'at',

@@ -7,6 +7,7 @@ export const pressData: DataWithFiles = {
     'outreach.press_contact': {
       personal: 'name phone',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
+      addressFrom: 'appointed',
       address: { email: 'email', name: 'name' },
     },
     'outreach.press_introduction': { text: 'text_fr text_en' },

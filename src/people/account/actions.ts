@@ -117,7 +117,14 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
         .where('token_hash', '<>', sha256(given.sessionToken))
         .execute();
       if (before.email === null) return ok(null);
-      const change = { from: before.email, to: email, territoryId: null, follows: 'everything' } as const;
+      const names = before.name && !before.name.includes('@') ? [before.name] : [];
+      const change = {
+        from: before.email,
+        to: email,
+        names,
+        territoryId: null,
+        follows: 'everything',
+      } as const;
       await changeAddresses(tx, [change], { at, data: ctx.data });
       await leaveAddress(tx, { from: before.email, to: email, lang: given.lang }, at);
       return ok(null);

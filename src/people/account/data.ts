@@ -16,11 +16,13 @@ export const accountData: DataDeclaration = {
           through: ['people.email_change', 'token_hash', 'email'],
         },
       },
+      addressFrom: 'owner',
       address: { email: 'email', id: 'md5(token_hash)::uuid' },
     },
     'people.former_name': {
       personal: 'name',
       people: { person_id: { kind: 'account', erase: 'delete', exported: 'rows' } },
+      addressFrom: 'copy',
       address: {
         email: '(select email from people.person where id = person_id)',
         name: 'name',

@@ -9,6 +9,7 @@ export const outboxData: DataDeclaration = {
         email: { kind: 'mail', erase: 'delete', exported: 'rows' },
         former_email: { kind: 'mail', erase: 'delete', exported: 'rows' },
       },
+      addressFrom: 'copy',
       address: [{ email: 'former_email' }, { email: 'email', id: 'md5(id::text)::uuid' }],
       expires: {
         from: 'at',
@@ -47,6 +48,7 @@ export const outboxData: DataDeclaration = {
         reply_to: { kind: 'mail', erase: 'action', exported: 'count' },
       },
       authors: { mandates: 'mandate_id' },
+      addressFrom: 'copy',
       address: [{ email: 'recipient' }, { email: 'reply_to', id: 'md5(id::text)::uuid' }],
     },
     'people.unsubscribe_link': {

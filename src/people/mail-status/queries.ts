@@ -131,7 +131,8 @@ export function withFormerAddresses(
 /** This mailbox's hash, and those of the addresses that replaced it. */
 export async function withLaterMailboxes({ db }: Reader, mailboxHash: string): Promise<string[]> {
   const { rows } = await sql<{ email: string }>`
-    select email from people.former_address where former_mailbox_hash = ${mailboxHash} and email is not null`.execute(
+    select email from people.former_address where former_mailbox_hash = ${mailboxHash} and email is not null
+    union select email from people.address_change where state = 'asked' and former_mailbox_hash = ${mailboxHash}`.execute(
     db,
   );
   return [mailboxHash, ...rows.map((row) => hashedAddress(row.email).mailboxHash)];

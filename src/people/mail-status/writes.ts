@@ -28,6 +28,10 @@ export async function storeMailRefusals(
   await sql`update people.mail_refusal as held set import_id = null from ${given}
     where organisation_id = ${organisationId} and address_hash = "addressHash" and held.status = given.status
       and import_id is not null and import_id is distinct from ${importId ?? null}::uuid`.execute(tx);
+  await sql`update people.address_change set own_objection = true from ${given}
+    where state = 'asked' and mailbox_hash = "mailboxHash" and organisation_id = ${organisationId} and status = 'objected'`.execute(
+    tx,
+  );
   const { numAffectedRows } = await sql`
     insert into people.mail_refusal (organisation_id, address_hash, status, mailbox_hash, since, source, import_id)
     select ${organisationId}::uuid, "addressHash", status, "mailboxHash", least(since, ${civilDay(at)}::date), ${source},

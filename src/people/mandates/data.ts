@@ -23,6 +23,7 @@ export const mandatesData: DataDeclaration = {
       plain: 'standing invited_mandates',
       personal: 'name email mail_lang sign_in_lang',
       people: { id: { kind: 'account', erase: 'action', exported: 'rows' } },
+      addressFrom: 'appointed',
       address: { email: 'email', name: 'name' },
     },
   },

@@ -30,6 +30,8 @@ export function setSubscription(
             and at = (select at from people.unsubscription where mailbox_hash = ${mailboxHash})`
         : sql`insert into people.unsubscription select unnest(${hashes}::text[]), ${ctx.now()}::timestamptz on conflict do nothing`
       ).execute(tx);
+      await sql`update people.address_change set own_unsubscription = ${!subscribed}
+        where state = 'asked' and mailbox_hash = ${mailboxHash}`.execute(tx);
       if (subscribed) {
         const lifted = await sql`delete from people.mail_refusal
           where mailbox_hash = ${mailboxHash} and ${objectsToSenderOf(sql`${messageId}`)}`.execute(tx);

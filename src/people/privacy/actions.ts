@@ -13,7 +13,7 @@ import { found } from '#kit/http/stop.ts';
 import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { eraseMessages } from '../outbox/writes.ts';
-import { erasedDigest, formerAddressesOf } from './addresses.queries.ts';
+import { erasedDigest, erasedKeysOf, formerAddressesOf, replacedAddressesOf } from './addresses.queries.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { eraseMailAbout } from './mail.actions.ts';
 import { fullNamesOf, termsOf } from './mentions.queries.ts';
@@ -62,11 +62,9 @@ export async function erasePerson(
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
-      for (const email of subject.email === null
-        ? []
-        : [subject.email, ...(await formerAddressesOf(reader, subject.email))])
+      for (const key of subject.email === null ? [] : await erasedKeysOf(reader, subject.email))
         await sql`insert into people.erased_address (id, digest, at)
-          values (${newId(at)}, ${erasedDigest(sql`${email}::text`)}, ${at})`.execute(tx);
+          values (${newId(at)}, ${erasedDigest(sql`${key}::text`)}, ${at})`.execute(tx);
       return ok(await eraseSubject(tx, ctx, subject, at));
     },
   });
@@ -84,6 +82,11 @@ export async function eraseSubject(tx: Tx, ctx: Ctx, subject: Subject, at: Date)
   await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
   const former = await formerAddressesOf(reader, subject.email);
   await eraseMessages(tx, sql`lower(recipient) = any(${former}::text[])`, at);
+  const replaced = await replacedAddressesOf(reader, subject.email);
+  await sql`delete from people.address_change where email = any(${replaced}::text[])`.execute(tx);
+  await sql`delete from people.former_address where email is null and former_email = any(${replaced}::text[])`.execute(
+    tx,
+  );
   await eraseReferences(tx, ctx.data, keys, at);
   const person = { email: subject.email, terms: termsOf(subject, names) };
   for (const { erase } of ctx.data) await erase?.(tx, person, ctx);

@@ -31,6 +31,7 @@ export async function eraseAfterCalls(ctx: Ctx): Promise<number> {
   const retention = await findRetention(ctx);
   const before = expiredBefore(retention, 'callDays', ctx.now());
   if (before === null) return 0;
+  const callEnds = sql.raw(ctx.data.flatMap((one) => one.callEnds ?? []).join(' union all '));
   const done = await runAction<{ count: number; events: JournalEvent[] }, never>(ctx, {
     allowed: those(privacyPermissions, 'personal_data.manage'),
     once: null,
@@ -54,7 +55,7 @@ export async function eraseAfterCalls(ctx: Ctx): Promise<number> {
             tx,
             table,
             expiry.erase,
-            sql`${sql.raw(expiry.from)} < ${before}::timestamptz`,
+            sql`(with call_end (subject, at) as (${callEnds}) select ${sql.raw(expiry.from)}) < ${before}::timestamptz`,
           );
       for (const id of await formerApplicants(tx, ctx, before)) {
         if ((await groundsForName({ ...ctx, db: readOnly(tx) }, id)).length > 0) continue;

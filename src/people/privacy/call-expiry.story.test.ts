@@ -24,6 +24,14 @@ onPeople('jurors and applicants expire, once an upgraded site has chosen a perio
     await sql`insert into jury.juror (id, panel_id, email, at) values (${id}, ${id}, ${tom}, ${at})`.execute(
       tx,
     );
+    const undated = newId(at);
+    await sql`insert into jury.panel (id, subject, grid, at)
+      select ${undated}::uuid, 'outreach/call/' || id, '{}', ${at}::timestamptz from outreach.call`.execute(
+      tx,
+    );
+    await sql`insert into jury.juror (id, panel_id, email, at) values (${undated}, ${undated}, ${tom}, ${at})`.execute(
+      tx,
+    );
     await sql`insert into people.retention (call_days, asks_call_days) values (null, true)`.execute(tx);
     return ok(null);
   });
@@ -37,7 +45,7 @@ onPeople('jurors and applicants expire, once an upgraded site has chosen a perio
   ] as const) {
     await saveForm(administrator, '/donnees-personnelles/conservation', { callDays });
     await runTask(world, 'retention.calls');
-    assert.equal((await storedRows(world, 'jury.juror', { email: tom })).length, kept);
+    assert.equal((await storedRows(world, 'jury.juror', { email: tom })).length, 2 * kept);
     assert.equal(
       (await storedRows(world, 'people.person', { email: 'societe-1@candidat.invalid' })).length,
       kept,

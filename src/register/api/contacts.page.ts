@@ -93,7 +93,12 @@ async function add(
   const isFirst = (await readContacts(ctx, [actorId])).length === 0;
   const done = await save(request, { id: null, actorId }, { main: isFirst && !isErased, ...input });
   if (done.ok && isErased)
-    await setMailStatus(ctx, [hashedAddress(email)], { status: 'objected', since: null, source: 'api' });
+    await setMailStatus(ctx, [hashedAddress(email)], {
+      status: 'objected',
+      since: null,
+      source: 'api',
+      isCorrection: true,
+    });
   return done;
 }
 

@@ -8,6 +8,7 @@ export const companiesData: DataDeclaration = {
       personal: 'name',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
       merge: { actor_id: 'holder' },
+      addressFrom: 'owner',
       address: { email: 'email', name: 'name' },
     },
     'register.applicant_link': { plain: 'state', merge: { actor_id: 'holder' } },

@@ -13,7 +13,6 @@ import {
   needLinkKind,
   surveyLinkKind,
 } from '../core/link-kinds.rules.ts';
-import { followNewAddresses } from './address-change.writes.ts';
 import { correctedHash } from './corrected.rules.ts';
 
 export interface FormerAddress {
@@ -22,8 +21,6 @@ export interface FormerAddress {
   readonly email: string | null;
   /** The contact that had it, if it now has another or is in the bin. */
   readonly contactId?: string | null;
-  /** That contact's name before the write, if the write may have changed it. */
-  readonly name?: string | null;
   /** The person is taken off the company's list, even if a contact of a merged profile has the address too. */
   readonly isRemoved?: boolean;
   /** An import or its undo changed it, so another import may bring it back. */
@@ -48,10 +45,6 @@ export async function endAddresses(
     at,
   );
   await rememberCorrected(tx, former);
-  const contacts = former.flatMap(({ contactId: id, name = null, email, isRemoved }) =>
-    id && email && !isRemoved ? { id, name, email } : [],
-  );
-  await followNewAddresses(tx, contacts, { at, data });
   const ended = await unlistedAddresses(
     tx,
     former.filter((one) => one.email !== null),

@@ -14,7 +14,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import type { Revocation } from '#people/writes.ts';
+import { type Revocation, recordAddresses } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -93,8 +93,9 @@ export async function saveContact(
     changeId = await withHistory(tx, ctx, { kind: 'contact', id, actorId, replaced }, () =>
       writeContact(tx, { ...changed.value, id, actorId }, before === null),
     );
+    await recordAddresses(tx, [{ id, before }], { at: ctx.now(), data: ctx.data });
     if (before?.email && before.email !== changed.value.email)
-      await endAddresses(tx, [{ actorId, contactId: id, email: before.email, name: before.name }], {
+      await endAddresses(tx, [{ actorId, contactId: id, email: before.email }], {
         at: ctx.now(),
         data: ctx.data,
       });
@@ -238,7 +239,6 @@ export async function upsertContacts(
       former.push({
         actorId: row.actorId,
         contactId: row.id,
-        name: before.name,
         email: before.email,
         byImport: origin === 'import',
       });
@@ -246,6 +246,11 @@ export async function upsertContacts(
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }
   await insertContacts(writer.db, [...added.values()], origin === 'person');
+  const written = [...changes.values()].map(({ id, before }) => ({
+    id,
+    before: before && { ...before, id },
+  }));
+  await recordAddresses(writer.db, written, writer);
   await endAddresses(writer.db, former, writer);
   return [...changes.values()];
 }
@@ -281,16 +286,25 @@ export async function undoContacts(
   }
   if (edited.length === 0) return;
   const ids = edited.map((one) => one.id);
-  const { rows } = await sql<FormerAddress>`with restored as (
+  const { rows } = await sql<
+    Pick<Row, 'id' | 'actorId' | 'name' | 'email'> & { isReplaced: boolean }
+  >`with restored as (
       update register.contact as c set name = one.name, job_title = one."jobTitle", email = one.email, phone = one.phone,
         first_name = one."firstName"
       from jsonb_to_recordset(${rowsAsJson(edited)}::jsonb)
         as one (id uuid, name text, "firstName" text, "jobTitle" text, email text, phone text)
       where c.id = one.id and ${among('c.id', ids)} returning c.id, c.email)
-    select id as "contactId", was.actor_id as "actorId", was.email, was.name, true as "byImport"
-    from restored join register.contact as was using (id)
-    where was.email is not null and was.email is distinct from restored.email`.execute(tx);
-  await endAddresses(tx, rows, { at, data });
+    select id, was.actor_id as "actorId", was.email, was.name, was.email is distinct from restored.email as "isReplaced"
+    from restored join register.contact as was using (id)`.execute(tx);
+  await recordAddresses(
+    tx,
+    rows.map((before) => ({ id: before.id, before })),
+    { at, data },
+  );
+  const former = rows.flatMap(({ id, actorId, email, isReplaced }) =>
+    email !== null && isReplaced ? { contactId: id, actorId, email, byImport: true } : [],
+  );
+  await endAddresses(tx, former, { at, data });
 }
 
 /** Removes the contacts and notes that were deleted a month ago, old requests for access, and the contacts, notes and mail history of organisations that left the directory long ago. */

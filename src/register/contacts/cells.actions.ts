@@ -3,7 +3,8 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Revocation } from '#people/writes.ts';
+import { among } from '#kit/db/parameters.ts';
+import { type Revocation, recordAddresses, type WrittenPerson } from '#people/writes.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
@@ -45,6 +46,19 @@ async function restoreDeleted(
   return rows.length > 0;
 }
 
+/** By organisation, the main contact that was deleted in the last hour: emptying its cells and typing them again may be a correction. */
+async function justDeleted(
+  { db, at }: Writer,
+  actorIds: readonly string[],
+): Promise<Map<string, WrittenPerson['before']>> {
+  if (actorIds.length === 0) return new Map();
+  const { rows } = await sql<Pick<Contact, 'id' | 'actorId' | 'name' | 'email'>>`
+    select id, actor_id as "actorId", name, email from register.contact
+    where ${among('actor_id', actorIds)} and main and deleted_at > ${at}::timestamptz - interval '1 hour'
+    order by deleted_at, id`.execute(db);
+  return new Map(rows.map((row) => [row.actorId, row]));
+}
+
 const nobody: ContactValues = {
   name: null,
   firstName: null,
@@ -63,6 +77,9 @@ export async function writeContactCells(
   const held = await contactsByActor(writer, cells);
   const written: ChangedCell[] = [];
   const former: FormerAddress[] = [];
+  const people: WrittenPerson[] = [];
+  const withoutMain = cells.map((one) => one.actorId).filter((id) => !held.get(id)?.some((one) => one.main));
+  const deleted = await justDeleted(writer, withoutMain);
   for (const [actorId, own] of Map.groupBy(cells, (one) => one.actorId)) {
     const contacts = held.get(actorId) ?? [];
     const before = contacts.find((one) => one.main);
@@ -79,13 +96,17 @@ export async function writeContactCells(
       await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at} where id = ${before.id}`.execute(
         tx,
       );
-    } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after))))
-      await writeContact(tx, { ...after, id: before?.id ?? newId(at), actorId }, before === undefined);
+    } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after)))) {
+      const id = before?.id ?? newId(at);
+      await writeContact(tx, { ...after, id, actorId }, before === undefined);
+      people.push({ id, before: before ?? deleted.get(actorId) ?? null });
+    }
     if (before && (isEmpty || (before.email && before.email !== after.email)))
-      former.push({ actorId, contactId: before.id, name: before.name, email: before.email });
+      former.push({ actorId, contactId: before.id, email: before.email });
     const about = [before?.email, after.email].filter(Boolean).join(' ');
     written.push(...possible.map((cell) => ({ ...cell, about })));
   }
+  await recordAddresses(tx, people, writer);
   await endAddresses(tx, former, writer);
   return written;
 }

@@ -10,6 +10,11 @@ export const contactsData: DataDeclaration = {
       personal: 'name job_title phone founder_name first_name corrected_hashes',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
       merge: { actor_id: 'survivor' },
+      addressFrom: {
+        kind: 'contact',
+        territory: '(select territory_id from register.actor where id = actor_id)',
+        where: 'deleted_at is null',
+      },
       address: { email: 'email', name: 'name' },
     },
     'register.contact_undo': {

@@ -4,7 +4,7 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Revocation } from '#people/writes.ts';
+import { type Revocation, recordAddresses } from '#people/writes.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { storeOwnChange } from '../fields/history.actions.ts';
 import { endAddresses, type FormerAddress } from './access.writes.ts';
@@ -142,8 +142,9 @@ async function undoSave(
       returning r.actor_id as "actorId", r.email`.execute(tx);
     if (!restored) return false;
     const { email, name } = JSON.parse(String(value)) as { name: string | null; email: string | null };
+    await recordAddresses(tx, [{ id, before: { id, name, email } }], { at, data });
     if (email && email !== restored.email)
-      await endAddresses(tx, [{ ...restored, contactId: id, email, name }], { at, data });
+      await endAddresses(tx, [{ ...restored, contactId: id, email }], { at, data });
   }
   await sql`update register.contact as r set main = true
     where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(

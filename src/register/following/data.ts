@@ -9,6 +9,7 @@ export const followingData: DataDeclaration = {
       plain: 'lang token_hash message_ids',
       personal: 'search',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows', omit: 'message_ids' } },
+      addressFrom: 'owner',
       address: { email: 'email' },
     },
   },

@@ -21,6 +21,7 @@ export const introductionsData: DataDeclaration = {
         },
       },
       merge: { actor_id: 'survivor' },
+      addressFrom: 'owner',
       address: [
         { email: 'email', name: 'name' },
         { email: 'contact_email', id: 'md5(id::text)::uuid' },
@@ -29,6 +30,7 @@ export const introductionsData: DataDeclaration = {
     'register.introduction_link': {
       plain: 'token_hash side',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'count' } },
+      addressFrom: 'copy',
       address: { email: 'email', id: 'md5(token_hash)::uuid' },
       download: { none: 'Means of access' },
     },

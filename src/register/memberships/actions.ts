@@ -19,11 +19,10 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { undoImportedRefusals } from '#people/writes.ts';
+import { recordAddresses, undoImportedRefusals } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
-import { followNewAddresses } from '../contacts/address-change.writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
@@ -155,8 +154,7 @@ export function saveMembership(
         await sql`update register.membership set announced = 'member' where id = ${savedId} and announced = 'paid'`.execute(
           tx,
         );
-      if (before?.email && before.email !== values.email)
-        await followNewAddresses(tx, [before], { at: ctx.now(), data: ctx.data });
+      await recordAddresses(tx, [{ id: savedId, before }], { at: ctx.now(), data: ctx.data });
       if (before?.actorId && before.email !== values.email)
         await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], {
           at: ctx.now(),
@@ -185,7 +183,7 @@ export type Plan = (all: readonly Membership[]) => readonly (Membership & { read
  */
 export async function storeMemberships(
   tx: Tx,
-  ctx: Pick<Ctx, 'territory' | 'now'>,
+  ctx: Pick<Ctx, 'territory' | 'now' | 'data'>,
   rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
   changeId: string,
   {
@@ -194,7 +192,7 @@ export async function storeMemberships(
   }: { readonly isAnnounced?: boolean; readonly keepsPayment?: boolean } = {},
 ): Promise<void> {
   const payment = sql.id(keepsPayment ? 'm' : 'excluded');
-  await sql`insert into register.membership as m
+  const stored = await sql<{ id: string; isNewAddress: boolean }>`insert into register.membership as m
       (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced,
         paid_on, payment_method, payment_reference)
     select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
@@ -212,7 +210,10 @@ export async function storeMemberships(
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
         'paidOn', m.paid_on, 'method', m.payment_method, 'reference', m.payment_reference,
-        'imported', m.imported, 'earlier', m.earlier)`.execute(tx);
+        'imported', m.imported, 'earlier', m.earlier)
+    returning id, earlier is null and email is not null as "isNewAddress"`.execute(tx);
+  const added = stored.rows.flatMap(({ id, isNewAddress }) => (isNewAddress ? { id, before: null } : []));
+  await recordAddresses(tx, added, { at: ctx.now(), data: ctx.data });
 }
 
 /** A bulk action. Answers the id that undoes it. */

@@ -33,6 +33,7 @@ export const membershipsData: DataDeclaration = {
         },
       },
       merge: { actor_id: 'survivor' },
+      addressFrom: { kind: 'member', territory: 'territory_id', where: 'deleted_at is null' },
       address: { email: 'email', name: 'name' },
     },
     'register.membership_display': {},

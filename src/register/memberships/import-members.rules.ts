@@ -2,7 +2,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { personWords } from '#kit/imports/messages.ts';
-import { personFault, personOf } from '#kit/imports/person-columns.ts';
+import { type IsErased, type Person, personFault, personOf } from '#kit/imports/person-columns.ts';
 import { askWhichPerson, PersonIndex } from '#kit/imports/person-index.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
@@ -49,11 +49,27 @@ function askProfile(
   return shown.find(({ id }) => id === answer) ?? (answer === 'none' ? 'none' : 'skip');
 }
 
+/** Somebody who joined again is imported from that year on: the dues of earlier years are already counted, without their name. */
+function erasureCheck(
+  all: readonly Membership[],
+  isErased: IsErased,
+): (person: Person, year: number) => boolean {
+  const isSame = (row: Membership, { name, email }: Person): boolean =>
+    email === null ? nameKey(row.name ?? '') === nameKey(name ?? '') : row.email === email;
+  return (person, year) => isErased(person) && !all.some((row) => row.year <= year && isSame(row, person));
+}
+
+function organisationUnderName(row: ImportRow, findActor: FindActor): string | null {
+  const name = row.cell('firstName') === '' ? row.cell('name') : '';
+  return findActor({ name, siren: row.cell('siren'), website: '', email: '' }).actor?.name ?? null;
+}
+
 /** Gives a row's member for a year, or why it has none. */
 export function memberReader(
   all: readonly Membership[],
   { rows, ask }: ImportFile,
   findActor: FindActor,
+  isErased: IsErased = () => false,
 ): (row: ImportRow, year: number) => FoundMember | Said {
   const index = new MemberIndex(all);
   const people = new PersonIndex(all.filter((row) => row.organisation === null));
@@ -72,8 +88,14 @@ export function memberReader(
     return known ? { ...member, name: member.name ?? known.name, holder: known.holder } : member;
   };
 
+  const staysErased = erasureCheck(all, isErased);
   return (row, year) => {
-    const person = personOf(row);
+    const listed = personOf(row);
+    const isLeftOut = staysErased(listed, year);
+    // An organisation stays a member, without that contact.
+    const company = isLeftOut && (listed.organisation ?? organisationUnderName(row, findActor));
+    if (company === null) return personWords.erased;
+    const person = company ? { organisation: company, name: null, email: null } : listed;
     const fault = personFault(person);
     if (fault) return fault;
     // In a list of companies, « Nom » is the company's, and keeps its order.

@@ -4,6 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { readErasedPeople } from '#people/public.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
 import { importMemberships, storeMemberships } from './actions.ts';
@@ -54,7 +55,11 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
   target: () => membersTarget,
   plan: async ({ ctx }, { place }, file) => {
     const [all, history] = [await readMemberships(ctx), await readImportHistory(ctx)];
-    const plan = planImport({ all, ...history, findActor: await actorFinder(ctx), year: place }, file);
+    const isErased = await readErasedPeople(ctx);
+    const plan = planImport(
+      { all, ...history, isErased, findActor: await actorFinder(ctx), year: place },
+      file,
+    );
     const totals = duesGains(all, plan.items).map(({ year, cents }) => ({
       label: memberWords.importGain[file.lang](year),
       cents,

@@ -5,7 +5,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { personWords } from '#kit/imports/messages.ts';
-import { personOf } from '#kit/imports/person-columns.ts';
+import { type IsErased, personOf } from '#kit/imports/person-columns.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
@@ -28,6 +28,7 @@ export const newPrefix = 'new-';
 export interface Recorded extends ImportHistory {
   readonly all: readonly Membership[];
   readonly findActor: FindActor;
+  readonly isErased?: IsErased;
   /** For the rows that give none. */
   readonly year: { readonly suggested: number; readonly choices: readonly string[] };
 }
@@ -345,7 +346,7 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
   const yearsOf = yearReader(file, () =>
     Number(ask({ name: 'year', label: questions.year, options, suggested: String(asked.suggested) })),
   );
-  const [memberOf, termsOf] = [memberReader(all, file, findActor), termsReader(file)];
+  const [memberOf, termsOf] = [memberReader(all, file, findActor, recorded.isErased), termsReader(file)];
   // Only Totem's own export has both a year and these exact headings.
   const isExport = file.choices.columns.some(({ heading }) =>
     /^(?:Nom de la personne|Person’s name)$/.test(heading),

@@ -9,6 +9,7 @@ export const needsData: DataDeclaration = {
     'register.need_link': {
       plain: 'token_hash kinds',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'count' } },
+      addressFrom: 'copy',
       address: { email: 'email', id: 'md5(token_hash)::uuid' },
     },
   },

@@ -6,8 +6,14 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
-import { type HashedAddress, withMailStatus } from '#people/public.ts';
-import { removeMailRefusals, storeMailRefusals, undoImportedRefusals } from '#people/writes.ts';
+import { type HashedAddress, readAddressQuestions, withMailStatus } from '#people/public.ts';
+import {
+  answerAddressQuestion,
+  removeMailRefusals,
+  storeMailRefusals,
+  undoImportedRefusals,
+} from '#people/writes.ts';
+import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { StatusChange } from './rules.ts';
 
@@ -60,6 +66,28 @@ export function undoRefusalsImport(ctx: Ctx, importId: string): Promise<Result<n
       const count = await undoImportedRefusals(tx, found(ctx.territory).id, importId);
       if (count > 0) await forgetChoices(tx, importId);
       return ok(count);
+    },
+  });
+}
+
+/** `answers` is by question. One that was settled meanwhile is left out. */
+export function answerAddressQuestions(
+  ctx: Ctx,
+  answers: ReadonlyMap<string, 'same' | 'other' | 'later' | undefined>,
+  once: string,
+): Promise<Result<null, Repeated>> {
+  return runAction<null, never>(ctx, {
+    allowed,
+    once,
+    events: { event: 'contact.saved', subject: 'register/contacts' },
+    work: async (tx) => {
+      await holdValues(tx);
+      for (const question of await readAddressQuestions({ db: tx, territory: ctx.territory })) {
+        const answer = answers.get(question.id) ?? 'later';
+        if (answer !== 'later')
+          await answerAddressQuestion(tx, question, answer === 'same', { at: ctx.now(), data: ctx.data });
+      }
+      return ok(null);
     },
   });
 }

@@ -12,10 +12,11 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailStatusNote } from '#people/parts.tsx';
-import { hashedAddress, type MailStatus, mailStatusesOf } from '#people/public.ts';
+import { hashedAddress, type MailStatus, mailStatusesOf, readAddressQuestions } from '#people/public.ts';
+import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { contactWords } from '../contacts/messages.ts';
-import { personsPath } from '../contacts/paths.rules.ts';
+import { addressQuestionsPath, personsPath } from '../contacts/paths.rules.ts';
 import type { Contact } from '../contacts/queries.ts';
 import { membersPath } from '../memberships/rules.ts';
 import { SentCopies } from '../panel/sent-copies.component.tsx';
@@ -81,6 +82,11 @@ export function personCard(registrants: Registrants): ActScreens {
               <p>
                 <a href={contactHref('email', email) ?? undefined}>{email}</a>
               </p>
+              {(await readAddressQuestions(ctx)).some((one) => one.email === email) && (
+                <p>
+                  <a href={visit.href(addressQuestionsPath)}>{addressQuestionWords.open[lang]}</a>
+                </p>
+              )}
               <h2 id="mailings">{w.mailings}</h2>
               <MailStatusNote lang={lang} status={status} />
               {!status && (

@@ -1,8 +1,15 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
-import { mailStatusPath, personPath, personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
+import {
+  addressQuestionsPath,
+  mailStatusPath,
+  personPath,
+  personsPath,
+  refusalsImportPath,
+} from '../contacts/paths.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { addressQuestionsForm } from './address-questions.page.ts';
 import { personCard } from './card.page.tsx';
 import { refusalsImport } from './import.page.ts';
 import { personsPage } from './list.page.tsx';
@@ -14,6 +21,7 @@ export function personRoutes(registrants: Parameters<typeof personCard>[0]): Rou
   return [
     ...form(personsPath, team, personsPage(registrants)),
     ...form(personPath(':id'), team, personCard(registrants)),
+    ...form(addressQuestionsPath, team, addressQuestionsForm),
     ...form(mailStatusPath, team, selectionStatusForm),
     ...unstoredImportRoutes(refusalsImportPath, team, refusalsImport),
   ];

@@ -11,6 +11,7 @@ export const submissionsData: DataDeclaration = {
       personal: 'name',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows', omit: 'undo' } },
       merge: { actor_id: 'stays' },
+      addressFrom: 'owner',
       address: { email: 'email', name: 'name' },
     },
   },

@@ -24,6 +24,7 @@ export const surveyData: DataDeclaration = {
         email: { kind: 'contact', erase: { clear: 'email' }, exported: 'rows', omit: 'confidential logo' },
       },
       authors: { publishing: 'corrected_by' },
+      addressFrom: 'owner',
       address: { email: 'email', name: 'name' },
       files: {
         hashes: [`logo ->> 'sha256'`],

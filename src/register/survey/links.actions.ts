@@ -15,7 +15,14 @@ import { among } from '#kit/db/parameters.ts';
 import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
-import { aboutLink, addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
+import {
+  aboutLink,
+  addBulkMessages,
+  newLink,
+  recordAddresses,
+  revokeLinksWhere,
+  storeLinks,
+} from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { contactLanguages } from '../contacts/language.queries.ts';
@@ -236,9 +243,15 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
     const { actorId, contactId, email: former } = await read();
     if (email !== null && (await unsubscribedAmong({ db: tx, territory: ctx.territory }, [email])).size > 0)
       return refuse('UNSUBSCRIBED');
-    if (email !== null && contactId !== null)
-      await sql`update register.contact set email = ${email} where id = ${contactId}`.execute(tx);
-    else if (email !== null) {
+    if (email !== null && contactId !== null) {
+      const { rows } = await sql<{ id: string; name: string | null; email: string | null }>`
+        update register.contact as c set email = ${email} from register.contact as was
+        where c.id = ${contactId} and was.id = c.id returning was.id, was.name, was.email`.execute(tx);
+      await recordAddresses(tx, [{ id: contactId, before: found(rows[0]) }], {
+        at: ctx.now(),
+        data: ctx.data,
+      });
+    } else if (email !== null) {
       const writer = { db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data };
       await upsertContacts(writer, [{ actorId, email, name: null, jobTitle: null, phone: null }]);
       const contact = found((await readContacts(writer, [actorId])).find((one) => one.email === email));

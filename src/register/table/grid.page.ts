@@ -9,6 +9,10 @@ import { mailedText } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { isFromProgram, Questions } from '#kit/imports/questions.ts';
+import { readAddressQuestions } from '#people/public.ts';
+import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
+import { isContactKey } from '../contacts/cells.rules.ts';
+import { readContacts } from '../contacts/queries.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
 import { untoldAmong } from '../memberships/announcements.queries.ts';
@@ -92,6 +96,12 @@ function openQuestions({ asked }: Questions, lang: Lang): GridQuestion[] {
     }));
 }
 
+async function awaitsAddressCheck({ ctx }: Visit, actorIds: readonly string[]): Promise<boolean> {
+  if (actorIds.length === 0) return false;
+  const asked = new Set((await readAddressQuestions(ctx)).map((one) => one.email));
+  return asked.size > 0 && (await readContacts(ctx, actorIds)).some((one) => asked.has(one.email));
+}
+
 /** POST /territoire/acteurs/cellules.json: the field `rows` holds the typed rows as JSON. A paste also sends `asks`, and any answers. */
 export const saveGridCells: Screen = async (visit) => {
   const { lang } = visit;
@@ -115,9 +125,13 @@ export const saveGridCells: Screen = async (visit) => {
     actor && [...shown.keys()].some(isMembershipKey) ? actor.id : [],
   );
   const mailed = await toMembers(visit.ctx, await untoldAmong(visit.ctx, members));
+  const contacts = rows.flatMap(({ actor, shown }) =>
+    actor && [...shown.keys()].some(isContactKey) ? actor.id : [],
+  );
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
+    (await awaitsAddressCheck(visit, contacts)) && addressQuestionWords.inTable[lang],
     mailed?.to && visit.site.mail !== 'none' && mailedText(mailed, lang),
     changeId !== null &&
       rows.some((row) => row.shown.has(visibilityKey)) &&

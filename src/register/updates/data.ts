@@ -15,6 +15,7 @@ export const updatesData: DataDeclaration = {
     'register.claim_confirmation': {},
     'register.claim_contact': {
       people: { email: { kind: 'outside', erase: 'delete', exported: 'rows' } },
+      addressFrom: 'owner',
       address: { email: 'email', id: 'claim_id' },
     },
     'register.claim_message': {},

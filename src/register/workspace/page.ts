@@ -15,11 +15,14 @@ import {
   tab,
 } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
+import { readAddressQuestions } from '#people/public.ts';
 import { accessReviewPath } from '../access/merge.page.ts';
 import { readUnreviewedAccess } from '../access/merge.queries.ts';
 import { columnWords } from '../columns/messages.ts';
 import { companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
+import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
+import { addressQuestionsPath } from '../contacts/paths.rules.ts';
 import { countingPath } from '../core/counting.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
@@ -211,6 +214,7 @@ export const workspace: SourceWithCards = {
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
+      ...queue(addressQuestionsPath, (await readAddressQuestions(ctx)).length, addressQuestionWords.title),
       ...(await unreachableDuesTasks(ctx)),
       ...queue(exposuresPath, exposures, exposureWords.title),
       ...drafts.map(({ id, title }) => ({

@@ -1,6 +1,7 @@
 // Moves about who acts for a company, what they agreed to, and who may be mailed.
 import assert from 'node:assert/strict';
 import { signUpWords } from '#intake/parts.tsx';
+import { sha256 } from '#kit/base/ids.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
@@ -28,6 +29,11 @@ const areApart = ({ model }: Turn): boolean => !model.isMerged;
 const colleagueOf = ({ model, profile }: Turn): string =>
   model.colleagues.get(profile) ?? assert.fail('no colleague');
 const hasColleague = (turn: Turn): boolean => areApart(turn) && turn.model.colleagues.has(turn.profile);
+
+/** Shares no word with any other, so that the team is not asked whether it is the same person. */
+function unrelatedName(email: string): string {
+  return `P${sha256(email).slice(0, 8)} R${sha256(email).slice(-8)}`;
+}
 
 async function applyWithTurnover(
   { team, manager, name }: SurveyedCompany,
@@ -108,7 +114,7 @@ export const peopleMoves: Record<string, Move> = {
       const email = model.replaceAddress(former, isSuccessor);
       await editContact(company.world, company.team, former, {
         email,
-        ...(isSuccessor && { name: `Paul ${email.split('@')[0]}` }),
+        ...(isSuccessor && { name: unrelatedName(email) }),
       });
       model.colleagues.set(profile, email);
     },

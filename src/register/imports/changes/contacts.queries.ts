@@ -1,9 +1,10 @@
 import { plainText } from '#kit/base/text.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
-import { readErasedAddresses } from '#people/public.ts';
+import { readErasedPeople } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
 import {
+  type Contact,
   correctedAddresses,
   editedContacts,
   readContacts,
@@ -15,6 +16,12 @@ import type { RowRemark } from '../../model/import-row.rules.ts';
 import { addressFaults } from '../../updates/claims.rules.ts';
 import { contactGroups } from '../contact-columns.rules.ts';
 import { type PlannedRow, storedIds } from '../plan-import.rules.ts';
+
+type Listed = Pick<Contact, 'name' | 'email'>;
+
+function isListedAs(held: Listed, { name, email }: Listed): boolean {
+  return email === null ? held.name === name : held.email === email;
+}
 
 /** Adds to each row its contacts, unless the organisation has them already. */
 export async function withContacts(
@@ -30,7 +37,7 @@ export async function withContacts(
   const edited = held.size > 0 ? await editedContacts(ctx, ids) : new Set<string>();
   const hashes = held.size > 0 ? await correctedAddresses(ctx, ids) : new Map<string, string[]>();
   const removed = ids.length > 0 ? await removedAddresses(ctx, ids) : new Map<string, string[]>();
-  const isErased = await readErasedAddresses(ctx);
+  const isErased = await readErasedPeople(ctx);
   /** The id of the contact that had this address until somebody corrected it. */
   const formerHolder = (actorId: string, email: string | null): string | undefined => {
     const own = held.get(actorId) ?? [];
@@ -47,8 +54,6 @@ export async function withContacts(
         .trim()
         .slice(0, 200) || null;
     const address = cell('contact_email')?.toLowerCase() ?? null;
-    if (address && isErased(address) && !held.get(row.actor)?.some((one) => one.email === address))
-      return [{ code: 'CONTACT_ERASED' }];
     const isWrong = address !== null && addressFaults(address, null).length > 0;
     const [firstName, name] = [cell('contact_first_name'), cell('contact_name')];
     // A first name alone does not replace the name that the contact has.
@@ -62,6 +67,11 @@ export async function withContacts(
       email: isWrong ? null : address,
       phone: cell('contact_phone'),
     };
+    if (
+      isErased({ ...contact, email: address }) &&
+      !held.get(row.actor)?.some((one) => isListedAs(one, contact))
+    )
+      return [{ code: 'CONTACT_ERASED' }];
     const keys = ['name', 'firstName', 'jobTitle', 'email', 'phone'] as const;
     const isHeld = held
       .get(row.actor)

@@ -1,0 +1,29 @@
+export const addressQuestionWords = {
+  title: { fr: 'Vérifier les changements d’adresse', en: 'Check address changes' },
+  lead: {
+    fr: 'Jusqu’à votre réponse, les inscriptions et les courriels restent à l’ancienne adresse, et son refus des envois groupés vaut aussi pour la nouvelle.',
+    en: 'Until you answer, registrations and mail stay with the former address, and its refusal of mailings also applies to the new one.',
+  },
+  question: {
+    fr: (email: string, former: string) => `${email} remplace ${former}. Est-ce la même personne ?`,
+    en: (email: string, former: string) => `${email} replaces ${former}. Is this the same person?`,
+  },
+  erased: { fr: 'une adresse effacée depuis', en: 'an address that has since been erased' },
+  listedAs: {
+    fr: (name: string) => `Nom saisi avec la nouvelle adresse : ${name}`,
+    en: (name: string) => `Name entered with the new address: ${name}`,
+  },
+  same: { fr: 'Oui, elle a changé d’adresse', en: 'Yes, their address has changed' },
+  other: { fr: 'Non, c’est quelqu’un d’autre', en: 'No, this is somebody else' },
+  later: { fr: 'Décider plus tard', en: 'Decide later' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  none: { fr: 'Aucun changement d’adresse à vérifier.', en: 'No address changes to check.' },
+  open: {
+    fr: 'Cette adresse en remplace une autre. Indiquez s’il s’agit de la même personne.',
+    en: 'This address replaces another. Say whether it is the same person.',
+  },
+  inTable: {
+    fr: 'Est-ce la même personne ? Répondez depuis l’accueil : « Vérifier les changements d’adresse ».',
+    en: 'Is this the same person? Answer from the home page, under “Check address changes”.',
+  },
+} as const;
