@@ -88,7 +88,7 @@ export async function benchRealLists(say: Say): Promise<void> {
 async function stayIfAsked(say: Say, url: string, databaseUrl: string): Promise<void> {
   if (process.env['STAY'] !== '1') return;
   say(`The instance is at ${url} until Ctrl-C. To sign in:`);
-  say(`DATABASE_URL=${databaseUrl} PUBLIC_URL=${url} npx totem sign-in-link ${leadEmail}`);
+  say(`DATABASE_URL=${databaseUrl} PUBLIC_URL=${url} node bin/totem.mjs sign-in-link ${leadEmail}`);
   await once(process, 'SIGINT');
 }
 

@@ -1,4 +1,4 @@
-// `npm start` and `npx totem` run Totem under a shell. npm passes SIGTERM to that shell, which ends without passing it on.
+// `npm start` and `npm exec` run Totem under a shell. npm passes SIGTERM to that shell, which ends without passing it on.
 
 /**
  * Stops Totem as SIGTERM would when npm's shell is gone. Started any other way, it may outlive its parent.

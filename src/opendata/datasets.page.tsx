@@ -6,6 +6,7 @@ import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { lastChange, type ScopedFile, scopedFiles } from './datasets.queries.ts';
 import type { LeftOut, Link, OpenDataset } from './datasets.rules.ts';
 import { opendataWords } from './messages.ts';
@@ -147,9 +148,7 @@ export function showOpenData(all: readonly OpenDataset[]): Screen {
           <section aria-labelledby="export">
             <h2 id="export">{w.exportTitle}</h2>
             <p>{w.exportHint}</p>
-            <pre class="code-block">
-              <code>npx totem export --out ./donnees</code>
-            </pre>
+            <TotemCommand lang={visit.lang} command="export --out ./donnees" />
           </section>
         </>
       ),

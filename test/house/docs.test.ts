@@ -127,3 +127,12 @@ test('the command reference names every command and option', () => {
     options.map((name) => `--${name}`),
   );
 });
+
+test('no page or document asks a registry for `totem`, which is an unrelated package there', () => {
+  const byName = /\b(?:npx|bunx|dlx|(?:npm|pnpm|yarn) (?:exec|x|i|install|add))(?: -\S+)* totem(?![\w./-])/;
+  const texts = tracked.filter((name) => /\.(?:md|tsx?|mjs|typ|ya?ml|service)$/.test(name));
+  assert.deepEqual(
+    texts.filter((name) => byName.test(read(name))),
+    [],
+  );
+});

@@ -3,6 +3,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
 import { AnotherDate } from '../convocations/cancellation.component.tsx';
@@ -230,9 +231,7 @@ export function SittingFiles({ visit, sitting }: SittingProps) {
       )}
       <ExportList visit={visit} lines={sittingExports(sitting)} />
       <p>{w.recount}</p>
-      <pre class="code-block">
-        <code>{`npx totem verify --sitting ${sitting.slug}.votes.json`}</code>
-      </pre>
+      <TotemCommand lang={visit.lang} command={`verify --sitting ${sitting.slug}.votes.json`} />
     </section>
   );
 }

@@ -245,7 +245,7 @@ story(
     await play.press('Proclamer le résultat du point 1');
     assert.match(
       (await world.visitor().get(play.base)).body,
-      /npx totem verify --sitting repetition\.votes\.json/,
+      /\.bin\/totem verify --sitting repetition\.votes\.json/,
     );
     const text = await fileOf(world);
     const file = JSON.parse(text) as PublishedVotes;

@@ -11,6 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { publicationPermissions } from '../core/permissions.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
@@ -136,9 +137,7 @@ export async function showRegisterData(visit: Visit): Promise<Response> {
           </ul>
 
           <h3>{w.command}</h3>
-          <pre class="code-block">
-            <code>npx totem register export --out ./registre</code>
-          </pre>
+          <TotemCommand lang={visit.lang} command="register export --out ./registre" />
         </section>
         <section class="stack" data-gap="small" aria-labelledby="licence">
           <h2 id="licence">{w.licence}</h2>
