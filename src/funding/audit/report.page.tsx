@@ -1,7 +1,7 @@
 import { DocumentBlocks } from '#council/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -54,7 +54,7 @@ export function auditDocument(
     lang,
     title: w.title,
     subtitle,
-    at: ctx.now(),
+    at: new Date(`${civilDay(ctx.now())}T00:00:00Z`),
     meta: [{ label: w.drawn, value: formatDay(ctx.now(), lang) }],
     footer: [w.title, subtitle, ...fictitious].join(' · '),
     blocks: [

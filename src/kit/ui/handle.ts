@@ -11,6 +11,7 @@ import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
 import { Stop, type StopReason } from '../http/stop.ts';
 import type { SiteFrame, Visit } from '../http/visit.ts';
+import { isVisitor, QueueFull, runForVisitor } from '../http/visitor-work.ts';
 import { withDeferredParts } from './deferred.tsx';
 import { refusalPage } from './refusal-page.tsx';
 
@@ -67,9 +68,14 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     if (route.method === 'POST' && visit.viewer.personId !== null) forgetResentForm(visit);
     const response = await (route.method === 'POST' && !route.open && !route.unconfirmed
       ? runForm(route, visit)
-      : route.screen(visit));
+      : runPage(route, visit));
     return await withDeferredParts(visit, response);
   } catch (error) {
+    if (error instanceof QueueFull) {
+      const response = refusal(visit, error.reason, undefined, error.explanation);
+      response.headers.set('retry-after', String(error.retrySeconds));
+      return response;
+    }
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'
         ? signInFirst(route, visit)
@@ -77,6 +83,11 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     }
     return answerFailure(route, visit, error, log);
   }
+}
+
+function runPage(route: Route, visit: Visit): Response | Promise<Response> {
+  const isForVisitor = route.method === 'GET' && route.gate.kind === 'public' && isVisitor(visit.viewer);
+  return isForVisitor ? runForVisitor(() => route.screen(visit)) : route.screen(visit);
 }
 
 /** A form that wrote something is confirmed. A public one always is: whether it wrote may tell that an address is known. */

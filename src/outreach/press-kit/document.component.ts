@@ -141,7 +141,7 @@ export function pressDocument(kit: PressKit): PdfDocument {
   return {
     standard: 'ua-1',
     lang,
-    at,
+    at: new Date(`${civilDay(at)}T00:00:00Z`),
     colour: visit.site.identity.colour,
     title: all.title[lang],
     subtitle: subtitle[lang],

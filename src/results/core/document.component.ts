@@ -1,6 +1,7 @@
 // What the programme's PDF and a territory's share.
 
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
@@ -111,6 +112,6 @@ export function resultsDocument({ lang, ctx, site }: Visit, content: Content): B
       { kind: 'notes', title: w.method, lead: `${w.noCause} ${w.publicOnly}`, groups },
     ],
     footer: '',
-    at: ctx.now(),
+    at: new Date(`${civilDay(ctx.now())}T00:00:00Z`),
   };
 }
