@@ -3,6 +3,7 @@ import { requestWords } from '#register/introductions/request.messages.ts';
 import { claimWords } from '#register/updates/claims.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
+import { apiAs } from '../../test/harness/api-client.ts';
 import { correct, linkWith } from '../../test/harness/corrections.ts';
 import { fills } from '../../test/harness/funding-steps.ts';
 import { sirenOf } from '../../test/harness/grant-jury-steps.ts';
@@ -25,6 +26,7 @@ import { logo } from '../../test/journey/site.ts';
 import { applicationWords } from './applications/messages.ts';
 import { callWords } from './calls/messages.ts';
 import { pressPath } from './core/access.rules.ts';
+import { refusals } from './core/messages.ts';
 import { missionSurveyRefusals, missionSurveyWords as w } from './mission-survey/messages.ts';
 import { delegationWords } from './missions/delegation.messages.ts';
 import { missionWords, pressWords } from './missions/messages.ts';
@@ -285,3 +287,35 @@ story(
     (await office.get('/programme')).shows('737');
   },
 );
+
+onPeople('a delegate added by SIREN takes its profile, and is hidden with it', async (world) => {
+  const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
+  await announceMission(team, '/territoire/missions');
+  const siren = sirenOf(1);
+  await fills(team, `${mission}/delegation`, { actor: 'Libra', siren });
+  const { id, slug } = await api.done('POST', '/actors', { name: 'Libra Labs', kind: 'startup', siren });
+  (await world.visitor().get(mission)).shows('Libra Labs');
+  await api.done('PATCH', `/actors/${id}`, { visibility: 'team' });
+  (await world.visitor().get(mission)).lacks('Libra', siren);
+  for (const typed of [{ actor: 'libra labs' }, { actor: 'Autre nom', siren }])
+    assert.deepEqual((await team.post(`${mission}/delegation`, typed)).refusals(refusals), {
+      actor: 'ACTOR_TEAM_ONLY',
+    });
+  await api.done('PATCH', `/actors/${id}`, { visibility: 'public' });
+  await fills(team, `${mission}/retrait`, { actor: slug });
+  (await world.visitor().get(mission)).lacks('Libra');
+});
+
+onPeople('a stranger who applied with a company’s SIRET is not ticked', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: nameOf(1), kind: 'startup', siren: sirenOf(1) });
+  await saveForm(team, `/acteurs/${slugOf(1)}/contacts/nouveau`, {
+    name: 'Zoé Fanal',
+    email: 'zoe@fanal.invalid',
+  });
+  const call = await chooseWinners(world, team, [1]);
+  const offered = await team.get(`${call}/edition?act=profiles&selection=tout`);
+  await team.send(offered.shows('zoe@fanal.invalid', profileWords.stranger).form(profileWords.save));
+  assert.deepEqual(await storedRows(world, 'people.mandate', { role: 'company_manager' }), []);
+  await storedRow(world, 'register.actor', { slug: slugOf(1), website: null });
+});

@@ -104,6 +104,14 @@ export const refusals = {
     fr: 'Quelqu’un vient de faire cette modification.',
     en: 'Someone else has just made this change.',
   },
+  ACTOR_TEAM_ONLY: {
+    fr: 'Cette organisation n’est visible que de l’équipe, et la délégation est publique. Rendez d’abord sa fiche publique.',
+    en: 'This organisation is visible to the team only, and the delegation is public. Make its profile public first.',
+  },
+  SIREN_NOT_PUBLIC: {
+    fr: 'L’entreprise qui a ce SIREN ne peut pas être affichée sur ce site. Voyez avec l’équipe de son territoire.',
+    en: 'The company with this SIREN cannot be shown on this site. Ask its territory’s team.',
+  },
   ACTOR_UNKNOWN: {
     fr: 'Aucune organisation de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, collez le lien vers sa page, ou ajoutez son SIREN.',
     en: 'No organisation in the directory is called “{text}”. Enter its full name, paste the link to its page, or add its SIREN.',

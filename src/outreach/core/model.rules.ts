@@ -148,8 +148,14 @@ export interface Mission extends MissionPlan {
   readonly award: Award | null;
   /** The last turn of each profile ever added, with who goes for it today: null once it left the mission or the register. */
   readonly turns: readonly { actor: string; turn: number; goes: Actor | null }[];
-  /** The last turn of each company that was added without a profile. An odd one is in the delegation. */
-  readonly companies: readonly { siren: string; name: string; turn: number }[];
+  /** The last turn of each company that was added without a profile. An odd one is in the delegation. Once a `profile` has its SIREN, only `goes` is shown. */
+  readonly companies: readonly {
+    siren: string;
+    name: string;
+    turn: number;
+    profile: string | null;
+    goes: Actor | null;
+  }[];
   /** The latest count of each measure and of each line of the budget: each counts from the beginning. */
   readonly results: readonly MissionResult[];
 }
@@ -188,7 +194,7 @@ export function delegatesOf(mission: Mission): Delegate[] {
       actor,
     })),
     ...mission.companies
-      .filter(({ turn }) => turn % 2 === 1)
+      .filter(({ turn, profile }) => turn % 2 === 1 && profile === null)
       .map(({ siren, name }) => ({ key: `siren:${siren}`, name, siren, actor: null })),
   ].sort((a, b) => a.name.localeCompare(b.name, 'fr'));
 }
@@ -201,8 +207,10 @@ export function isDelegate(mission: Mission, { actor, siren }: Pick<Delegate, 'a
 }
 
 /** The members that have a profile. Two profiles merged since are one member. */
-export function delegationOf({ turns }: Mission): Actor[] {
-  const bySlug = new Map(turns.flatMap(({ goes }) => (goes ? [[goes.slug, goes] as const] : [])));
+export function delegationOf({ turns, companies }: Mission): Actor[] {
+  const bySlug = new Map(
+    [...turns, ...companies].flatMap(({ goes }) => (goes ? [[goes.slug, goes] as const] : [])),
+  );
   return [...bySlug.values()].sort((a, b) => a.name.localeCompare(b.name, 'fr'));
 }
 

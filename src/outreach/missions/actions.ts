@@ -131,15 +131,13 @@ export function leaveMission(
   const rows = turns
     .filter((one) => one.goes?.slug === member.key)
     .map(({ actor, turn }) => ({ mission: slug, actor, turn: turn + 1 }));
-  const company = !member.actor && companies.find(({ siren }) => siren === member.siren);
-  return writeAct(ctx, key, { event: 'mission.left', slug }, (tx) =>
-    company
-      ? tx
-          .insertInto('outreach.company_turn')
-          .values({ ...company, mission: slug, turn: company.turn + 1 })
-          .execute()
-      : tx.insertInto('outreach.delegate_turn').values(rows).execute(),
-  );
+  const bySiren = companies
+    .filter(({ goes, siren }) => (member.actor ? goes?.slug === member.key : siren === member.siren))
+    .map(({ siren, name, turn }) => ({ mission: slug, siren, name, turn: turn + 1 }));
+  return writeAct(ctx, key, { event: 'mission.left', slug }, async (tx) => {
+    if (bySiren.length > 0) await tx.insertInto('outreach.company_turn').values(bySiren).execute();
+    if (rows.length > 0) await tx.insertInto('outreach.delegate_turn').values(rows).execute();
+  });
 }
 
 /** Records results, or lines of the budget. */

@@ -71,7 +71,7 @@ export const joinForm: ActScreens = fieldScreens({
         name: ask.text(all.actor, { hint: all.actorHint, data: actorSuggestions(visit) }).named('actor'),
         siren: ask.siren('SIREN', { hint: all.sirenHint, width: 'medium' }).optional(),
       })
-      .resolve((typed) => findDelegate(visit.ctx, typed))
+      .resolve((typed) => findDelegate(visit.ctx, typed, mission.owner?.id ?? null))
       .check((one) => isDelegate(mission, one) && { field: 'actor', code: 'GOES_ALREADY' }),
   page: ({ lang, href }, { mission, cohorts }) => ({
     title: all.join[lang],

@@ -29,6 +29,7 @@ import {
 } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
+import { hasProfile, isTeamOnly, joinedProfiles, profileOfSiren } from './siren-profiles.queries.ts';
 
 export async function listTerritories(ctx: Pick<Ctx, 'db'>): Promise<NamedTerritory[]> {
   const main = await mainOrganisation(ctx, 'territory');
@@ -62,13 +63,22 @@ async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
 export async function findDelegate(
   ctx: Ctx,
   { name, siren }: Pick<Delegate, 'name' | 'siren'>,
+  ownerId: string | null,
 ): Promise<Result<Omit<Delegate, 'key'>, Objection>> {
   const named = await actorsCalled(ctx, name);
+  const actor = named.find((one) => siren === null || one.siren === siren);
+  if (
+    !actor &&
+    ownerId !== null &&
+    (await isTeamOnly(ctx, ownerId, { name, siren, slug: slugInLink(name) ?? null }))
+  )
+    return refuse({ field: 'actor', code: 'ACTOR_TEAM_ONLY' });
   if (siren === null && named.length !== 1)
     return refuse({ field: 'actor', code: named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', text: name });
-  const actor = named.find((one) => siren === null || one.siren === siren);
   if (actor) return ok({ name, siren: actor.siren, actor });
   const other = siren && (await searchEveryRegister(ctx, siren)).find((one) => one.siren === siren);
+  if (siren && !other && (await hasProfile(ctx, siren, ownerId)))
+    return refuse({ field: 'siren', code: 'SIREN_NOT_PUBLIC' });
   return other
     ? refuse({ field: 'siren', code: 'SIREN_DIFFERS', text: other.name })
     : ok({ name, siren, actor: null });
@@ -143,9 +153,8 @@ export async function missionsJoinedBy(
 /** The missions whose delegation holds this profile, or one that was merged into it. */
 export async function missionSlugsOf({ db }: Ctx, slug: string): Promise<string[]> {
   const { rows } = await sql<{ mission: string }>`
-    select mission from outreach.delegate_turn join register.actor as a on a.slug = actor
-    where coalesce(a.survivor_id, a.id) = (select id from register.actor where slug = ${slug})
-    group by mission, actor having max(turn) % 2 = 1`.execute(db);
+    select distinct mission from ${joinedProfiles} join register.actor as a on a.slug = actor
+    where coalesce(a.survivor_id, a.id) = (select id from register.actor where slug = ${slug})`.execute(db);
   return rows.map((row) => row.mission);
 }
 
@@ -158,10 +167,11 @@ export async function findMission(
   if (!plan) return null;
   const db = ctx.db.withTables<OutreachTables>();
   const results = latestResults(await readResults(ctx, slug));
-  const companies = await db
+  const profile = profileOfSiren(sql`company_turn.siren`, sql`${plan.owner_id}::uuid`);
+  const added = await db
     .selectFrom('outreach.company_turn')
     .distinctOn('siren')
-    .select(['siren', 'name', 'turn'])
+    .select(['siren', 'name', 'turn', profile.as('profile')])
     .where('mission', '=', slug)
     .orderBy('siren')
     .orderBy('turn', 'desc')
@@ -175,6 +185,12 @@ export async function findMission(
   const turns = [];
   for (const one of lastTurns)
     turns.push({ ...one, goes: one.turn % 2 === 1 ? await actorNow(ctx, one.actor) : null });
+  const companies = [];
+  for (const one of added)
+    companies.push({
+      ...one,
+      goes: one.profile && one.turn % 2 === 1 ? await actorNow(ctx, one.profile) : null,
+    });
   const award = (await readAwards(ctx, isAbroad)).find((one) => one.id === plan.award_id) ?? null;
   return { ...plan, award, turns, companies, results };
 }

@@ -22,9 +22,7 @@ export async function changeDelegation(
         select coalesce(survivor_id, id) from register.actor where slug = any(${slugsOf(leaving)}::text[])))
     group by mission, actor having max(turn) % 2 = 1`.execute(tx);
   // A company that now has a profile goes under it, and not twice.
-  const sirens = [...leaving.filter((one) => !one.slug), ...joining.filter((one) => one.slug)].flatMap(
-    (one) => one.siren ?? [],
-  );
+  const sirens = [...leaving, ...joining.filter((one) => one.slug)].flatMap((one) => one.siren ?? []);
   await sql`insert into outreach.company_turn (mission, siren, turn, name)
     select mission, siren, turn + 1, name from (
       select distinct on (siren) * from outreach.company_turn

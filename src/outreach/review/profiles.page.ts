@@ -62,6 +62,10 @@ function linkField({ id, name, candidates }: Doubt, lang: Lang): FormField<Compl
 function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
   const w = inLang(profileWords, lang);
   const { id, offer } = winner;
+  const known = offer.contacts
+    .flatMap(({ name, email }) => (email ? nameWithAddress({ name, email }) : (name ?? [])))
+    .slice(0, 3)
+    .join(', ');
   const boxes = {
     changes: textBoxes(id, offer.changes, lang),
     notes: ask.each(offer.refused, ({ field, code, text }) =>
@@ -73,7 +77,13 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
     newcomers: ask.ticked(offer.newcomers, ({ name, email }) =>
       ask
         .tick(w.access(nameWithAddress({ name, email })), {
-          hint: offer.hasManager ? w.hasManager : w.asManager,
+          hint: [
+            offer.strangers.includes(email) && w.stranger,
+            known !== '' && w.knownContacts(known),
+            offer.hasManager ? w.hasManager : w.asManager,
+          ]
+            .filter(Boolean)
+            .join(' '),
         })
         .named(`access-${sha256(email).slice(0, 12)}-${id}`),
     ),
@@ -100,10 +110,10 @@ function fields(
     .check((sent) => sent.shown !== shown && 'OFFER_CHANGED');
 }
 
-/** Nothing is ticked for a company that has a manager. */
+/** Nothing is ticked for a company that has a manager, or when a stranger may have applied in its name. */
 function proposed(winner: WinnerOffer): WinnerOffer {
   const { offer } = winner;
-  return offer.hasManager
+  return offer.hasManager || offer.strangers.length > 0
     ? { ...winner, offer: { ...offer, changes: [], figures: [], newcomers: [] } }
     : winner;
 }

@@ -25,6 +25,14 @@ export const profileWords = {
   },
   confidential: { fr: 'confidentiel', en: 'confidential' },
   access: { fr: (who: string) => `Donner l’accès à ${who}`, en: (who: string) => `Give access to ${who}` },
+  stranger: {
+    fr: 'Rien ne relie cette adresse à l’entreprise : vérifiez auprès d’elle avant de cocher.',
+    en: 'Nothing links this address to the company: check with the company before you tick it.',
+  },
+  knownContacts: {
+    fr: (people: string) => `Déjà dans ses contacts : ${people}.`,
+    en: (people: string) => `Already in its contacts: ${people}.`,
+  },
   asManager: {
     fr: 'La première personne cochée gère l’espace de l’entreprise.',
     en: 'The first person ticked manages the company’s pages.',

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
+import { sql } from 'kysely';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { ownPage } from '../../../test/harness/publishing-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
+import { ownPageWords } from '../own-page/messages.ts';
 import { countingFormPath, doubtsPath } from './list.page.tsx';
 import { countingRefusals, countingWords } from './messages.ts';
 import { countDoubts } from './queries.ts';
@@ -134,4 +141,43 @@ onPeople('a total raised to date ranks a company on the home page', async (world
   );
   const funding = await world.visitor().get('/acteurs/belcadre/faits');
   assert.equal(funding.root.querySelector('.facts dd').text.replace(/\D/g, ''), '30000000');
+});
+
+onPeople('local jobs are hidden and published with the company’s headcounts', async (world) => {
+  const { team, manager, slug } = await companyWithManager(world, { name: 'Bolide' });
+  const choose = async (headcount: string): Promise<unknown> =>
+    manager.send((await manager.get(ownPage)).form(ownPageWords.saveFigures), { headcount });
+  const isPublic = async (jobs: string): Promise<boolean[]> => [
+    (await world.visitor().get(`/acteurs/${slug}`)).text.includes(jobs),
+    (await world.visitor().get('/acteurs/chiffres.csv')).body.split(/[;,]/).includes(jobs),
+  ];
+  await change(team, 'Bolide', { jobs: '159' });
+  assert.deepEqual(await isPublic('159'), [true, true]);
+  (await manager.get(ownPage)).shows('159');
+  await choose('confidential');
+  assert.deepEqual(await isPublic('159'), [false, false]);
+  await change(team, 'Bolide', { jobs: '171', year: '2025' });
+  assert.deepEqual(await isPublic('171'), [false, false]);
+  (await team.get('/territoire/decompte')).shows(countingWords.hidesStaff, '159');
+  await choose('public');
+  assert.deepEqual(await isPublic('159'), [true, true]);
+});
+
+onPeople('local jobs that an earlier release left public follow the company’s choice', async (world) => {
+  const { team, id } = await companyWithManager(world, { name: 'Elbrus' });
+  await change(team, 'Elbrus', { jobs: '59' });
+  const years = async (): Promise<number> =>
+    (await readFigures(world.ctx, 'public', [id])).get(id)?.years.length ?? 0;
+  assert.equal(await years(), 1);
+  await record(
+    world.ctx,
+    { event: 'company.figures_chosen', subject: 'register/figure-visibility' },
+    async (tx) =>
+      ok(
+        await sql`update people.organisation set figure_choices = '{"headcount": "confidential"}' where id = ${id}`.execute(
+          tx,
+        ),
+      ),
+  );
+  assert.equal(await years(), 0);
 });

@@ -48,11 +48,12 @@ function lacksTown({ actor }: CountingRow): boolean {
 }
 
 function jobsBox(
-  { actor, localJobs, headcount }: CountingRow,
+  { actor, localJobs, headcount, hidesStaff }: CountingRow,
   lang: Lang,
 ): FormField<number | null | undefined> {
   const label = localJobs ? `${actor.name} (${localJobs.year})` : actor.name;
-  const hint = headcount ? countingWords.totalStaff[lang](headcountText(headcount, lang)) : undefined;
+  const total = headcount ? countingWords.totalStaff[lang](headcountText(headcount, lang)) : undefined;
+  const hint = hidesStaff ? countingWords.staysHidden[lang] : total;
   return ask.integer(label, { hint, max: 1_000_000 }).optional().ifAbsent(undefined);
 }
 

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -40,6 +41,15 @@ function jobsColumn(
   };
 }
 
+function nameCell({ href, lang }: Visit, { actor, hidesStaff }: CountingRow): VNode {
+  return (
+    <>
+      <a href={href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+      {hidesStaff && <span class="muted"> ({countingWords.hidesStaff[lang]})</span>}
+    </>
+  );
+}
+
 export async function countingList(visit: Visit): Promise<List<CountingRow>> {
   const { ctx, lang, href } = visit;
   actingOf(visit);
@@ -60,7 +70,7 @@ export async function countingList(visit: Visit): Promise<List<CountingRow>> {
         head: w.name,
         type: 'text',
         value: ({ actor }) => actor.name,
-        cell: ({ actor }) => <a href={href(`/acteurs/${actor.slug}`)}>{actor.name}</a>,
+        cell: (row) => nameCell(visit, row),
       },
       {
         id: 'verifier',

@@ -1,9 +1,13 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
 import { headcountIn, type YearHeadcount } from '../figure-data/headcount-choice.rules.ts';
 import { type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
 import { isActiveOn, type Standing } from '../figures/measure.rules.ts';
+import { measuredFigures } from '../figures/measured-figures.rules.ts';
+import { territoryChoices } from '../publishing/queries.ts';
+import { isDeclared, yearSubject } from '../publishing/rules.ts';
 import { type Doubt, doubtAbout } from './rules.ts';
 
 function activeCompanies({ companies, apart, day }: DirectoryMeasure): DirectoryMeasure['companies'] {
@@ -25,7 +29,21 @@ export interface CountingRow {
   readonly standing: Standing;
   readonly doubt: Doubt | null;
   readonly headcount: YearHeadcount | null;
+  /** With those that the company hid, so that the team can correct them. */
   readonly localJobs: YearHeadcount | null;
+  readonly hidesStaff: boolean;
+}
+
+/** By id, the local jobs of each company that hides its headcounts, or this year's or last year's. */
+async function readHiddenStaff(ctx: Reader, year: number): Promise<Map<string, readonly YearHeadcount[]>> {
+  const subjects = [year - 1, year].map((one) => yearSubject('headcount', one));
+  const ids = [...(await territoryChoices(ctx))]
+    .filter(([, choices]) =>
+      subjects.some((subject) => isDeclared({ type: 'headcount', measure: null, subject }, choices)),
+    )
+    .map(([id]) => id);
+  const figures = await readFigures(ctx, 'team', ids);
+  return new Map(ids.map((id) => [id, measuredFigures(figures.get(id)?.years ?? []).localJobs]));
 }
 
 /** The active public companies, the largest first. */
@@ -33,6 +51,7 @@ export async function countingRows(ctx: Reader, day: string): Promise<CountingRo
   const measured = await measureTerritory(ctx, day);
   const lines = new Map(activeCompanies(measured).map((line) => [line.organisation.id, line]));
   const year = Number(day.slice(0, 4));
+  const hidden = await readHiddenStaff(ctx, year);
   const rows = (await listedRows(ctx)).flatMap((actor): CountingRow | [] => {
     const line = lines.get(actor.id);
     if (!line) return [];
@@ -41,7 +60,8 @@ export async function countingRows(ctx: Reader, day: string): Promise<CountingRo
       standing: line.standing,
       doubt: doubtAbout(line, measured.perimeter),
       headcount: headcountIn(line.organisation.headcounts, year),
-      localJobs: headcountIn(line.organisation.localJobs, year),
+      localJobs: headcountIn(hidden.get(actor.id) ?? line.organisation.localJobs, year),
+      hidesStaff: hidden.has(actor.id),
     };
   });
   return rows.sort((a, b) => (b.headcount?.value ?? -1) - (a.headcount?.value ?? -1));

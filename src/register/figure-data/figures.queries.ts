@@ -13,6 +13,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { namesPublicActor } from '../core/visibility.queries.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import { batchesByCount, factsAtOnce } from './batches.rules.ts';
+import { staffCodes } from './choices.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
 import {
   type ActorFigures,
@@ -58,6 +59,17 @@ function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
         and (c.type in ('turnover', 'net_turnover', 'headcount') or (c.kind = 'year_total' and c.cents is not null)))
     else false end`;
 }
+
+/**
+ * Whether the figure counts the staff of a company that hides its headcounts, or that year's. It may be stored as public: it came before
+ * the survey that hid that year, or from an earlier release.
+ */
+const countsHiddenStaff = sql`case when i.measure = 'number' and i.code ~ ${sql.lit(staffCodes.source)}
+    and ${indicatorType('a.territory_id')} is null
+  then coalesce(a.survivor_id, a.id) in (select register.survivor(id) from people.organisation where figure_choices ->> 'headcount' = 'confidential') is true
+    or (coalesce(a.survivor_id, a.id), 'headcount ' || left(f.period, 4)) in (
+      select register.survivor(actor_id), subject from register.hidden_item where subject like 'headcount %' and exposed_by is null)
+  else false end`;
 
 /** Whether the figure is a total raised to date from which a reader could work out a confidential round. */
 function includesConfidentialRound(actors: Actors): RawBuilder<boolean> {
@@ -149,7 +161,8 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
   const { rows } = await sql<FigureRow>`select * from (
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType('a.territory_id')} as type, f.period,
       f.number::text, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id as "sourceId", f.mark, f.read_on as "readOn",
-      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} or ${includesConfidentialRound(actors)} as confidential
+      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} or ${includesConfidentialRound(actors)}
+        or ${countsHiddenStaff} as confidential
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id
     where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)

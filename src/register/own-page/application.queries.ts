@@ -17,6 +17,7 @@ import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { type AskedChange, type CorrectionFault, readCorrection } from '../updates/corrections.rules.ts';
 import { readYearly } from './figure-answers.queries.ts';
 import { withPitchInItsLanguage } from './pitch.rules.ts';
+import { isStranger } from './strangers.rules.ts';
 
 export interface LinkedApplication {
   readonly actorId: string;
@@ -36,6 +37,9 @@ export interface ProfileOffer {
   readonly figures: readonly FactContent[];
   readonly newcomers: readonly { readonly name: string | null; readonly email: string }[];
   readonly hasManager: boolean;
+  readonly contacts: readonly { readonly name: string | null; readonly email: string | null }[];
+  /** The application's addresses that nothing links to the company. */
+  readonly strangers: readonly string[];
 }
 
 /** Only for fields that never had a value, so that no edit or removal is undone. */
@@ -95,6 +99,21 @@ async function newcomersAmong(
   return rows.filter((one) => !barred.includes(one.email));
 }
 
+async function strangersAmong(
+  { ctx }: Visit,
+  company: ListedCompany,
+  contacts: ProfileOffer['contacts'],
+  { emails, filedAt }: LinkedApplication,
+): Promise<string[]> {
+  const { rows } = await sql<{ website: string | null; wasListedBefore: boolean }>`
+    select website, siren is not null and exists (select from register.field_value
+      where actor_id = any(${company.ids}::uuid[]) and entered_at < ${filedAt}) as "wasListedBefore"
+    from register.actor where id = ${company.id}`.execute(ctx.db);
+  return emails
+    .map((one) => one.toLowerCase())
+    .filter((email) => isStranger(email, { ...found(rows[0]), contacts }));
+}
+
 /** Null if nothing is added or refused, or if the profile is not the territory's or was merged into its buyer's. */
 export async function readProfileOffer(
   visit: Visit,
@@ -108,7 +127,13 @@ export async function readProfileOffer(
   const newcomers = await newcomersAmong(visit, company, application.emails);
   if (changes.length + refused.length + figures.length + newcomers.length === 0) return null;
   const people = (await readPeople(ctx, [company])).get(company.id) ?? [];
+  // An applicant who is listed only through an application proves nothing.
+  const contacts = people
+    .filter((one) => one.contactId !== null || one.role !== null || one.applicantIds.length === 0)
+    .map(({ name, email }) => ({ name, email }));
   return {
+    contacts,
+    strangers: await strangersAmong(visit, company, contacts, application),
     company,
     changes,
     refused,

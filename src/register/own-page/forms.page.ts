@@ -188,14 +188,17 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
     return found(page.visit.company.reader.isManager ? page : null);
   },
   fields: ({ lang }: Visit, { figures }: OwnPage) => ({
-    choices: ask.each(figures, ({ group, state: held, facts }) => {
+    choices: ask.each(figures, ({ group, state: held, facts, others }) => {
       const among: FigureState[] = [
         'public',
         'confidential',
         ...(proposedState(held) === 'mixed' ? ['mixed' as const] : []),
       ];
       const labels = { ...figureStates, ...(held === 'public' && { mixed: w.staysPublic }) };
-      const hint = facts.map((one) => `${factText(one, lang)} (${one.date.slice(0, 4)})`).join(' · ');
+      const hint = [
+        ...facts.map((one) => `${factText(one, lang)} (${one.date.slice(0, 4)})`),
+        ...others.map((line) => line.text),
+      ].join(' · ');
       return ask
         .choice(w[group], labels, { kind: 'radio', among, hint })
         .ifBlank(null)

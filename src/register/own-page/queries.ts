@@ -106,6 +106,8 @@ export interface OwnFigures {
   readonly state: FigureState | null;
   /** The last few public ones. */
   readonly facts: readonly CompanyFact[];
+  /** The figures of other indicators in this group that it has not hidden, such as its local jobs. */
+  readonly others: readonly FigureLine[];
   /** What the company hid, and so would publish. */
   readonly hidden: readonly FigureLine[];
 }
@@ -123,6 +125,10 @@ export async function readOwnFigures(ctx: Reader, { id }: Company, lang: Lang): 
   const choices = (await readFigureChoices(ctx.db, [id])).get(id);
   const hiddenIds = stored.filter((one) => one.hiddenBy === 'company').map((one) => one.id);
   const lines = await readFigureLines(ctx.db, hiddenIds, lang);
+  const otherIds = stored
+    .filter((one) => one.type === null && one.hiddenBy === null && groupOf(one) === 'headcount')
+    .map((one) => one.id);
+  const others = await readFigureLines(ctx.db, otherIds, lang);
   return ownFigureGroups.map((group) => {
     const own = stored.filter((one) => groupOf(one) === group);
     const ids = new Set(own.map((one) => one.id));
@@ -131,6 +137,7 @@ export async function readOwnFigures(ctx: Reader, { id }: Company, lang: Lang): 
       group,
       state,
       facts: latestFacts(facts, group),
+      others: others.filter((line) => ids.has(line.id)),
       hidden: lines.filter((line) => ids.has(line.id)),
     };
   });

@@ -112,7 +112,7 @@ export async function storedFigures(
       enteredAt,
       year: row.date.slice(0, 4),
       hiddenBy: row.confidential ? side : null,
-      declared: isDeclared({ type, measure, subject }, own),
+      declared: isDeclared({ type, measure, subject, code: row.code }, own),
     };
   });
 }

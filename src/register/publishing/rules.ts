@@ -1,5 +1,5 @@
 // Who may publish: see docs/reference/register-visibility.md#who-may-publish.
-import { type FigureChoices, hidesGroup } from '../figure-data/choices.rules.ts';
+import { type FigureChoices, hidesGroup, staffCodes } from '../figure-data/choices.rules.ts';
 import { type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
 import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { Measure } from '../model/indicator.rules.ts';
@@ -44,6 +44,7 @@ export function groupOf({
   code,
 }: Pick<StoredFigure, 'type' | 'measure' | 'code'>): FigureGroup {
   if (code === raisedToDateCode) return 'funding';
+  if (measure === 'number' && staffCodes.test(code ?? '')) return 'headcount';
   if (type === null) return measure === 'money' ? 'accounts' : 'others';
   if (type === 'headcount') return 'headcount';
   if (isAccounts(type)) return 'accounts';
@@ -89,7 +90,10 @@ type About = Pick<StoredFigure, 'type' | 'measure' | 'code' | 'subject'>;
 
 export function isDeclared(figure: About, choices: CompanyChoices | undefined): boolean {
   if (choices === undefined) return false;
-  return hidesGroup(choices.groups, groupOf(figure)) || choices.subjects.has(figure.subject);
+  const group = groupOf(figure);
+  if (hidesGroup(choices.groups, group) || choices.subjects.has(figure.subject)) return true;
+  // A year's local jobs would give away its headcount.
+  return group === 'headcount' && choices.subjects.has(yearSubject('headcount', figure.subject.slice(-4)));
 }
 
 /** Who hides a new figure. `asked` is the side that entered it as confidential, and `replaces` the confidential figure that it corrects. */
