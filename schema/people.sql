@@ -1,6 +1,29 @@
 -- Generated from migrations/ by `npm run schema`. Do not edit or run it.
 -- The generated functions and triggers of seals and of keys checked by statement are left out.
 
+CREATE TABLE people.address_change (
+  id uuid NOT NULL,
+  record_id uuid NOT NULL,
+  organisation_id uuid NOT NULL,
+  state text NOT NULL,
+  former_name text,
+  former_email text,
+  name text,
+  email text,
+  moves_records boolean NOT NULL,
+  former_mailbox_hash text,
+  mailbox_hash text,
+  own_unsubscription boolean NOT NULL DEFAULT false,
+  own_objection boolean NOT NULL DEFAULT false,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (id),
+  FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),
+  CHECK (state IN ('partial', 'asked', 'unasked', 'assumed', 'confirmed'))
+);
+CREATE INDEX address_change_asked ON people.address_change (mailbox_hash) WHERE state = 'asked';
+CREATE UNIQUE INDEX address_change_partial_once ON people.address_change (record_id) WHERE state = 'partial';
+CREATE INDEX address_change_record ON people.address_change (record_id);
+
 CREATE TABLE people.api_request (
   person_id uuid NOT NULL,
   key_hash text NOT NULL,

@@ -511,6 +511,7 @@ CREATE TRIGGER contact_address_followed AFTER UPDATE OF email ON register.contac
 CREATE TRIGGER contact_changes_forgotten AFTER DELETE ON register.contact FOR EACH ROW EXECUTE FUNCTION register.forget_record_changes();
 CREATE TRIGGER contact_deleted_noted AFTER DELETE ON register.contact REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION register.note_contacts();
 CREATE TRIGGER contact_edited_noted AFTER UPDATE ON register.contact REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION register.note_contacts();
+CREATE TRIGGER contact_name_followed AFTER UPDATE OF name ON register.contact FOR EACH ROW WHEN (old.email = new.email AND old.name IS NOT NULL AND old.name IS DISTINCT FROM new.name) EXECUTE FUNCTION register.follow_contact_name();
 
 CREATE TABLE register.contact_undo (
   import_id uuid NOT NULL,
@@ -2699,6 +2700,16 @@ begin
   update register.membership set email = new.email, name = case when name = old.name then new.name else name end
   where actor_id = any(profiles) and email = old.email;
   update outreach.application set contact_email = new.email where actor_id = any(profiles) and contact_email = old.email;
+  return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION register.follow_contact_name()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+  update register.membership set name = new.name
+  where email = old.email and name = old.name and register.survivor(actor_id) = register.survivor(new.actor_id);
   return null;
 end $function$;
 

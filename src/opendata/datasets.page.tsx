@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { TotemCommand } from '#kit/api/totem-command.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -6,7 +7,6 @@ import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { lastChange, type ScopedFile, scopedFiles } from './datasets.queries.ts';
 import type { LeftOut, Link, OpenDataset } from './datasets.rules.ts';
 import { opendataWords } from './messages.ts';

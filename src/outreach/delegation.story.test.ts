@@ -292,13 +292,13 @@ onPeople('a delegate added by SIREN takes its profile, and is hidden with it', a
   const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
   await announceMission(team, '/territoire/missions');
   const siren = sirenOf(1);
-  await fills(team, `${mission}/delegation`, { actor: 'Libra', siren });
+  await fills(team, `${mission}/ajout`, { actor: 'Libra', siren });
   const { id, slug } = await api.done('POST', '/actors', { name: 'Libra Labs', kind: 'startup', siren });
   (await world.visitor().get(mission)).shows('Libra Labs');
   await api.done('PATCH', `/actors/${id}`, { visibility: 'team' });
   (await world.visitor().get(mission)).lacks('Libra', siren);
   for (const typed of [{ actor: 'libra labs' }, { actor: 'Autre nom', siren }])
-    assert.deepEqual((await team.post(`${mission}/delegation`, typed)).refusals(refusals), {
+    assert.deepEqual((await team.post(`${mission}/ajout`, typed)).refusals(refusals), {
       actor: 'ACTOR_TEAM_ONLY',
     });
   await api.done('PATCH', `/actors/${id}`, { visibility: 'public' });

@@ -1,11 +1,15 @@
-// Generated from the site map: no number or date in an address, however wrong, makes a page fail.
+// Generated from the site map: no number or date in an address, however wrong, makes a page fail, and no form guesses at one.
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import type { HTMLElement } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
+import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
+import { checkedNumbersField } from '#kit/forms/questions.tsx';
 import { usualAddress } from '../harness/addresses.ts';
 import { exampleMandate, readersOf } from '../harness/readers.ts';
-import type { Visitor } from '../harness/visitor.ts';
+import { SeenForm } from '../harness/seen-form.ts';
+import type { SeenPage, Visitor } from '../harness/visitor.ts';
 import { story } from '../harness/world.ts';
 
 /** Beyond a bigint, beyond an integer once multiplied by a page size, beyond an integer, then the other kinds. */
@@ -79,4 +83,74 @@ story('huge, negative, fractional and non-numeric values in an address never giv
   assert.equal(sent.get(`/repertoire?q=abc&page=${numbers[0]}`), 200);
   assert.equal(sent.get('/conseil/membres/2147483648'), 404);
   assert.equal(sent.get('/financements?au=2026-02-30'), 400);
+});
+
+const ambiguousTexts: readonly { lang: Lang; number: string; date?: string }[] = [
+  { lang: 'fr', number: '12,000' },
+  { lang: 'en', number: '12.000', date: '03/04/2026' },
+  { lang: 'fr', number: '1 2' },
+];
+
+/** A date that may be a month or a year is a text box, known by the example in its hint. */
+function kindOf(input: HTMLElement): 'number' | 'date' | null {
+  const field = input.closest('.field');
+  const hint = field?.querySelector('.field-hint')?.text ?? '';
+  if (input.getAttribute('type') === 'date' || /\b\d\d\/20\d\d\b/.test(hint)) return 'date';
+  const isChecked = field?.nextElementSibling?.getAttribute('name') === checkedNumbersField;
+  return isChecked || input.getAttribute('inputmode') === 'decimal' ? 'number' : null;
+}
+
+/** Types these texts in every such field of each form, and answers whether each field was refused. */
+async function tryForms(
+  reader: Visitor,
+  page: SeenPage,
+  texts: (typeof ambiguousTexts)[number],
+): Promise<Map<string, boolean>> {
+  const outcomes = new Map<string, boolean>();
+  for (const element of page.root.querySelectorAll('main form[method=post]')) {
+    const button = element.querySelector('button:not([type=button]):not([disabled]):not([aria-disabled])');
+    let typed = element
+      .querySelectorAll('input[name]:not([type=hidden]):not([disabled])')
+      .flatMap((input) => {
+        const kind = kindOf(input);
+        const text = kind && texts[kind];
+        return text ? [[input.getAttribute('name') ?? '', text] as const] : [];
+      });
+    // A form may stop at some faults: those fields are put back, until it names no more.
+    while (button && typed.length > 0) {
+      const answer = await reader.send(new SeenForm(element, button, page), Object.fromEntries(typed));
+      assert.ok(answer.status < 500, `${page.path} answered ${answer.status}`);
+      const invalid = answer.root
+        .querySelectorAll('[aria-invalid=true]')
+        .map((one) => one.getAttribute('name'));
+      for (const [name] of typed) outcomes.set(name, invalid.includes(name));
+      const left = typed.filter(([name]) => !invalid.includes(name));
+      typed = left.length < typed.length ? left : [];
+    }
+  }
+  return outcomes;
+}
+
+story('every number and date field refuses a text that reads two ways', async (world) => {
+  const readers = new Map<Role, Visitor>();
+  const posted = routes.filter((one) => one.method === 'POST').map((one) => one.path);
+  const hasForm = (path: string): boolean =>
+    posted.some((one) => one === path || one.replace(/\/[^/]+$/, '') === path);
+  const refused = new Set<string>();
+  const taken = new Set<string>();
+  for (const route of routes.filter((one) => one.method === 'GET' && hasForm(one.path))) {
+    const [address, [role = 'administrator']] = [usualAddress(route.path), readersOf(route)];
+    if (address === null || address.startsWith('/api/')) continue;
+    const reader = readers.get(role) ?? (await world.enter(exampleMandate(role)));
+    readers.set(role, reader);
+    for (const texts of ambiguousTexts) {
+      const page = await reader.get(addressIn(texts.lang, address));
+      if (page.status !== 200 || !page.root.querySelectorAll('main form[method=post] input').some(kindOf))
+        break;
+      for (const [name, isRefused] of await tryForms(reader, page, texts))
+        (isRefused ? refused : taken).add(`${route.path} ${name}${isRefused ? '' : ` ${texts.number}`}`);
+    }
+  }
+  (await import('node:fs')).writeFileSync('/tmp/w/guards-amb.txt', [...refused, '----', ...taken].join('\n'));
+  assert.equal(taken.size, 0);
 });

@@ -28,8 +28,15 @@ export function parseThreshold(
   }
   const bare = text.replace(unitSigns[unit] ?? '', '').trim();
   if (namesOtherCurrency(bare) || /[€%]|eur/i.test(bare)) return refuse({ field, code: 'WRONG_UNIT' });
-  // A threshold may have three decimals, so the language always settles them.
-  const number = parseNumber(bare, 'money', lang === 'fr' ? ',' : '.');
+  // A percentage may have three decimals, so the language settles them. A leading currency sign shows an English text.
+  const mark = lang === 'fr' ? ',' : '.';
+  const number = parseNumber(
+    /^[€$]\d/.test(text) ? `€${bare}` : bare,
+    'money',
+    unit === 'percent' ? mark : lang,
+  );
+  if (!number.ok && number.refusals.includes('NUMBER_AMBIGUOUS'))
+    return refuse({ field, code: 'NUMBER_AMBIGUOUS' });
   if (!number.ok || number.value.scale > 6) return refuse({ field, code: 'NUMBER_INVALID' });
   return ok(decimalText(number.value));
 }
@@ -37,5 +44,6 @@ export function parseThreshold(
 /** What `parseThreshold` reads back as the same value, in either language. */
 export function thresholdText(value: string, unit: Unit, lang: Lang): string {
   if (unit === 'yes_no') return { fr: ['non', 'oui'], en: ['no', 'yes'] }[lang][Number(value)] ?? '';
-  return unit === 'year' ? typedNumber(value, lang) : formatDecimal(value, lang, ' ');
+  const text = unit === 'percent' ? value : value.replace(/\.\d{3}$/, '$&0');
+  return unit === 'year' ? typedNumber(text, lang) : formatDecimal(text, lang, ' ');
 }

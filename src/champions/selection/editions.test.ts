@@ -408,11 +408,20 @@ test('a threshold is read in its unit, and another currency is refused', () => {
   };
   assert.deepEqual(
     ['1,5 M€', '1,500', '40 000 000', '2 Md', '5 M$', '5 CHF', '5 %', 'cinq'].map((one) => read(one, 'fr')),
-    ['1500000', '1.5', '40000000', '2000000000', 'WRONG_UNIT', 'WRONG_UNIT', 'WRONG_UNIT', 'NUMBER_INVALID'],
+    [
+      '1500000',
+      'NUMBER_AMBIGUOUS',
+      '40000000',
+      '2000000000',
+      'WRONG_UNIT',
+      'WRONG_UNIT',
+      'WRONG_UNIT',
+      'NUMBER_INVALID',
+    ],
   );
   assert.deepEqual(
-    ['€5 M', '1,500'].map((one) => read(one, 'en')),
-    ['5000000', '1500'],
+    ['€5 M', '1,500', '€1,250M', '1,250 M€', '500.000'].map((one) => read(one, 'en')),
+    ['5000000', '1500', '1250000000', 'NUMBER_AMBIGUOUS', 'NUMBER_AMBIGUOUS'],
   );
 });
 

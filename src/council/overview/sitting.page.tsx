@@ -1,9 +1,9 @@
+import { TotemCommand } from '#kit/api/totem-command.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
 import { AnotherDate } from '../convocations/cancellation.component.tsx';

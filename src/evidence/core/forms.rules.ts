@@ -1,6 +1,6 @@
 import { decimalText } from '#kit/base/decimal.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { parseNumber } from '#kit/base/parse-number.ts';
+import { parseNumber, withoutLooseSpaces } from '#kit/base/parse-number.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Figure, Indicator, Mark, Source } from './figure.rules.ts';
@@ -79,7 +79,7 @@ export function parseFigureValue(
   text: string,
   { lang }: { readonly lang: Lang },
 ): Result<number, EntryRefusal> {
-  const read = parseNumber(text.replace(/\s|%$/g, ''), 'number', lang);
+  const read = parseNumber(withoutLooseSpaces(text.replace(/%$/, '')), 'number', lang);
   if (!read.ok) return refuse(read.refusals[0] === 'NUMBER_UNREAD' ? 'NUMBER_INVALID' : 'NUMBER_AMBIGUOUS');
   const isTooLong = read.value.scale > 6 || /\d{16}/.test(read.value.digits);
   return isTooLong ? refuse('NUMBER_INVALID') : ok(Number(decimalText(read.value)));

@@ -18,7 +18,6 @@ import { evidenceWords } from '../core/messages.ts';
 export const longText = { lines: 3, max: 2000 } as const;
 export const folded = { kind: 'group', folded: true } as const;
 
-/** The day comes first in both languages, as the hint shows. */
 export function dateField(label: Said): FormField<PartialDate> {
   return ask
     .text(label)

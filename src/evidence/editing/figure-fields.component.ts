@@ -94,7 +94,7 @@ export function figureFields<Of extends Measured>(
     .group({
       indicator,
       value: ask
-        .text(w.value, { hint: w.valueHint, width: 'short' })
+        .text(w.value, { hint: w.valueHint, width: 'short', hasDecimals: true })
         .resolve(parseFigureValue, typedNumber)
         .ifBlank(null),
       asOf: dateField(w.asOf).ifBlank(null),

@@ -46,9 +46,20 @@ export function parseNumber(
   });
 }
 
-/** The same with spaces anywhere. NaN, which passes no comparison, if it is unreadable or has more decimals. */
+/** True for « 12,000 » in French and "1.200" in English, which a field with decimals would read as 12 and 1.2. */
+export function mayBeThousands(text: string, lang: Lang): boolean {
+  const read = parseNumber(withoutLooseSpaces(text), 'count', lang);
+  return !read.ok && read.refusals.includes('NUMBER_AMBIGUOUS');
+}
+
+/** Spaces between digits stay: « 10 20 » is two numbers. */
+export function withoutLooseSpaces(text: string): string {
+  return text.replace(/\s+/g, ' ').replace(/(?<!\d) | (?!\d)/g, '');
+}
+
+/** `parseNumber` with spaces around any sign. NaN, which passes no comparison, if it is unreadable or has more decimals. */
 export function numberIn(text: string, kind: NumberKind, notation?: NumberNotation, decimals = 0): number {
-  const read = parseNumber(text.replace(/\s/g, ''), kind, notation);
+  const read = parseNumber(withoutLooseSpaces(text), kind, notation);
   const plain = read.ok ? decimalText(read.value) : 'NaN';
   return (plain.split('.')[1] ?? '').length > decimals ? Number.NaN : Number(plain);
 }

@@ -56,6 +56,7 @@ export function fieldQuestion(field: Field, lang: Lang, hint = field.hint?.[lang
     ...((isChoice(field) || field.type === 'boolean') && { choices }),
     ...(isLimitedText && { maxlength: field.max }),
     ...(field.type === 'markdown' && { markdown: true }),
+    ...(field.type === 'number' && { hasDecimals: true }),
     ...field.question,
   } as Question;
 }

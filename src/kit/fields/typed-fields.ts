@@ -14,7 +14,7 @@ import { fieldQuestion, formValue } from './form.ts';
 import { FormField, type Label, labelIn, type Rule, refuseField } from './form-field.ts';
 
 /** How a question looks. */
-export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' | 'data'> {
+export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' | 'data' | 'hasDecimals'> {
   readonly hint?: Label | undefined;
   /** A paragraph above the question. */
   readonly note?: Label | undefined;
@@ -39,7 +39,7 @@ type DateOptions = Look & { readonly past?: boolean };
 /** The question with its look, after its note if it has one. */
 export function withLook(question: Question, { hint, note, ...look }: Look, lang: Lang): Question[] {
   const given = Object.entries(look).filter(([key]) =>
-    ['width', 'autocomplete', 'lines', 'data'].includes(key),
+    ['width', 'autocomplete', 'lines', 'data', 'hasDecimals'].includes(key),
   );
   const asked = { ...question, ...Object.fromEntries(given), hint: hint && labelIn(hint, lang) };
   return note

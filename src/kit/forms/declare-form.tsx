@@ -27,7 +27,7 @@ import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf } from './questions.tsx';
-import { typedTexts, withStandardDates } from './typed-answers.ts';
+import { ambiguousAnswers, typedTexts, withStandardDates } from './typed-answers.ts';
 import { uploadedForms } from './uploaded-form.ts';
 
 const faultsShownMax = 1000;
@@ -272,6 +272,13 @@ async function answer<Thing, Done>(
   const form = withStandardDates(posted, fields, lang);
   const merged = edit && !edit.followsOwnEdit && mergedWithSaved(spec, form, version, lang);
   if (merged) return drawAgain(current, spec, merged, 409);
+  const isDraft = Boolean(autosaves(declaration, thing));
+  const ambiguous = ambiguousAnswers(form, fields, {
+    lang,
+    isDraft,
+    shown: { ...spec.values, ...spec.saved },
+  });
+  if (ambiguous.length > 0) return refuse(current, ambiguous, form);
   let done: Awaited<ReturnType<typeof declaration.act>>;
   try {
     done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, {

@@ -27,6 +27,8 @@ export type Question = {
   readonly lines?: number;
   /** Gives a long text the visual editor. Show it with `markdownHtml`. */
   readonly markdown?: boolean;
+  /** A number that may have three decimals. The form asks whether « 12,000 » is thousands. */
+  readonly hasDecimals?: boolean;
   /** Makes `files` take one file, with one of these extensions. */
   readonly accept?: string;
   /** Keeps a `group` closed while it is empty and has no fault. With `always`, only a fault opens it. */
@@ -68,6 +70,9 @@ export type Question = {
       readonly draw: (drawing: Drawing) => VNode;
     }
 );
+
+/** Names the questions with `hasDecimals`. A program that does not send it has them read in the page's language. */
+export const checkedNumbersField = 'checkedNumbers';
 
 /** What a `custom` question is drawn with. */
 export interface Drawing {
@@ -153,7 +158,12 @@ function Part(props: Props): VNode {
     case 'rows':
       return <Rows {...props} question={question} rank={1} lastUsed={lastUsedRow(question, state)} />;
     default:
-      return <Control {...props} />;
+      return (
+        <>
+          <Control {...props} />
+          {question.hasDecimals && <input type="hidden" name={checkedNumbersField} value={question.name} />}
+        </>
+      );
   }
 }
 

@@ -1,9 +1,10 @@
 import type { Lang } from '../base/i18n.ts';
+import { mayBeThousands } from '../base/parse-number.ts';
 import { parseDate, standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { versionField } from './form-version.ts';
-import type { Question } from './questions.tsx';
+import { checkedNumbersField, type Question } from './questions.tsx';
 
 /**
  * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY) and hours as HH:MM, however they were typed.
@@ -33,4 +34,28 @@ export function typedTexts(form: Form, fields: readonly Question[]): Record<stri
     .filter((one) => one.kind === 'ticks')
     .map(({ name }) => [name, form.all(name).join('\n')]);
   return { ...form.values, ...Object.fromEntries(lists) };
+}
+
+interface Check {
+  readonly lang: Lang;
+  /** What the page proposed: a stored number that is sent back is not asked about. */
+  readonly shown: Readonly<Record<string, unknown>>;
+  /** A draft keeps a date that cannot be read, and its own check names it. */
+  readonly isDraft: boolean;
+}
+
+/** The dates and numbers that read two ways, whichever parser the action uses. `form` comes from `withStandardDates`. */
+export function ambiguousAnswers(
+  form: Form,
+  fields: readonly Question[],
+  { lang, shown, isDraft }: Check,
+): { readonly field: string; readonly code: string }[] {
+  const numbers = new Set(form.all(checkedNumbersField));
+  return fields.flatMap(({ name, kind }) => {
+    if ((kind === 'date' || kind === 'day') && !isDraft && isAmbiguousDate(form.text(name)))
+      return { field: name, code: kind === 'day' ? 'DAY_INVALID' : 'DATE_INVALID' };
+    const isAmbiguous =
+      numbers.has(name) && form.text(name) !== shown[name] && mayBeThousands(form.text(name), lang);
+    return isAmbiguous ? { field: name, code: 'NUMBER_AMBIGUOUS' } : [];
+  });
 }

@@ -112,7 +112,7 @@ const spelledWordsMax = 6;
 
 /** Whether an address is made of this name's words and initials, with one whole word at least: maud@, m.perrin@, perrinm2@. */
 export function spellsName(email: string, name: string | null): boolean {
-  const letters = (text: string): string => plainWords(text).replace(/\P{L}/gu, '');
+  const letters = (text: string): string => foldedText(text).replace(/\P{L}/gu, '');
   const spells = (rest: string, words: readonly string[], hasWord: boolean): boolean =>
     rest === ''
       ? hasWord

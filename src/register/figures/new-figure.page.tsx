@@ -114,7 +114,7 @@ function figureQuestions(lang: Lang, indicators: readonly Indicator[]): Question
       name: 'content',
       label: w.sayOne,
       questions: [
-        { kind: 'number', name: 'value', label: w.value, hint: w.valueHint },
+        { kind: 'number', name: 'value', label: w.value, hint: w.valueHint, hasDecimals: true },
         { kind: 'text', name: 'words', label: w.words, hint: w.wordsHint, maxlength: 200 },
         { kind: 'choice', name: 'reason', label: w.reason, prompt: w.choose, choices: reasons },
       ],

@@ -1,6 +1,7 @@
 // Writes memberships from the table's cells, in the table's transaction.
 
 import { newId } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -12,7 +13,8 @@ import { noPayment } from './payment.rules.ts';
 import { readDeletedMemberships, readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
 
-type Writer = Reader & { readonly db: Tx; readonly at: Date; readonly isSilent?: boolean; now(): Date };
+type Writer = Reader &
+  Pick<Ctx, 'data'> & { readonly db: Tx; readonly at: Date; readonly isSilent?: boolean; now(): Date };
 
 /** A year's memberships by the id of their row in the table: their own, and for an organisation's first one that counts, the organisation's. */
 function byRow(all: readonly Membership[], year: number): Map<string, Membership> {

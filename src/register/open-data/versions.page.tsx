@@ -1,4 +1,5 @@
 import { type Piece, pieceStream } from '#evidence/public.ts';
+import { TotemCommand } from '#kit/api/totem-command.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
@@ -11,7 +12,6 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { TotemCommand } from '#kit/ui/totem-command.tsx';
 import { publicationPermissions } from '../core/permissions.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';

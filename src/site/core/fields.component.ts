@@ -47,7 +47,6 @@ export function urlField(label: Said): FormField<string> {
     .check((url) => !isWebAddress(url) && 'URL_INVALID');
 }
 
-/** The day comes first in both languages, as the hint shows. */
 export function dateField(label: Said): FormField<PartialDate> {
   return plainText(label)
     .parse((text) => readDate(text).date, 'DATE_INVALID', String)
