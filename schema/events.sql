@@ -97,3 +97,4 @@ CREATE TABLE events.registration (
 CREATE INDEX registration_address ON events.registration (email);
 CREATE UNIQUE INDEX registration_address_once ON events.registration (event_id, email) WHERE state IN ('registered', 'waiting');
 CREATE INDEX registration_organisation ON events.registration (register.plain(organisation));
+CREATE TRIGGER address_changes_forgotten AFTER DELETE ON events.registration REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION people.forget_address_changes();

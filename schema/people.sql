@@ -484,6 +484,15 @@ CREATE TABLE people.webhook_subscription (
   FOREIGN KEY (endpoint_id) REFERENCES people.webhook_endpoint(id) ON DELETE CASCADE
 );
 
+CREATE OR REPLACE FUNCTION people.forget_address_changes()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+  delete from people.address_change where state <> 'asked' and record_id in (select id from removed);
+  return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION people.note_main_organisation()
  RETURNS trigger
  LANGUAGE plpgsql

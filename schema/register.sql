@@ -506,6 +506,7 @@ CREATE TABLE register.contact (
 );
 CREATE UNIQUE INDEX contact_address_once ON register.contact (actor_id, email) WHERE deleted_at IS NULL;
 CREATE UNIQUE INDEX contact_one_main ON register.contact (actor_id) WHERE main AND deleted_at IS NULL;
+CREATE TRIGGER address_changes_forgotten AFTER DELETE ON register.contact REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION people.forget_address_changes();
 CREATE TRIGGER contact_added_noted AFTER INSERT ON register.contact REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION register.note_contacts();
 CREATE TRIGGER contact_address_followed AFTER UPDATE OF email ON register.contact FOR EACH ROW WHEN (old.email <> new.email) EXECUTE FUNCTION register.follow_contact_address();
 CREATE TRIGGER contact_changes_forgotten AFTER DELETE ON register.contact FOR EACH ROW EXECUTE FUNCTION register.forget_record_changes();
@@ -1278,6 +1279,7 @@ CREATE INDEX membership_actor ON register.membership (actor_id);
 CREATE INDEX membership_holder ON register.membership (holder);
 CREATE UNIQUE INDEX membership_once ON register.membership (territory_id, year, holder) WHERE deleted_at IS NULL;
 CREATE INDEX membership_unlinked ON register.membership (territory_id) WHERE actor_id IS NULL AND organisation IS NOT NULL AND deleted_at IS NULL;
+CREATE TRIGGER address_changes_forgotten AFTER DELETE ON register.membership REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION people.forget_address_changes();
 
 CREATE TABLE register.membership_display (
   territory_id uuid NOT NULL,

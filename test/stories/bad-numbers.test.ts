@@ -5,7 +5,7 @@ import type { HTMLElement } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { checkedNumbersField } from '#kit/forms/questions.tsx';
+import { checksAmbiguityField } from '#kit/forms/questions.tsx';
 import { usualAddress } from '../harness/addresses.ts';
 import { exampleMandate, readersOf } from '../harness/readers.ts';
 import { SeenForm } from '../harness/seen-form.ts';
@@ -91,12 +91,14 @@ const ambiguousTexts: readonly { lang: Lang; number: string; date?: string }[] =
   { lang: 'fr', number: '1 2' },
 ];
 
-/** A date that may be a month or a year is a text box, known by the example in its hint. */
+/** A date that may be a month or a year is a text box, known by its name or the example in its hint. */
 function kindOf(input: HTMLElement): 'number' | 'date' | null {
   const field = input.closest('.field');
   const hint = field?.querySelector('.field-hint')?.text ?? '';
   if (input.getAttribute('type') === 'date' || /\b\d\d\/20\d\d\b/.test(hint)) return 'date';
-  const isChecked = field?.nextElementSibling?.getAttribute('name') === checkedNumbersField;
+  const isChecked = field?.nextElementSibling?.getAttribute('name') === checksAmbiguityField;
+  if (isChecked && /date|from|until|since|published|asOf|period/i.test(input.getAttribute('name') ?? ''))
+    return 'date';
   return isChecked || input.getAttribute('inputmode') === 'decimal' ? 'number' : null;
 }
 

@@ -268,6 +268,6 @@ onPeople('a list does not bring back an erased person', async (world) => {
     '2;Rémi Salvan;;2026-04-12;remi@onyx.invalid',
   ];
   const preview = (await upload(clerk, importPath, [head, ...rows].join('\n'))).shows(personWords.erased);
-  await clerk.send(preview.form(filled(w.save, 1)));
+  await clerk.send(preview.form(filled(w.confirm, 1)));
   assert.equal(await openTerms(world, 'council.seat'), '1 Lise Orvanne');
 });

@@ -90,6 +90,8 @@ onPeople('a figure’s faults come at once, and a post may hold more than the pa
     sourceTitleFr: 'Bilan',
     sourcePublisher: 'Équipe',
   };
+  const asked = await lead.post(`/en${base}/nouveau`, { ...typed, value: '1.200', _checksAmbiguity: 'yes' });
+  assert.deepEqual(Object.keys(asked.refusals()), ['value', 'asOf']);
   await lead.post(`/en${base}/nouveau`, { ...typed, rivals: 'yes', sourceNoteFr: 'Page 3' });
   const [{ indicator, figures }] = await allFigures(world.ctx);
   assert.deepEqual(

@@ -71,8 +71,8 @@ export type Question = {
     }
 );
 
-/** Names the questions with `hasDecimals`. A program that does not send it has them read in the page's language. */
-export const checkedNumbersField = 'checkedNumbers';
+/** Sent beside a `date` and a number with decimals. A program that does not send it has them read as in earlier releases. */
+export const checksAmbiguityField = '_checksAmbiguity';
 
 /** What a `custom` question is drawn with. */
 export interface Drawing {
@@ -161,7 +161,9 @@ function Part(props: Props): VNode {
       return (
         <>
           <Control {...props} />
-          {question.hasDecimals && <input type="hidden" name={checkedNumbersField} value={question.name} />}
+          {(question.hasDecimals || (question.kind === 'date' && lang === 'en')) && (
+            <input type="hidden" name={checksAmbiguityField} value="yes" />
+          )}
         </>
       );
   }

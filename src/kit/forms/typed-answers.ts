@@ -4,7 +4,7 @@ import { parseDate, standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { versionField } from './form-version.ts';
-import { checkedNumbersField, type Question } from './questions.tsx';
+import { checksAmbiguityField, type Question } from './questions.tsx';
 
 /**
  * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY) and hours as HH:MM, however they were typed.
@@ -50,12 +50,12 @@ export function ambiguousAnswers(
   fields: readonly Question[],
   { lang, shown, isDraft }: Check,
 ): { readonly field: string; readonly code: string }[] {
-  const numbers = new Set(form.all(checkedNumbersField));
-  return fields.flatMap(({ name, kind }) => {
-    if ((kind === 'date' || kind === 'day') && !isDraft && isAmbiguousDate(form.text(name)))
-      return { field: name, code: kind === 'day' ? 'DAY_INVALID' : 'DATE_INVALID' };
+  if (form.text(checksAmbiguityField) === '') return [];
+  return fields.flatMap(({ name, kind, hasDecimals }) => {
+    if (kind === 'date' && !isDraft && isAmbiguousDate(form.text(name)))
+      return { field: name, code: 'DATE_INVALID' };
     const isAmbiguous =
-      numbers.has(name) && form.text(name) !== shown[name] && mayBeThousands(form.text(name), lang);
+      hasDecimals && form.text(name) !== shown[name] && mayBeThousands(form.text(name), lang);
     return isAmbiguous ? { field: name, code: 'NUMBER_AMBIGUOUS' } : [];
   });
 }

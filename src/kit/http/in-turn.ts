@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { checkRoomForPdf, isVisitorWork } from '../base/visitor-work.ts';
 import type { Screen } from './visit.ts';
-import { checkRoomForPdf, isVisitorWork } from './visitor-work.ts';
 
 /**
  * A queue for costly requests, which would otherwise fill the event loop and the embedded database's single connection.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 import { JobProcess } from '../base/job-process.ts';
-import { QueueFull, runForVisitor } from '../http/visitor-work.ts';
+import { QueueFull, runForVisitor } from '../base/visitor-work.ts';
 import { press } from './pdf-press.ts';
 import type { Printed, PrintJob } from './pdf-press-child.ts';
 

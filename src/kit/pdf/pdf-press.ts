@@ -1,7 +1,7 @@
 import { sha256 } from '../base/ids.ts';
 import { JobProcess } from '../base/job-process.ts';
+import { checkRoomForPdf, isVisitorWork } from '../base/visitor-work.ts';
 import { createCache } from '../cache/cache.ts';
-import { checkRoomForPdf, isVisitorWork } from '../http/visitor-work.ts';
 import type { Printed, PrintJob } from './pdf-press-child.ts';
 
 /** The compiler ended its process, or thought for half a minute, on this document. */

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { addressIn, type Lang } from '../base/i18n.ts';
+import { QueueFull, runForVisitor } from '../base/visitor-work.ts';
 import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
@@ -11,7 +12,6 @@ import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
 import { Stop, type StopReason } from '../http/stop.ts';
 import type { SiteFrame, Visit } from '../http/visit.ts';
-import { isVisitor, QueueFull, runForVisitor } from '../http/visitor-work.ts';
 import { withDeferredParts } from './deferred.tsx';
 import { refusalPage } from './refusal-page.tsx';
 
@@ -72,7 +72,7 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     return await withDeferredParts(visit, response);
   } catch (error) {
     if (error instanceof QueueFull) {
-      const response = refusal(visit, error.reason, undefined, error.explanation);
+      const response = refusal(visit, 'TOO_MANY_REQUESTS', undefined, error.explanation);
       response.headers.set('retry-after', String(error.retrySeconds));
       return response;
     }
@@ -83,6 +83,11 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     }
     return answerFailure(route, visit, error, log);
   }
+}
+
+/** Anybody can get an applicant's or a company's account. */
+function isVisitor({ mandates }: Viewer): boolean {
+  return mandates.every(({ role }) => ['beneficiary', 'company_manager', 'company_member'].includes(role));
 }
 
 function runPage(route: Route, visit: Visit): Response | Promise<Response> {

@@ -1,13 +1,14 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { erasedDigest, knownAddresses, listedPeople } from '#kit/context/declared-addresses.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { among } from '#kit/db/parameters.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import type { Revocation } from '../links/writes.ts';
 import { hashedAddress } from '../mail-status/rules.ts';
 import { storeMailRefusals } from '../mail-status/writes.ts';
-import { erasedDigest, knownAddresses } from '../privacy/addresses.queries.ts';
 import { applyPlans } from './changes.writes.ts';
-import { type ListedRecord, planWrite, type RecordDetails } from './plan.rules.ts';
-import { readChangesOf, readHistories, readListed } from './queries.ts';
+import { type ListedRecord, planWrite, type RecordDetails, type StoredChange } from './plan.rules.ts';
+import { changeColumns } from './tables.ts';
 
 export interface WrittenPerson {
   /** Of a contact, a membership or a registration. */
@@ -60,10 +61,9 @@ async function followChanges(
   { at, data }: Revocation,
 ): Promise<void> {
   const reader = { db: tx, data };
-  const stored = await readChangesOf(
-    reader,
-    pairs.map((one) => one.before.id),
-  );
+  const ids = pairs.map((one) => one.before.id);
+  const { rows: stored } = await sql<StoredChange>`select ${sql.raw(changeColumns)} from people.address_change
+    where ${among('record_id', ids)} order by at, id`.execute(tx);
   const earlier = Map.groupBy(stored, (one) => one.recordId);
   const emails = pairs
     .filter(({ before, after }) => before.email !== after.email && (before.email || earlier.has(before.id)))
@@ -118,4 +118,39 @@ async function objectForErased(tx: Tx, ids: readonly string[], { at, data }: Rev
     const objection = { ...hashedAddress(email), status: 'objected', since: null } as const;
     await storeMailRefusals(tx, [objection], { organisationId, source: 'team', at });
   }
+}
+
+async function readListed(
+  ctx: Pick<Ctx, 'db' | 'data'>,
+  which: RawBuilder<unknown>,
+): Promise<ListedRecord[]> {
+  const { rows } =
+    await sql<ListedRecord>`select * from ${listedPeople(ctx)} where ${which} order by id`.execute(ctx.db);
+  return rows;
+}
+
+interface AddressHistory {
+  readonly email: string;
+  /** Without the copies that wait for an answer. */
+  readonly hasRefusal: boolean;
+  readonly hasMail: boolean;
+}
+
+/** Only what this territory's team can see. */
+async function readHistories(
+  { db }: Pick<Ctx, 'db'>,
+  territoryId: string,
+  emails: readonly string[],
+): Promise<Map<string, AddressHistory>> {
+  const given = emails.map((email) => ({ email, hash: hashedAddress(email).mailboxHash }));
+  const asked = sql`select from people.address_change where state = 'asked' and mailbox_hash = hash`;
+  const { rows } = await sql<AddressHistory>`select email,
+      exists (select from people.unsubscription where mailbox_hash = hash) and not exists (${asked} and not own_unsubscription)
+        or exists (select from people.mail_refusal where mailbox_hash = hash and status = 'objected' and organisation_id = ${territoryId})
+          and not exists (${asked} and not own_objection) as "hasRefusal",
+      exists (select from people.former_address where email = given.email)
+        or exists (select from people.outbox_message as m where lower(recipient) = given.email and erased_at is null
+          and coalesce((select organisation_id from people.mandate where id = m.mandate_id), m.organisation_id) = ${territoryId}) as "hasMail"
+    from jsonb_to_recordset(${rowsAsJson(given)}::jsonb) as given (email text, hash text)`.execute(db);
+  return new Map(rows.map((row) => [row.email, row]));
 }

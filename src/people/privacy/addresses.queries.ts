@@ -1,6 +1,7 @@
-import { type RawBuilder, sql } from 'kysely';
+import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { knownAddresses } from '#kit/context/declared-addresses.ts';
 import { declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
 import { addressesIn } from '#kit/imports/mail-refusals/rows.ts';
@@ -9,28 +10,6 @@ import { isAnotherPerson, isMisspeltName, nameKey } from '#kit/imports/person-na
 interface NameAndAddress {
   readonly name: string | null;
   readonly email: string | null;
-}
-
-/** Every stored address, in lower case, as the table `known (id, email, name)`. The name may be null. */
-export function knownAddresses({ data }: Pick<Ctx, 'data'>): RawBuilder<unknown> {
-  const selects = declaredTables(data).flatMap(({ table, address = [] }) =>
-    [address]
-      .flat()
-      .map(
-        ({ id = 'id', email, name = 'null::text' }) => `select ${id}, lower(${email}), ${name} from ${table}`,
-      ),
-  );
-  return sql.raw(`(${selects.join(' union all ')}) as known (id, email, name)`);
-}
-
-/** The rows of the territories' lists of people, as the table `listed (id, name, email, kind, "territoryId")`. */
-export function listedPeople({ data }: Pick<Ctx, 'data'>): RawBuilder<unknown> {
-  const selects = declaredTables(data).flatMap(({ table, addressFrom: list }) =>
-    typeof list === 'object'
-      ? `select id, name, email, '${list.kind}'::text, ${list.territory} from ${table} where ${list.where ?? 'true'}`
-      : [],
-  );
-  return sql.raw(`(${selects.join(' union all ')}) as listed (id, name, email, kind, "territoryId")`);
 }
 
 /** Without those that a named record has, which may be somebody else's. */
@@ -45,11 +24,6 @@ export async function formerAddressesOf(
     ctx.db,
   );
   return rows.map((row) => row.email);
-}
-
-/** Differs from every other hash of an address, so it cannot be joined to the records that an erasure keeps. */
-export function erasedDigest(email: RawBuilder<unknown>): RawBuilder<string> {
-  return sql`encode(sha256(convert_to('erased ' || ${email}, 'UTF8')), 'hex')`;
 }
 
 /** Tells whether the owner of an address asked to be erased in the last year. */

@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { knownAddresses } from '#kit/context/declared-addresses.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { eraseMessages } from '../outbox/writes.ts';
-import { knownAddresses } from './addresses.queries.ts';
 import { mentionFinder, plainName } from './mentions.rules.ts';
 
 interface Candidate {

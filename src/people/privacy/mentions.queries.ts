@@ -1,9 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { knownAddresses } from '#kit/context/declared-addresses.ts';
 import { columnsIn, type DeclaredTable, declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
 import { mentionsAny, nameOrders } from '#kit/db/mentions.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
-import { knownAddresses } from './addresses.queries.ts';
 import { folded } from './mentions.rules.ts';
 import { keysOf, type Subject } from './subject.queries.ts';
 

@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { erasedDigest, knownAddresses } from '#kit/context/declared-addresses.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { LinkKind } from '#kit/context/link-kind.ts';
 import { changedRows, type Obligation, recordedIds, staysDeleted } from '#kit/context/obligations.ts';
@@ -12,7 +13,6 @@ import { hashColumn } from '../links/rules.ts';
 import { revokeLinksWhere } from '../links/writes.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { eraseSubject } from './actions.ts';
-import { erasedDigest, knownAddresses } from './addresses.queries.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findSubject } from './subject.queries.ts';
 

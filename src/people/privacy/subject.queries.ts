@@ -2,12 +2,12 @@ import { type RawBuilder, sql } from 'kysely';
 import { isId, sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type NameGround, nameGrounds } from '#kit/context/declaration-shape.ts';
+import { knownAddresses } from '#kit/context/declared-addresses.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
 import { namePattern } from '#kit/db/mentions.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { mailboxOf } from '../mail-status/mailbox.rules.ts';
-import { knownAddresses } from './addresses.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'data'>;
 
