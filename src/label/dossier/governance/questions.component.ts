@@ -18,7 +18,13 @@ export function governanceQuestions(lang: Lang, groups: number, means: readonly 
     const label = measures[name].name[lang];
     return measures[name].unit === 'yes'
       ? yesOrNo(lang, name, label)
-      : { kind: 'number', name, label, maxlength: 20 };
+      : {
+          kind: 'number',
+          name,
+          label,
+          maxlength: 20,
+          hasDecimals: !['count', 'share'].includes(measures[name].unit),
+        };
   });
   const resources: Question = {
     kind: 'group',
