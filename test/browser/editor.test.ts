@@ -131,3 +131,23 @@ test('the editor follows its field through a save, the next question and the Bac
   await page.keyboard.type('.');
   assert.equal(await source(), 'Deux mots.');
 });
+
+test('a page refreshed in place shows what a colleague saved after the writer', async () => {
+  const { page, editor, source, autosave } = await writer('');
+  await editor.fill('Le mien');
+  await autosave();
+  await writer('Le sien', 'territory-editor');
+  await page.evaluate('Turbo.visit(location.href, { action: "replace" })');
+  await editor.getByText('Le sien').waitFor();
+  assert.equal(await source(), 'Le sien');
+});
+
+test('a text that is cut and pasted back is the same', async () => {
+  const typed =
+    '## A\n\n### B\n\n**c** [d](/e)\nf\n\n3. g\n   - h\n\n| i | << |\n| j | k |\n\n![l](image:)\n\nm';
+  const { editor, source } = await writer(typed);
+  for (const key of ['a', 'x']) await editor.press(`ControlOrMeta+${key}`);
+  assert.equal(await source(), '');
+  await editor.press('ControlOrMeta+v');
+  assert.equal(await source(), typed);
+});

@@ -32,7 +32,13 @@ document.addEventListener('turbo:before-morph-element', (event) => {
   const { target, detail } = event as CustomEvent<{ newElement?: Element }>;
   if (!(target instanceof TextEditor) || !detail.newElement) return;
   event.preventDefault();
-  queueMicrotask(() => target.refresh());
+  const field = target.nextElementSibling;
+  const isSaved = field instanceof HTMLTextAreaElement && field.value.trim() === field.dataset['stored'];
+  queueMicrotask(() => {
+    // A field in which somebody typed keeps its text. With the page's newer version number, that would erase a colleague's.
+    if (isSaved) field.value = field.defaultValue;
+    target.refresh();
+  });
 });
 
 // This script has its own list of work under way: the uploads of pictures.

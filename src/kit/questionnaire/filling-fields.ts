@@ -25,7 +25,7 @@ export function questionOf(item: QuestionItem, name: string, lang: Lang, isInRow
   const hint = [
     item.hint?.[lang],
     item.type === 'amount' && w.inEuros,
-    !isText(item.type) && boundsText(item, lang),
+    (isInRow || !isText(item.type)) && boundsText(item, lang),
   ];
   const question = {
     ...fieldQuestion(field, lang, hint.filter(Boolean).join(' ')),
