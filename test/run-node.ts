@@ -13,6 +13,7 @@ export async function runNode(
   args: readonly string[],
   env: Record<string, string>,
   print: (text: string) => void = (text) => process.stdout.write(text),
+  stop?: AbortSignal,
 ): Promise<Ended> {
   const started = performance.now();
   const child = spawn(process.execPath, args, {
@@ -27,7 +28,15 @@ export async function runNode(
       output.push(chunk);
       if (chunk.includes('✖')) print(`── ${title} (still running) ──\n${Buffer.concat(output.splice(0))}\n`);
     });
+  const kill = (): void => {
+    output.push(Buffer.from('\n✖ Stopped: still running long after the deadline\n'));
+    child.kill('SIGKILL');
+    // Its own children may keep these open.
+    for (const stream of [child.stdout, child.stderr]) stream?.destroy();
+  };
+  stop?.addEventListener('abort', kill);
   const code = await new Promise<number>((resolve) => child.on('close', (status) => resolve(status ?? 1)));
+  stop?.removeEventListener('abort', kill);
   const seconds = (performance.now() - started) / 1000;
   print(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
   return { code, seconds };

@@ -49,6 +49,8 @@ const secondsWorthSplitting = 8;
 /** In the queue, files of one kind share a process up to this length: each process loads the program. */
 const secondsOfGroup = 150;
 const minutesOfQueue = 60;
+/** A process of the queue that is still running this long after the deadline is stopped. */
+const overtimeMs = 15 * 60_000;
 
 const { args, shard, watch, list, ...focus } = givenOptions();
 const isQuickRun = args.length === 0 && !focus.name;
@@ -286,7 +288,8 @@ function queueJobs(onServer: PlannedFiles, changed: Changes): Job[] {
 /** Runs the files if, when their turn comes, their recorded time ends before the deadline. */
 function queuedJob(kind: Kind, files: readonly string[], plan: Plan): Job {
   const title = kind.apart ? files.join() : `${labelOf(kind)}, from the queue`;
-  const job = processJob({ ...kind, probes: false }, title, files, plan);
+  const stop = AbortSignal.timeout(Math.max(0, deadline - Date.now()) + overtimeMs);
+  const job = processJob({ ...kind, probes: false }, title, files, plan, {}, stop);
   const leaveOut = async (): Promise<void> => {
     runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped: 0, failures: [], leftOut: files });
   };
@@ -345,6 +348,7 @@ function processJob(
   files: readonly string[],
   plan: Plan,
   env: Record<string, string> = {},
+  stop?: AbortSignal,
 ): Job {
   if (kind.server === 'required' && !server) return skipJob(kind, files, 'no PostgreSQL server');
   // In CI the files run, and fail.
@@ -359,7 +363,7 @@ function processJob(
     seconds: secondsOf(kind, files),
     // The build or the example may fail: the other kinds still run, and the summary names the cause.
     run: () =>
-      runTests(kind, title, files, { plan, env, onProgress }).catch((error: unknown) => {
+      runTests(kind, title, files, { plan, env, onProgress, stop }).catch((error: unknown) => {
         const failure = {
           file: title,
           name: 'could not be prepared',

@@ -25,6 +25,8 @@ export interface ProcessOptions extends Focus {
   readonly plan?: Plan;
   /** Takes the process's output instead of stdout. */
   readonly print?: (text: string) => void;
+  /** Kills the process, which then counts as a failure. */
+  readonly stop?: AbortSignal | undefined;
 }
 
 export interface Outcome extends Ended {
@@ -38,7 +40,7 @@ const progressEveryMs = 5000;
 export async function runTestFiles(
   title: string,
   files: readonly string[],
-  { nodeOptions = [], env = {}, plan = {}, print, onProgress, ...focus }: ProcessOptions = {},
+  { nodeOptions = [], env = {}, plan = {}, print, stop, onProgress, ...focus }: ProcessOptions = {},
 ): Promise<Outcome> {
   const folder = buildFolder();
   const counts = join(folder, 'counts.json');
@@ -51,7 +53,7 @@ export async function runTestFiles(
     await buildForTests(folder);
     const options = [...nodeOptionsFor(folder, focus), ...nodeOptions, ...reporter(folder, 'count', counts)];
     const args = [...options, 'bin/run-source.mjs', 'test/run-untracked.ts', folder];
-    const ended = await runNode(title, args, { ...env, TOTEM_TEST_PLAN: planFile }, print);
+    const ended = await runNode(title, args, { ...env, TOTEM_TEST_PLAN: planFile }, print, stop);
     return { ...ended, result: readResult(counts, { title, code: ended.code }), times: readTimes(times) };
   } finally {
     clearInterval(progress);

@@ -119,6 +119,16 @@ test('a failure is printed while its process is still running', async () => {
   assert.deepEqual([result.passed, result.failures.length], [1, 1]);
 });
 
+test('a process that never ends can be stopped, and fails', async () => {
+  const file = write('h.test.mjs', `console.log('✖'); setInterval(() => {}, 1000);`);
+  const stopping = new AbortController();
+  const { result } = await runTestFiles('crash', [file], {
+    print: () => stopping.abort(),
+    stop: stopping.signal,
+  });
+  assert.equal(result.failures.length, 1);
+});
+
 test('a process that fails without naming a test is one failure', () => {
   const died = { title: 'races', code: 1 };
   const silent = write('silent.json', JSON.stringify({ passed: 3, skipped: 0, failures: [] }));
