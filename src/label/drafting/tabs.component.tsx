@@ -4,6 +4,7 @@ import { Tabs } from '#kit/ui/page-head.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
 import { dossierNavWords } from '../core/dossier.messages.ts';
+import { mayStillChange } from '../model/support-window.rules.ts';
 
 type Name = keyof typeof dossierNavWords;
 
@@ -60,6 +61,7 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
   const offered = pages
     .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
+    .filter(({ name }) => name !== 'cover' || mayStillChange(candidature.state))
     .map((one) => ({ ...one, path: base + one.path }))
     .filter(({ path }) => opensPage(visit, path));
   const groups = Map.groupBy(offered, (one) => one.tab);

@@ -19,7 +19,7 @@ import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import type { Waiver } from '../candidatures/waivers.queries.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
-import { dossierWords } from '../core/dossier.messages.ts';
+import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { taskNames, taskTones } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -265,10 +265,15 @@ async function whatIsMissing(visit: Visit, candidature: Candidature, count: numb
       <h2>{w.missing}</h2>
       {(count > 0 || old === 0) && <p>{w.missingCount(count)}</p>}
       {old > 0 && <p>{oldFigureWords.count[visit.lang](old)}</p>}
-      <p>
+      <p class="row">
         <a class="button" href={visit.href(`/candidatures/${slug}/dossier/verification`)}>
           {w.check}
         </a>
+        {may(visit.viewer, labelPermissions, 'candidature.file') && (
+          <a href={visit.href(`/candidatures/${slug}/${candidature.isExternal ? 'externe' : 'depot'}`)}>
+            {dossierNavWords.file[visit.lang]}
+          </a>
+        )}
       </p>
     </>
   );

@@ -4,6 +4,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { copiedLinkWords } from '#people/mandates/copied-link.messages.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { addressOf, usualAddress } from '../../../test/harness/addresses.ts';
+import { apiAs } from '../../../test/harness/api-client.ts';
 import { outsideWriter } from '../../../test/harness/dossier-writers.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
@@ -33,6 +34,8 @@ story(
         links.add(link.getAttribute('href') ?? '');
     for (const link of links) assert.equal((await writer.raw(link)).status, 200, link);
     assert.equal((await writer.raw('/territoire/contacts')).status, 403);
+
+    assert.equal((await (await apiAs(world, email)).get('/contacts')).status, 403);
 
     const colleague = { name: 'Collègue (fictif)', email: 'collegue@example.org' };
     await lead.post(team, { ...colleague, act: 'invite', once: 'a-released-post' });

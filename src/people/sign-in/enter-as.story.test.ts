@@ -46,7 +46,7 @@ story(
     await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
     const visitor = world.visitor();
     const choice = await visitor.get('/en/entrer-comme');
-    choice.shows(...Object.values(suggestions));
+    choice.shows(...exampleRoles.map((role) => suggestions[role]));
     const mandatesIn = (selector: string) =>
       choice.root.querySelectorAll(`${selector} [name=mandate]`).map((one) => one.getAttribute('value'));
     assert.equal(choice.root.querySelectorAll('main .card > form').length, exampleRoles.length);

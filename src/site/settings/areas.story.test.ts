@@ -72,6 +72,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
     'territory_editor',
     'beneficiary',
     'administrator',
+    'territory_writer',
   ]);
   assert.equal((await lead.post('/territoire/enquetes/nouvelle', {})).status, 404);
 
