@@ -48,7 +48,7 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
   const radios = page.getByRole('radio');
   await keys.tabTo(radios.and(page.locator(':checked')).or(radios).first());
   // From the first choice, the arrow up leads round to the last: « aucun ».
-  if ((await radios.count()) > 1) await page.keyboard.press('ArrowUp');
+  await page.keyboard.press((await radios.count()) > 1 ? 'ArrowUp' : 'Space');
   assert.ok(await radios.last().isChecked());
   await keys.types('Raison de l’absence de réponse', 'Aucune source ne le compte');
   await keys.enters('button', 'Enregistrer');

@@ -247,17 +247,19 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
     visit,
     answering,
     <>
-      <div
-        data-rich-text
-        data-limit={answerMax}
-        data-images={visit.href(draftImages(candidature.slug))}
-        data-image-bytes={photoLimits.maxBytes}
-        data-blocks={JSON.stringify(await blockChoices(ctx, candidature, lang))}
-        data-block-previews={visit.href(`/candidatures/${candidature.slug}/dossier/blocs`)}
-      >
-        <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
+      <div class="answer-with-comments">
+        <div
+          data-rich-text
+          data-limit={answerMax}
+          data-images={visit.href(draftImages(candidature.slug))}
+          data-image-bytes={photoLimits.maxBytes}
+          data-blocks={JSON.stringify(await blockChoices(ctx, candidature, lang))}
+          data-block-previews={visit.href(`/candidatures/${candidature.slug}/dossier/blocs`)}
+        >
+          <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
+        </div>
+        {await teamworkSection(visit, { candidature, question: place.question, path })}
       </div>
-      {await teamworkSection(visit, { candidature, question: place.question, path })}
       <EarlierPassages
         visit={visit}
         path={path}
