@@ -59,17 +59,22 @@ export function opensPage({ viewer }: Visit, path: string): boolean {
 export function DossierTabs({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
   const base = `/candidatures/${candidature.slug}/`;
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
+  const isOpen = mayStillChange(candidature.state);
   const offered = pages
     .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
-    .filter(({ name }) => name !== 'cover' || mayStillChange(candidature.state))
+    .filter(({ name }) => name !== 'cover' || isOpen)
     .map((one) => ({ ...one, path: base + one.path }))
     .filter(({ path }) => opensPage(visit, path));
   const groups = Map.groupBy(offered, (one) => one.tab);
   const current =
     tabsByPath.find(({ root }) => `${visit.path}/`.startsWith(`${base}${root}/`))?.tab ?? 'writing';
-  const tabs = [...groups].flatMap(([tab, [first, second]]) =>
-    first ? [{ path: first.path, label: label(second ? tab : first.name), current: tab === current }] : [],
-  );
+  const tabs = [...groups].flatMap(([tab, own]) => {
+    // Letters end with the draft, and commitments go on.
+    const first = own.find(({ name }) => isOpen || name !== 'letters');
+    return first
+      ? [{ path: first.path, label: label(own.length > 1 ? tab : first.name), current: tab === current }]
+      : [];
+  });
   const siblings = groups.get(current) ?? [];
   return (
     <>
