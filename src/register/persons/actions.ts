@@ -70,24 +70,26 @@ export function undoRefusalsImport(ctx: Ctx, importId: string): Promise<Result<n
   });
 }
 
-/** `answers` is by question. One that was settled meanwhile is left out. */
+/** `answers` is by question. One that was settled meanwhile is left out. Answers how many were settled. */
 export function answerAddressQuestions(
   ctx: Ctx,
   answers: ReadonlyMap<string, 'same' | 'other' | 'later' | undefined>,
   once: string,
-): Promise<Result<null, Repeated>> {
-  return runAction<null, never>(ctx, {
+): Promise<Result<number, Repeated>> {
+  return runAction<number, never>(ctx, {
     allowed,
     once,
-    events: { event: 'contact.saved', subject: 'register/contacts' },
+    events: (count) => (count > 0 ? { event: 'contact.saved', subject: 'register/contacts' } : []),
     work: async (tx) => {
       await holdValues(tx);
-      for (const question of await readAddressQuestions({ db: tx, territory: ctx.territory })) {
-        const answer = answers.get(question.id) ?? 'later';
-        if (answer !== 'later')
-          await answerAddressQuestion(tx, question, answer === 'same', { at: ctx.now(), data: ctx.data });
-      }
-      return ok(null);
+      const open = await readAddressQuestions({ db: tx, territory: ctx.territory });
+      const answered = open.filter((one) => (answers.get(one.id) ?? 'later') !== 'later');
+      for (const one of answered)
+        await answerAddressQuestion(tx, one, answers.get(one.id) === 'same', {
+          at: ctx.now(),
+          data: ctx.data,
+        });
+      return ok(answered.length);
     },
   });
 }
