@@ -278,7 +278,11 @@ async function answer<Thing, Done>(
     isDraft,
     shown: { ...spec.values, ...spec.saved },
   });
-  if (ambiguous.length > 0) return refuse(current, ambiguous, form);
+  if (ambiguous.length > 0) {
+    const others = await refusalsBeforeWrite(current, { form, files, otherFiles, once });
+    const named = new Set(others.map((one) => (typeof one === 'string' ? null : one.field)));
+    return refuse(current, [...ambiguous.filter((one) => !named.has(one.field)), ...others], form);
+  }
   let done: Awaited<ReturnType<typeof declaration.act>>;
   try {
     done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, {
@@ -300,6 +304,23 @@ async function answer<Thing, Done>(
   if (typeof next !== 'string') return next;
   const redirection = redirect(visit, next, declaration.headers?.(visit, done.value));
   return spec.saved ? markSaved(visit, redirection) : redirection;
+}
+
+/** Runs the action up to its first write, so that a form that is already refused names its other faults too. */
+async function refusalsBeforeWrite<Thing, Done>(
+  { declaration, visit }: Submission<Thing, Done>,
+  sent: Parameters<Submission<Thing, Done>['declaration']['act']>[2],
+): Promise<readonly FormRefusal<string>[]> {
+  const stopped = new Error('the form is already refused');
+  const guarded = { ...visit, ctx: { ...visit.ctx, beforeWrite: () => Promise.reject(stopped) } };
+  try {
+    // Loaded again, since an action may take its context from what was loaded.
+    const done = await declaration.act(guarded, await declaration.load(guarded), sent);
+    return done.ok ? [] : done.refusals;
+  } catch (error) {
+    if (error === stopped) return [];
+    throw error;
+  }
 }
 
 /** The form with the other person's changes, and what they are. Null when saving it undoes none. */

@@ -6,7 +6,7 @@ import { someSource } from '../../../test/harness/import-steps.ts';
 import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownFigures, proposeFigure, waitAMinute } from '../../../test/harness/publishing-steps.ts';
-import { lastEntry, outbox, storedRow } from '../../../test/harness/stored.ts';
+import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -287,3 +287,15 @@ onPeople(
     assert.equal((await manager.follow(await manager.get(ownFigures), claimWords.seeSelection)).status, 200);
   },
 );
+
+onPeople('a round whose English date reads two ways is refused, and not stored', async (world) => {
+  const { manager } = await companyWithManager(world);
+  const page = await manager.get('/en/mon-entreprise/chiffres?type=round');
+  const button = page.root.querySelector('main [name=date]')?.closest('form')?.querySelector('button');
+  const form = page.form(button?.text.trim() ?? '');
+  const refused = await manager.send(form, { date: '03/04/2026' });
+  assert.deepEqual(Object.keys(refused.refusals()), ['date']);
+  assert.deepEqual(await storedRows(world, 'register.company_fact_request'), []);
+  await manager.send(form, { date: '3 April 2026' });
+  assert.equal((await storedRows(world, 'register.company_fact_request')).length, 1);
+});
