@@ -63,7 +63,7 @@ export function CountedInRegister({ visit, path, count, unit, isProposed }: Prop
       <p>
         <strong>
           {more}
-          {formatNumber(count.value, lang)} {unit}
+          {`${formatNumber(count.value, lang)} ${unit}`.trim()}
         </strong>
         . {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.
       </p>

@@ -29,6 +29,7 @@ export const registerCountWords = {
   accept: { fr: 'Utiliser ce chiffre', en: 'Use this figure' },
   another: { fr: 'Ou un autre chiffre', en: 'Or another figure' },
   own: { fr: 'Votre chiffre', en: 'Your figure' },
+  value: { fr: 'Valeur', en: 'Value' },
   source: { fr: 'Source', en: 'Source' },
   sourceHint: {
     fr: (author: string) =>

@@ -29,7 +29,8 @@ export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCoun
     lang,
   );
   const questions: Question[] = [
-    ...fieldsOf(whole.questions, lang).filter(({ name }) => name === 'value' || name === 'asOf'),
+    { kind: 'text', name: 'value', label: w.value, width: 'short' },
+    ...fieldsOf(whole.questions, lang).filter(({ name }) => name === 'asOf'),
     { kind: 'text', name: 'sourceTitleFr', label: w.source, hint: w.sourceHint(carrier) },
   ];
   const proposed = Object.entries(asTexts(whole.values)).filter(
