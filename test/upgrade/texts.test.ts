@@ -127,7 +127,8 @@ for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc'
     t.after(() => world.source.close());
     assert.deepEqual(await lostRows(world.source, snapshot), []);
     await assertAllShown(world, snapshot);
-    const posts = texts.filter(({ kind }) => kind === 'post');
+    // Under 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
+    const posts = texts.filter((one) => one.kind === 'post' && one.release !== '7153cd828');
     await assertExcerpts(world.visitor(), posts);
 
     world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
