@@ -33,7 +33,7 @@ const actorsMax = 30;
  * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
  * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched;
  * a later version of its list.
- * A typed town or number of local jobs does not: the import's own task asks for them.
+ * A town that it lacked, or a number of local jobs, does not: the import's own task asks for them.
  * A unit that was matched automatically is undone with the import.
  * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
  */
@@ -57,7 +57,9 @@ export async function undoBlockers(
     select distinct 'LATER_IMPORT', a.slug, a.name, v.import_id
       from register.standing_value as v join register.actor as a on a.id = v.actor_id
       where v.actor_id = any(array(select actor_id from created)) and v.import_id is distinct from ${importId}::uuid
-        and (v.import_id is not null or (a.archive_reason is null and v.field <> 'commune'))
+        and (v.import_id is not null or (a.archive_reason is null and (v.field <> 'commune' or (select true
+          from (select field, import_id from register.field_value where actor_id = v.actor_id offset 0) as own
+          where own.field = 'commune' and own.import_id = ${importId}::uuid limit 1))))
         and not exists (select from register.unit_decision as d where d.value_id = v.id)
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, f.import_id

@@ -1,5 +1,4 @@
 // Asks which earlier import a file replaces. Two lists may have the same headings, so the rows decide what is suggested.
-import { sql } from 'kysely';
 import { type Sequence, withPauses } from '#kit/base/sequence.ts';
 import { parseSiren } from '#kit/base/siren.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
@@ -11,6 +10,7 @@ import type { Choices } from '#kit/imports/target.ts';
 import { websiteKey } from '../../actors/domains.rules.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
+import { outcomes } from '../../model/import-plan.rules.ts';
 import { sourceWords } from '../../sources/rules.ts';
 import { isOwnFile } from '../changes/edits.queries.ts';
 import { earlierChoices } from '../choices.queries.ts';
@@ -18,7 +18,7 @@ import { readStoredList } from '../facts/parts.queries.ts';
 import { findFactsImport } from '../facts.queries.ts';
 import { type FactsTable, factsTable, isFactColumn } from '../facts-table.rules.ts';
 import { factsTarget } from '../facts-target.rules.ts';
-import { type ImportNow, listImports } from '../queries.ts';
+import { type ImportNow, listImportRows, listImports } from '../queries.ts';
 import { versionOption, versionWords } from './messages.ts';
 import { earlierVersions, noList, replacesField, versionsField } from './replaced.rules.ts';
 
@@ -63,10 +63,7 @@ async function firstRows(
       0,
       sampledRows,
     );
-  const { rows } = await sql<{ cells: string[] }>`
-    select cells from register.import_row where import_id = ${id}::uuid order by line limit ${sampledRows}`.execute(
-    ctx.db,
-  );
+  const rows = await listImportRows(ctx, id, outcomes, { limit: sampledRows, offset: 0 });
   return rows.map(({ cells }) => actorKeys(choices, cells));
 }
 
