@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Document, ImageRun, Packer, Paragraph, Table, TableCell, TableRow } from 'docx';
+import { Document, ImageRun, Packer, Paragraph, Table, TableCell, TableRow, TextRun } from 'docx';
 import { zipSync } from 'fflate';
 import { editorWords, pasteNotes, pasteRefusals } from '#kit/editor/messages.ts';
 import { png, type Writer, writer } from './editor-stage.ts';
@@ -178,7 +178,10 @@ function sampleDocx(): Promise<Buffer> {
   });
   const children = [
     new Paragraph({ text: 'Le lieu', heading: 'Heading1' }),
-    new Paragraph({ text: 'Un', bullet: { level: 0 } }),
+    new Paragraph({
+      children: [new TextRun('12\t10'), new TextRun({ text: '3', position: '8' })],
+      bullet: { level: 0 },
+    }),
     new Paragraph({ children: [picture] }),
     new Table({
       rows: [[cell('Salles', 2)], [cell('12'), cell('450')]].map(
@@ -196,7 +199,7 @@ test('a DOCX fills an answer, with its pictures', async () => {
   await reopen();
   assert.equal(
     (await source()).replace(/image:[\w-]+/, 'image:ID'),
-    '## Le lieu\n\n- Un\n\n![Le plan](image:ID)\n\n| Salles | << |\n| --- | --- |\n| 12 | 450 |',
+    '## Le lieu\n\n- 12 ; 10³\n\n![Le plan](image:ID)\n\n| Salles | << |\n| --- | --- |\n| 12 | 450 |',
   );
   await editor.locator('.editor-embed img').evaluate((picture: HTMLImageElement) => picture.decode());
 });

@@ -1,5 +1,5 @@
 // A script of its own, fetched when somebody imports a DOCX.
-import { strFromU8, unzipSync, zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import mammoth from 'mammoth';
 import type { Converted } from './docx.ts';
 import type { PasteNote } from './messages.ts';
@@ -7,6 +7,7 @@ import { PasteRefused, refuseIf } from './paste-limits.ts';
 
 const xmlBytesMax = 10_000_000;
 const unpackedBytesMax = 60_000_000;
+const mainPart = 'word/document.xml';
 const styleMap = ["p[style-name='Title'] => h1:fresh", 'u => u', 'highlight => mark'];
 
 /** No part is given more room than it declares. */
@@ -21,8 +22,12 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   });
 }
 
-function leftOut(parts: Readonly<Record<string, Uint8Array>>): PasteNote[] {
-  const xml = strFromU8(parts['word/document.xml'] ?? new Uint8Array());
+/** LibreOffice may write an exponent as raised text, which mammoth would put back on the line. */
+function withExponents(xml: string): string {
+  return xml.replace(/<w:position w:val="(?:[4-9]|\d\d)"\/>/g, '<w:vertAlign w:val="superscript"/>');
+}
+
+function leftOut(xml: string): PasteNote[] {
   const signs: [PasteNote, RegExp][] = [
     ['objects', /<(?:c:chart|wps:wsp|dgm:relIds|m:oMath|w:object)\b/],
     ['comments', /<w:commentReference\b/],
@@ -33,16 +38,22 @@ function leftOut(parts: Readonly<Record<string, Uint8Array>>): PasteNote[] {
 async function convert(file: File): Promise<Converted> {
   try {
     const parts = unpack(new Uint8Array(await file.arrayBuffer()));
+    const xml = strFromU8(parts[mainPart] ?? new Uint8Array());
+    if (xml !== '') parts[mainPart] = strToU8(withExponents(xml));
     // mammoth would unpack the original without any limit.
     const arrayBuffer = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
     const { value, messages } = await mammoth.convertToHtml(
       { arrayBuffer },
       { styleMap, includeEmbeddedStyleMap: false },
     );
-    const notes = leftOut(parts);
+    const notes = leftOut(xml);
+    // mammoth starts each list at 1, even one that continues another.
+    if (value.split('<ol>').length > 2) notes.push('letters');
     if (messages.some(({ type }) => type === 'error')) notes.push('linkedPictures');
     // Each footnote ends with a link back to its number.
-    return { html: value.replace(/<a href="#(?:foot|end)note-ref-\d+">↑<\/a>/g, ''), notes };
+    const html = value.replace(/<a href="#(?:foot|end)note-ref-\d+">↑<\/a>/g, '');
+    // Its tabs are the author's.
+    return { html: `<pre>${html}</pre>`, notes };
   } catch (error) {
     return { refusal: error instanceof PasteRefused ? error.reason : 'notDocx' };
   }
