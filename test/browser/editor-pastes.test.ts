@@ -133,6 +133,13 @@ test('pasted markup stays text, and no pasted address is requested', async () =>
   assert.deepEqual(asked, []);
 });
 
+test('a footnote from LibreOffice keeps its number apart from its text', async () => {
+  const { editor, notice, source } = await writer('');
+  await paste(editor, '<p>450<a class=sdfootnoteanc><sup>1</sup></a><p><a class=sdfootnotesym>1</a>2013');
+  await notice.getByText(pasteNotes.footnotes.fr).waitFor();
+  assert.equal(await source(), '450[1]\n\n[1] 2013');
+});
+
 test('what is too large, too deep or damaged is refused, and the text stays', async () => {
   const { editor, notice, source, choose, press } = await writer('Avant');
   const isRefused = async (reason: string | RegExp): Promise<void> => {

@@ -183,6 +183,8 @@ const ofTheTeam: readonly string[] = [
   `insert into label.answer select c.id, 'directeur', M, null, 'ready', 1, ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.answer_revision select c.id, 'directeur', 1, M, null, 'ready', ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.figure_choice select c.id, 'emplois', null, M, 1, ${person('ailleurs-lead')}, AT from FOREIGN`,
+  `insert into label.dossier_asset select c.id, 'cover', 'cover', jsonb_build_object('sha256', ${sha}, 'width', 1, 'height', 1,
+     'alt', jsonb_build_object('fr', M, 'en', M), 'credit', M) from FOREIGN`,
   `insert into label.question_owner select c.id, 'directeur', ${person('ailleurs-lead')} from FOREIGN`,
   `insert into label.question_comment select ID(comment), 1, c.id, 'directeur', M, AT, BY from FOREIGN`,
   `insert into label.piece_blank select ID(blank), c.id, 'budget', M, AT, BY from FOREIGN`,

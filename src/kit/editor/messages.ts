@@ -106,6 +106,10 @@ export const pasteNotes = {
     fr: 'Les formes, graphiques, équations et vidéos ne sont pas repris.',
     en: 'Shapes, charts, equations and videos were left out.',
   },
+  footnotes: {
+    fr: 'Les notes de bas de page sont placées à la suite du texte, avec leur numéro.',
+    en: 'Footnotes were placed after the text, with their numbers.',
+  },
   comments: {
     fr: 'Les commentaires du document ne sont pas repris.',
     en: 'The document’s comments were left out.',

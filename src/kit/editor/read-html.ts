@@ -36,6 +36,9 @@ interface Place {
 
 const blockTags =
   'p, div, h1, h2, h3, h4, h5, h6, ul, ol, li, dl, dt, dd, blockquote, pre, hr, table, caption, section, article, aside, header, footer, main, nav, figure, figcaption, address, center, details, summary';
+/** LibreOffice leaves a note's number against its text. */
+const bareFootnoteNumbers = 'a[class^=sdfootnote], a[class^=sdendnote]';
+const footnoteLinks = `${bareFootnoteNumbers}, a[href*="#_ftn"], a[href^="#footnote-"], a[href^="#endnote-"]`;
 const headingTags = 'h1, h2, h3, h4, h5, h6, [role=heading], p.MsoTitle';
 
 export function readHtml(html: string, syntax: Syntax): Pasted {
@@ -123,9 +126,13 @@ class BlockReader {
       if (this.#marker === 'next' || /\d\.\d/.test(label)) notes.add('letters');
       return this.#marker !== undefined;
     }
+    if (element.matches(footnoteLinks)) notes.add('footnotes');
     if (element.localName === 'br') this.#inline.push(nodes.lineBreak.create());
     else if (element.matches('[style*=mso-tab-count]')) this.#text('\t', { keepsBreaks: true });
-    else if (element.matches('img, figure[data-embed]')) this.#picture(element);
+    else if (element.matches(bareFootnoteNumbers)) {
+      const space = element.className.endsWith('sym') ? ' ' : '';
+      this.#text(`[${element.textContent.trim()}]${space}`, {});
+    } else if (element.matches('img, figure[data-embed]')) this.#picture(element);
     else if (element.matches('svg, math, video, audio, iframe, object, embed, canvas')) notes.add('objects');
     else if (style['mso-element'] === 'comment-list' || element.matches('.msocomanchor'))
       notes.add('comments');

@@ -40,7 +40,6 @@ export interface Chart {
   readonly isMain: boolean;
   /** Of a yearly total. Any other chart counts organisations. */
   readonly indicator?: Indicator;
-  readonly isYearly: boolean;
   readonly note: string;
   readonly height: number;
   values(): ChartValue[];
@@ -84,7 +83,6 @@ function barCharts({ board, leading, lang, href }: Props): Chart[] {
         key,
         title,
         isMain,
-        isYearly: false,
         note,
         height: barsHeight(bars),
         values: () => bars.map(({ label, text, count }) => ({ label, text, value: count, note: '' })),
@@ -116,14 +114,12 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
     note: w.coverage(dated, formatNumber(dated, lang), formatNumber(total, lang)),
     columns: createdColumns,
     values: () =>
-      createdColumns
-        .slice(-indicatorYears)
-        .map(({ year, label, text }) => ({
-          label,
-          text: text || '0',
-          value: createdIn(spans, year).created,
-          note: '',
-        })),
+      createdColumns.slice(-indicatorYears).map(({ year, label, text }) => ({
+        label,
+        text: text || '0',
+        value: createdIn(spans, year).created,
+        note: '',
+      })),
   };
   return [...ofIndicators, created]
     .filter(({ columns }) => columns.some((one) => one.height !== null))
@@ -131,7 +127,6 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
       ...chart,
       // One year alone repeats its key figure.
       isMain: chart.isMain && columns.length > 1,
-      isYearly: true,
       note,
       height: columnsHeight,
       draw: (at) => <ColumnBlock {...at} title={chart.title} note={note} columns={columns} stepMax={110} />,

@@ -169,8 +169,8 @@ function chartId({ key }: Chart): string {
   return `chart-${key}`;
 }
 
-function chartTitle({ title, isYearly }: Chart, lang: Lang): string {
-  if (isYearly) return blockWords.yearly[lang](title);
+function chartTitle({ title, indicator }: Chart, lang: Lang): string {
+  if (indicator) return blockWords.yearly[lang](title);
   return /^(Par|By) /.test(title) ? blockWords.organisations[lang](title) : title;
 }
 

@@ -19,3 +19,8 @@ export const mergeWords = {
     en: 'You changed different paragraphs: this text has both sets of changes. Check it, then save.',
   },
 } as const;
+
+export const reasonBesideText = {
+  fr: 'Votre texte est conservé, mais pas la raison de l’absence de réponse : effacez-la, ou cliquez sur « Laisser vide ».',
+  en: 'Your text is kept, but not the reason for leaving it blank: clear that reason, or leave the answer blank.',
+} as const;

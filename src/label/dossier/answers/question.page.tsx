@@ -35,7 +35,7 @@ import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.
 import { AnswerConflict, type MyAnswer } from './conflict.component.tsx';
 import { EarlierPassages } from './earlier.component.tsx';
 import { earlierAnswers } from './earlier.queries.ts';
-import { limitRefusals } from './messages.ts';
+import { limitRefusals, reasonBesideText } from './messages.ts';
 import {
   answerMax,
   draftImages,
@@ -138,7 +138,8 @@ async function autosave(
   const done = await store(visit, answering, mine, Number(version));
   if (!done.ok) return refuse(...done.refusals);
   const stored = { text, ready, reason: mine.isBlank ? reason : '' };
-  return ok({ stored, hidden: { version: String(done.value.version) } });
+  const warning = stored.reason === reason ? undefined : reasonBesideText[visit.lang];
+  return ok({ stored, warning, hidden: { version: String(done.value.version) } });
 }
 
 /** A program that accepts JSON gets `{version, savedAt, hour}`, 409 `{theirs}` or 422 `{faults}` instead of a page. */

@@ -31,6 +31,10 @@ export const registerCountWords = {
   own: { fr: 'Votre chiffre', en: 'Your figure' },
   value: { fr: 'Valeur', en: 'Value' },
   source: { fr: 'Source', en: 'Source' },
+  unit: {
+    fr: (unit: string) => `Le nombre seul. Unité : ${unit}.`,
+    en: (unit: string) => `The number alone. Unit: ${unit}.`,
+  },
   sourceHint: {
     fr: (author: string) =>
       `Un document de ${author}, sur son territoire. Sinon, choisissez « Saisir un chiffre ».`,

@@ -29,7 +29,13 @@ export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCoun
     lang,
   );
   const questions: Question[] = [
-    { kind: 'text', name: 'value', label: w.value, width: 'short' },
+    {
+      kind: 'text',
+      name: 'value',
+      label: w.value,
+      hint: indicator.unit[lang] && w.unit(indicator.unit[lang]),
+      width: 'short',
+    },
     ...fieldsOf(whole.questions, lang).filter(({ name }) => name === 'asOf'),
     { kind: 'text', name: 'sourceTitleFr', label: w.source, hint: w.sourceHint(carrier) },
   ];
