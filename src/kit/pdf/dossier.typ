@@ -49,11 +49,14 @@
   )
   let header = it.cells.filter(each => each.y < it.headerRows)
   let is-long(cells) = cells.any(each => each.isLong)
+  // PDF/UA allows no link in a repeated header.
+  let has-link = header.any(each => each.runs.any(run => run.link != none))
+  let repeats = it.headerRows < 4 and not is-long(header) and not has-link
   block(above: 0.45cm, below: 0.65cm, breakable: it.cells.last().y > 6 or is-long(it.cells), table(
     columns: it.widths.map(share => share * 1fr),
     stroke: 0.6pt + line-colour,
     inset: 0.6em,
-    ..if header.len() > 0 { (table.header(repeat: it.headerRows < 4 and not is-long(header), ..header.map(cell)),) },
+    ..if header.len() > 0 { (table.header(repeat: repeats, ..header.map(cell)),) },
     ..it.cells.slice(header.len()).map(cell),
   ))
 }
