@@ -1,12 +1,13 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { SavedAnswer } from '../draft.queries.ts';
 import { mergeWords } from './messages.ts';
 import { editableText } from './rules.ts';
+import { AnswerText, type ShownText } from './text.component.tsx';
 
 /** What the writer was about to save. */
 export interface MyAnswer {
@@ -24,24 +25,53 @@ type AnswerConflictProps = {
   readonly theirName: string;
   /** Null where both changed the same line. */
   readonly merged: string | null;
+  /** Mine, then theirs. */
+  readonly shown: readonly ShownText[];
+  readonly images: string;
 };
 
 /** Both texts side by side, and three ways out: mine, theirs, or both merged by hand. Nothing is lost before a choice. */
-export function AnswerConflict({ visit, path, mine, theirs, theirName, merged }: AnswerConflictProps) {
+export function AnswerConflict(props: AnswerConflictProps) {
+  const { visit, path, mine, theirs, theirName, merged, shown, images } = props;
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const version = String(theirs?.version ?? 0);
   const [blank, ready] = [mine.isBlank, mine.isReady ? 'yes' : ''];
   const savedAt = theirs ? formatInstant(theirs.editedAt, lang) : '';
   const theirText = editableText(theirs);
+  const mergeForm = (
+    <FormView
+      visit={visit}
+      declaration={AnswerConflict}
+      upload={false}
+      spec={{
+        path,
+        data: { unsaved: '' },
+        hidden: { version, syntax: '2', ready },
+        values: { text: merged ?? [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
+        questions: [
+          {
+            kind: 'long',
+            markdown: true,
+            name: 'text',
+            label: w.merged,
+            hint: merged === null ? w.mergedHint : mergeWords.hint[lang],
+            lines: 14,
+          },
+        ],
+        button: { label: w.keepMerged, name: 'act', value: 'save' },
+      }}
+    />
+  );
   return (
     <section class="conflict" aria-labelledby="conflict">
       <h2 id="conflict">{w.conflict}</h2>
       <p role="alert">{w.conflictLead(theirName, savedAt)}</p>
+      {merged !== null && mergeForm}
       <div class="conflict-versions">
         <article class="conflict-version" data-whose="mine">
           <h3>{w.mine}</h3>
-          <Text visit={visit} text={mine.text} reason={blank ? mine.reason : null} />
+          <Text visit={visit} images={images} answer={shown[0]} reason={blank ? mine.reason : null} />
           <FormView
             visit={visit}
             declaration={AnswerConflict}
@@ -49,13 +79,13 @@ export function AnswerConflict({ visit, path, mine, theirs, theirName, merged }:
             spec={{
               path,
               hidden: { version, syntax: '2', text: mine.text, reason: mine.reason, ready },
-              button: { label: w.keepMine, name: 'act', value: blank ? 'blank' : 'save' },
+              button: { label: w.keepMine, kind: 'secondary', name: 'act', value: blank ? 'blank' : 'save' },
             }}
           />
         </article>
         <article class="conflict-version" data-whose="theirs">
           <h3>{w.theirs}</h3>
-          <Text visit={visit} text={theirText} reason={theirs?.blankReason ?? null} />
+          <Text visit={visit} images={images} answer={shown[1]} reason={theirs?.blankReason ?? null} />
           <p>
             <a class="button" data-kind="secondary" href={visit.href(path)}>
               {w.keepTheirs}
@@ -63,35 +93,20 @@ export function AnswerConflict({ visit, path, mine, theirs, theirName, merged }:
           </p>
         </article>
       </div>
-      <FormView
-        visit={visit}
-        declaration={AnswerConflict}
-        upload={false}
-        spec={{
-          path,
-          data: { unsaved: '' },
-          hidden: { version, syntax: '2', ready },
-          values: { text: merged ?? [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
-          questions: [
-            {
-              kind: 'long',
-              name: 'text',
-              label: w.merged,
-              hint: merged === null ? w.mergedHint : mergeWords.hint[lang],
-              lines: 14,
-            },
-          ],
-          button: { label: w.keepMerged, kind: 'secondary', name: 'act', value: 'save' },
-        }}
-      />
+      {merged === null && mergeForm}
     </section>
   );
 }
 
-/** A text as it was typed, or the reason for leaving it blank. */
-function Text({ visit, text, reason }: { visit: Visit; text: string; reason: string | null }) {
+interface TextProps extends Pick<AnswerConflictProps, 'visit' | 'images'> {
+  readonly answer: ShownText | undefined;
+  readonly reason: string | null;
+}
+
+/** A text, or the reason for leaving it blank. */
+function Text({ visit, images, answer, reason }: TextProps): VNode {
   const w = inLang(dossierWords, visit.lang);
   if (reason !== null) return <p>{w.leftBlank(reason)}</p>;
-  if (text.trim() === '') return <p class="muted">{w.emptyText}</p>;
-  return <TypedText text={text} />;
+  if (!answer?.text.trim()) return <p class="muted">{w.emptyText}</p>;
+  return <AnswerText visit={visit} answer={answer} images={images} topHeading={4} />;
 }

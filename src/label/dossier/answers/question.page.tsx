@@ -29,7 +29,7 @@ import { plainAnswer } from '../../model/rich-answer-text.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { findAnswer, findAnswerText, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
-import { blockChoices } from '../embeds/resolve.queries.ts';
+import { blockChoices, withEmbeds } from '../embeds/resolve.queries.ts';
 import { teamworkSection } from '../writing/comments.page.tsx';
 import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.ts';
 import { AnswerConflict, type MyAnswer } from './conflict.component.tsx';
@@ -223,10 +223,34 @@ async function answerConflict(
     path,
     mine: { ...mine, text },
     merged,
+    shown: await withEmbeds(visit.ctx, candidature, [postedText(text, null), theirs ?? { text: '' }]),
+    images: draftImages(candidature.slug),
     theirs,
     theirName: await writerOf(visit, theirs),
   };
-  return drawPage(visit, answering, <AnswerConflict visit={visit} {...conflict} />, 422);
+  return drawPage(
+    visit,
+    answering,
+    <div {...(await editorSettings(visit, candidature))}>
+      <AnswerConflict visit={visit} {...conflict} />
+    </div>,
+    422,
+  );
+}
+
+/** The attributes that give syntax 2 to the editor inside their element. */
+async function editorSettings(
+  { ctx, lang, href }: Visit,
+  candidature: Candidature,
+): Promise<Record<string, string | number>> {
+  return {
+    'data-rich-text': '',
+    'data-limit': answerMax,
+    'data-images': href(draftImages(candidature.slug)),
+    'data-image-bytes': photoLimits.maxBytes,
+    'data-blocks': JSON.stringify(await blockChoices(ctx, candidature, lang)),
+    'data-block-previews': href(`/candidatures/${candidature.slug}/dossier/blocs`),
+  };
 }
 
 async function writerOf({ ctx, lang }: Visit, answer: SavedAnswer | null): Promise<string> {
@@ -249,14 +273,7 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
     answering,
     <>
       <div class="answer-with-comments">
-        <div
-          data-rich-text
-          data-limit={answerMax}
-          data-images={visit.href(draftImages(candidature.slug))}
-          data-image-bytes={photoLimits.maxBytes}
-          data-blocks={JSON.stringify(await blockChoices(ctx, candidature, lang))}
-          data-block-previews={visit.href(`/candidatures/${candidature.slug}/dossier/blocs`)}
-        >
+        <div {...(await editorSettings(visit, candidature))}>
           <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
         </div>
         {await teamworkSection(visit, { candidature, question: place.question, path })}

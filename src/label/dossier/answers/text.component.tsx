@@ -9,10 +9,15 @@ import { blockTitle } from '../../model/rich-answer-text.rules.ts';
 import { BlockContent } from '../embeds/block.component.tsx';
 import { embedWords } from '../embeds/messages.ts';
 
+/** A draft's text gets `rich` from `withEmbeds`. Without it, `text` is in syntax 1. */
+export interface ShownText {
+  readonly text: string;
+  readonly rich?: RichAnswer | undefined;
+}
+
 interface Props {
   readonly visit: Visit;
-  /** A draft's text gets `rich` from `withEmbeds`. Without it, `text` is in syntax 1. */
-  readonly answer: { readonly text: string; readonly rich?: RichAnswer | undefined };
+  readonly answer: ShownText;
   /** The path below which this reader finds the dossier's pictures, such as `draftImages`. */
   readonly images: string;
   readonly topHeading: number;
