@@ -135,9 +135,12 @@ test('pasted markup stays text, and no pasted address is requested', async () =>
 
 test('a footnote from LibreOffice keeps its number apart from its text', async () => {
   const { editor, notice, source } = await writer('');
-  await paste(editor, '<p>450<a class=sdfootnoteanc><sup>1</sup></a><p><a class=sdfootnotesym>1</a>2013');
+  await paste(
+    editor,
+    '<p>450<a href=#sdfootnote1sym><sup>1</sup></a><p><a class=sdfootnotesym href=#sdfootnote1anc>1</a>2013',
+  );
   await notice.getByText(pasteNotes.footnotes.fr).waitFor();
-  assert.equal(await source(), '450[1]\n\n[1] 2013');
+  assert.equal(await source(), '450 (note 1)\n\n(note 1) 2013');
 });
 
 test('what is too large, too deep or damaged is refused, and the text stays', async () => {

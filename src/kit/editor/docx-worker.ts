@@ -22,9 +22,11 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   });
 }
 
-/** LibreOffice may write an exponent as raised text, which mammoth would put back on the line. */
+/** LibreOffice may write an exponent or an index as raised or lowered text, which mammoth would put back on the line. */
 function withExponents(xml: string): string {
-  return xml.replace(/<w:position w:val="(?:[4-9]|\d\d)"\/>/g, '<w:vertAlign w:val="superscript"/>');
+  return xml
+    .replace(/<w:position w:val="(?:[4-9]|\d\d)"\/>/g, '<w:vertAlign w:val="superscript"/>')
+    .replace(/<w:position w:val="-[1-9]\d?"\/>/g, '<w:vertAlign w:val="subscript"/>');
 }
 
 function leftOut(xml: string): PasteNote[] {

@@ -36,9 +36,9 @@ interface Place {
 
 const blockTags =
   'p, div, h1, h2, h3, h4, h5, h6, ul, ol, li, dl, dt, dd, blockquote, pre, hr, table, caption, section, article, aside, header, footer, main, nav, figure, figcaption, address, center, details, summary';
-/** LibreOffice leaves a note's number against its text. */
-const bareFootnoteNumbers = 'a[class^=sdfootnote], a[class^=sdendnote]';
-const footnoteLinks = `${bareFootnoteNumbers}, a[href*="#_ftn"], a[href^="#footnote-"], a[href^="#endnote-"]`;
+/** The numbers of footnotes and endnotes: LibreOffice's, Word's and those of an imported DOCX. */
+const noteNumbers =
+  'a[href*="#sdfootnote"], a[href*="#sdendnote"], a[href*="#_ftn"], a[href*="#_edn"], a[href^="#footnote-"], a[href^="#endnote-"]';
 const headingTags = 'h1, h2, h3, h4, h5, h6, [role=heading], p.MsoTitle';
 
 export function readHtml(html: string, syntax: Syntax): Pasted {
@@ -126,13 +126,10 @@ class BlockReader {
       if (this.#marker === 'next' || /\d\.\d/.test(label)) notes.add('letters');
       return this.#marker !== undefined;
     }
-    if (element.matches(footnoteLinks)) notes.add('footnotes');
     if (element.localName === 'br') this.#inline.push(nodes.lineBreak.create());
     else if (element.matches('[style*=mso-tab-count]')) this.#text('\t', { keepsBreaks: true });
-    else if (element.matches(bareFootnoteNumbers)) {
-      const space = element.className.endsWith('sym') ? ' ' : '';
-      this.#text(`[${element.textContent.trim()}]${space}`, {});
-    } else if (element.matches('img, figure[data-embed]')) this.#picture(element);
+    else if (element.matches(noteNumbers)) this.#noteNumber(element);
+    else if (element.matches('img, figure[data-embed]')) this.#picture(element);
     else if (element.matches('svg, math, video, audio, iframe, object, embed, canvas')) notes.add('objects');
     else if (style['mso-element'] === 'comment-list' || element.matches('.msocomanchor'))
       notes.add('comments');
@@ -140,10 +137,19 @@ class BlockReader {
     return true;
   }
 
+  /** A bare number would join the figure beside it, and « [1] » cites a source in a dossier. */
+  #noteNumber(element: Element): void {
+    const space = /sym$/.test(element.className) ? ' ' : '';
+    this.#reading.notes.add('footnotes');
+    this.#text(` (note ${element.textContent.replace(/[[\]]/g, '').trim()})${space}`, {});
+  }
+
   #lookOf(element: Element, style: Style, outer: Look): Look {
     const { notes } = this.#reading;
     const look = lookOf(outer, style);
-    const href = element.localName === 'a' && element.getAttribute('href')?.trim();
+    const href = element.localName === 'a' ? element.getAttribute('href')?.trim() : undefined;
+    // The browser may have completed a link within the document with the editor's own address.
+    if (href?.startsWith(`${location.origin}${location.pathname}#`)) return look;
     if (href && isLinkAddress(href)) return { ...look, href };
     if (href && !href.startsWith('#')) notes.add('links');
     const line = style['text-decoration'] ?? '';

@@ -31,7 +31,9 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
   const { content, call } = dossier;
   const figures = new PrintedFigures(call.content, content, lang);
   const cover = pictureOf(content.cover, content.cover?.alt[lang] ?? '', printing);
-  const definitions = blocksOf(content).map((one) => muted(`${one[lang].title}. ${one[lang].definition}`));
+  const definitions = [...Map.groupBy(blocksOf(content), (one) => one[lang].definition)].map(
+    ([definition, blocks]) => muted(`${blocks.map((one) => one[lang].title).join(', ')}. ${definition}`),
+  );
   return {
     ...documentFrame(dossier, lang),
     layout: 'dossier',

@@ -29,6 +29,7 @@ import { pieceWords } from '../dossier/pieces/messages.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { filingWords } from '../filing/messages.ts';
 import { MissingList } from '../filing/missing-items.component.tsx';
+import { printWarningList } from '../filing/print-warnings.component.tsx';
 import { showFollowUp } from '../follow-up/list.page.tsx';
 import { sharingForm } from '../follow-up/sharing.page.tsx';
 import { pieceLimits } from '../model/completeness.rules.ts';
@@ -73,9 +74,10 @@ export const filingForm: ActScreens = actScreens({
   load: async (visit) => {
     const external = await loadExternal(visit);
     const { id, call } = external.candidature;
-    return { ...external, missing: missingFrom(call.content, await readDraft(visit.ctx, id)) };
+    const warnings = await printWarningList(visit, external.candidature);
+    return { ...external, warnings, missing: missingFrom(call.content, await readDraft(visit.ctx, id)) };
   },
-  page: (visit, { missing, ...external }) => {
+  page: (visit, { missing, warnings, ...external }) => {
     const { lang, ctx } = visit;
     const w = inLang(externalWords, lang);
     const { filed_on: filedOn, reference } = external.record;
@@ -86,14 +88,17 @@ export const filingForm: ActScreens = actScreens({
         ? { saved: { filedOn, reference } }
         : { lead: w.filingLead, values: { filedOn: civilDay(ctx.now()) } }),
       crumbs: crumbsOf(lang, external),
-      before: missing.length > 0 && (
+      before: (
         <>
-          <Notice
-            kind="warning"
-            title={dossierWords.missingCount[lang](missing.length)}
-            text={w.filedWithout}
-          />
+          {missing.length > 0 && (
+            <Notice
+              kind="warning"
+              title={dossierWords.missingCount[lang](missing.length)}
+              text={w.filedWithout}
+            />
+          )}
           <MissingList visit={visit} slug={external.candidature.slug} missing={missing} />
+          {warnings}
         </>
       ),
       questions: [

@@ -113,13 +113,7 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
     isMain: false,
     note: w.coverage(dated, formatNumber(dated, lang), formatNumber(total, lang)),
     columns: createdColumns,
-    values: () =>
-      createdColumns.slice(-indicatorYears).map(({ year, label, text }) => ({
-        label,
-        text: text || '0',
-        value: createdIn(spans, year).created,
-        note: '',
-      })),
+    values: () => creationValues(board, createdColumns, lang),
   };
   return [...ofIndicators, created]
     .filter(({ columns }) => columns.some((one) => one.height !== null))
@@ -220,6 +214,26 @@ function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: 
     href: href(behindAddress(board, indicator.code, total.year)),
     chosen: total.year === board.year,
   }));
+}
+
+/** The last years, after one line without a bar for all the earlier ones. */
+function creationValues({ numbers: { spans } }: Board, columns: readonly Column[], lang: Lang): ChartValue[] {
+  const years = columns.slice(-indicatorYears).map(({ year }) => year);
+  const [first = 0] = years;
+  const earlier = spans.reduce(
+    (sum, { from, count }) => (from !== null && from < first ? sum + count : sum),
+    0,
+  );
+  const line = (label: string, value: number): ChartValue => ({
+    label,
+    text: formatNumber(value, lang),
+    value,
+    note: '',
+  });
+  return [
+    ...(earlier > 0 ? [{ ...line(dashboardWords.beforeYear[lang](first), earlier), value: null }] : []),
+    ...years.map((year) => line(String(year), createdIn(spans, year).created)),
+  ];
 }
 
 function indicatorValues(board: Board, indicator: Indicator, lang: Lang): ChartValue[] {

@@ -41,7 +41,9 @@ export async function directoryBlockChoices(
   const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
   return [
     ...(['figures', 'map', 'landscape'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
-    ...charts.map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
+    ...charts
+      .filter((chart) => chart.values().length > 1)
+      .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
   ];
 }
 
@@ -131,7 +133,13 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
 }
 
 async function landscapeBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
-  const jobs = new Map(measured.companies.map((one) => [one.organisation.id, one.jobs?.value ?? 0]));
+  // A large employer's headcount is in no total, but ranks it here.
+  const jobs = new Map(
+    measured.companies.map(({ organisation, jobs: counted }) => [
+      organisation.id,
+      (counted ?? organisation.headcounts.at(-1))?.value ?? 0,
+    ]),
+  );
   const rows = (await localRows(ctx))
     .filter((row) => !isClosedOn(row.activeUntil, measured.day))
     .sort((a, b) => (jobs.get(b.id) ?? -1) - (jobs.get(a.id) ?? -1));

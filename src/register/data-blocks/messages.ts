@@ -20,8 +20,10 @@ export const blockWords = {
     en: 'Each is counted in each of its sectors. Those with the most known jobs are named first.',
   },
   onMap: {
-    fr: (shown: string, all: string) => `La carte en montre ${shown} sur ${all}.`,
-    en: (shown: string, all: string) => `The map shows ${shown} out of ${all}.`,
+    fr: (shown: string, all: string) =>
+      `La carte en montre ${shown} sur ${all}. Des communes proches y partagent un disque.`,
+    en: (shown: string, all: string) =>
+      `The map shows ${shown} out of ${all}. Towns that are close share a disc.`,
   },
   otherTowns: { fr: 'Autres communes', en: 'Other towns' },
   unknownTown: { fr: 'Commune non renseignée', en: 'Town not known' },

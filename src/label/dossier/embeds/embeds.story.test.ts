@@ -81,6 +81,14 @@ story('a block follows public figures in the draft, and is frozen at filing', as
   assert.deepEqual(barsOn(await lead.get(`${file}/depots/1`)), before);
 });
 
+story('the chart of creations counts every organisation that has a founding date', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const { root } = await lead.get(`${file}/dossier/blocs/chart-creations`);
+  const total = root.querySelectorAll('.answer-bars strong').reduce((sum, one) => sum + Number(one.text), 0);
+  const actors = await storedRows(world, 'register.actor', { state: 'listed', visibility: 'public' });
+  assert.equal(total, actors.filter((one) => one.active_from !== null).length);
+});
+
 story('a picture is served only to the readers of a text that shows it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const used = await uploadPicture(lead, file, await pictureFile());
