@@ -268,7 +268,7 @@ function dealDateColumn(
   return other === undefined ? only : -1;
 }
 
-/** An amount that is only another one converted goes, and so does a second column of stages or of one year's figure. */
+/** An amount that is only another one converted goes, and so does a second column of stages. Two columns of one figure both stay, to be asked about. */
 function withoutCopies(fields: readonly (string | null)[], headings: readonly string[]): (string | null)[] {
   const isForeign = (at: number): boolean => (splitCurrency(headings[at] ?? '').currency ?? 'EUR') !== 'EUR';
   const keys = headings.map(
@@ -276,9 +276,10 @@ function withoutCopies(fields: readonly (string | null)[], headings: readonly st
   );
   return fields.map((field, index) => {
     const same = keys.flatMap((key, at) => (key === keys[index] ? at : []));
-    const first = same.find((at) => !isForeign(at)) ?? same[0];
+    const first = same.find((at) => !isForeign(at)) ?? same[0] ?? index;
     const isDatedFigure = holdsFacts(field) && yearsOfHeading(headings[index] ?? '').length > 0;
-    const isCopy = field === 'kind' || isDatedFigure || (field === 'value' && isForeign(index));
+    const isConverted = isForeign(index) && (field === 'value' || (isDatedFigure && !isForeign(first)));
+    const isCopy = field === 'kind' || isConverted;
     return isCopy && index !== first ? null : field;
   });
 }
