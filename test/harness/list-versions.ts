@@ -47,7 +47,7 @@ export async function previewed(
 export async function applied(lead: Visitor, preview: SeenPage): Promise<SeenPage> {
   const announced = preview
     .rows(headlineWords.caption)
-    .map((row) => Number(row.cell(headlineWords.after).content.replace(/\D/g, '')));
+    .map((row) => Number(row.cell(headlineWords.after).content.replace(/\(.*|\D/g, '')));
   const done = preview.has('button', factImportWords.apply)
     ? await lead.send(preview.form(factImportWords.apply), {})
     : await confirmImport(lead, preview);

@@ -76,11 +76,14 @@ export class Questions {
   readonly #form: Form | undefined;
   readonly #made: Answers;
   readonly #earlier: Answers;
+  readonly #carried: Answers;
 
-  constructor(form?: Form, made: Answers = {}, earlier: Answers = {}) {
+  /** `carried` replaces the questions' own suggestions. */
+  constructor(form?: Form, made: Answers = {}, earlier: Answers = {}, carried: Answers = {}) {
     this.#form = form;
     this.#made = made;
     this.#earlier = earlier;
+    this.#carried = carried;
   }
 
   readonly ask: Ask = (question, example) => {
@@ -94,7 +97,9 @@ export class Questions {
   };
 
   #answered(question: ImportQuestion): AskedQuestion {
-    const { name, options, suggested } = question;
+    const { name, options } = question;
+    const carried = options.find((one) => one.value === this.#carried[name])?.value;
+    const suggested = carried ?? question.suggested;
     const given = [
       this.#form?.values[name],
       this.#made[name],
@@ -106,7 +111,7 @@ export class Questions {
       .find((answer) =>
         question.isDay ? answer !== undefined : options.some((one) => one.value === answer),
       );
-    const isSuggested = given === undefined && suggested !== undefined;
+    const isSuggested = given === undefined ? suggested !== undefined : given === carried;
     return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };
   }
 

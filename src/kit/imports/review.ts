@@ -52,6 +52,8 @@ export interface Given {
   readonly made?: Choices | null;
   /** What was chosen for files that were imported, latest first. */
   readonly earlier?: readonly Choices[];
+  /** The answers of the list's last version, which the page shows as suggestions. */
+  readonly carried?: Choices['answers'];
   /** Unknown values are left out and reported, without asking. */
   readonly skipsValues?: boolean;
 }
@@ -164,7 +166,7 @@ function releasedOptions(
 export async function reviewChoices(
   { target, sheet, choices: chosen }: Pick<Review, 'target' | 'sheet' | 'choices'>,
   read: () => Promise<ChosenRows>,
-  { form, made, earlier = [], skipsValues = false }: Given,
+  { form, made, earlier = [], carried, skipsValues = false }: Given,
 ): Promise<Review> {
   const [all, faults] = await rowsOrFault(read);
   const rows = chosen.columns.some((one) => one.keep) ? await all.where(rowFilter(chosen.columns)) : all;
@@ -172,7 +174,7 @@ export async function reviewChoices(
     faults.push({ field: 'filterValues', sentence: choiceFaultWords.NO_ROW_KEPT });
   const headings = chosen.columns.map((one) => one.heading);
   const sameList = earlier.find((one) => one.target === target.name && likeness(headings, one) === 1);
-  const questions = new Questions(form, made?.answers, sameList?.answers);
+  const questions = new Questions(form, made?.answers, sameList?.answers, carried);
   const data = await rows.where(
     (row) => !row.hidden && !row.ragged && !row.isTitle && !isSummaryRow(row.cells),
   );

@@ -147,6 +147,8 @@ export interface ColumnChoice {
   readonly refusals?: RefusalReading;
   /** The year of its values, where it was asked for. */
   readonly year?: string;
+  /** For figures kept in a private column for lack of a year: the column as it was chosen. */
+  readonly undated?: ColumnChoice;
   /** Its amounts are totals up to that year, as was answered. */
   readonly isToDate?: boolean;
   /** It had values and was left out, where unknown columns are kept by default. */

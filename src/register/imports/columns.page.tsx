@@ -47,7 +47,9 @@ import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
+import { carriedAnswers } from './versions/answers.rules.ts';
 import { askReplaced } from './versions/question.page.ts';
+import { replacesField } from './versions/replaced.rules.ts';
 import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 
@@ -127,15 +129,29 @@ export async function reviewOf(
   });
 }
 
-/** A new list of organisations, with private columns suggested for what no field keeps. */
-async function firstReview(
+/** The list that a file replaces is known only once it is reviewed. It is then reviewed with that list's answers. */
+async function shownReview(
   visit: Visit,
   { one, earlier }: Draft,
   file: ChosenFile,
-  follows?: Choices,
+  rows?: Promise<ChosenRows>,
 ): Promise<Review> {
+  const given = { made: file.choices, earlier };
+  const review = await reviewOf(visit, one, file, given, rows);
+  const replaced = review.questions.answers()[replacesField];
+  const last = replaced && earlier.find(({ id }) => id === replaced);
+  if (!last) return review;
+  const carried = carriedAnswers(last, file.choices.columns, visit.ctx.now().getTime() - last.at.getTime());
+  const differs = review.questions.asked.some(
+    ({ name, answer, isSuggested }) => name in carried && !(isSuggested && answer === carried[name]),
+  );
+  return differs ? reviewOf(visit, one, file, { ...given, carried }, rows) : review;
+}
+
+/** A new list of organisations, with private columns suggested for what no field keeps. */
+async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows?: Choices): Promise<Review> {
   const { target } = file;
-  const reading = rowsOfFile(visit.ctx, one, target, file.choices);
+  const reading = rowsOfFile(visit.ctx, draft.one, target, file.choices);
   // The review says why the rows cannot be read.
   const rows = await reading.catch(() => storeSheetRows([]));
   const hasLinks = file.choices.columns.some(({ field }) => field?.startsWith('link_'));
@@ -153,7 +169,7 @@ async function firstReview(
         slugs: (await actorIndex(visit.ctx)).slugs(),
       })
     : suggested;
-  return reviewOf(visit, one, { ...file, choices }, { made: choices, earlier }, reading);
+  return shownReview(visit, draft, { ...file, choices }, reading);
 }
 
 /** A kind, a year or a visibility that only became a question with the columns just sent is shown before it counts. */
@@ -187,10 +203,12 @@ export const showColumns: Screen = async (visit) => {
     query.has('confidentiel') || made?.answers['confidential'] || proposed.answers['confidential'];
   const confidential = isConfidential ? 'yes' : '';
   const first = target === factsTarget ? firstFactsChoices(actors, sheet, proposed, follows) : proposed;
-  const choices = isMade ? made : { ...first, answers: { ...first.answers, confidential } };
+  const choices = isMade
+    ? { ...made, columns: made.columns.map((column) => column.undated ?? column) }
+    : { ...first, answers: { ...first.answers, confidential } };
   const file = { target, sheet, choices };
   const review = await (isMade || target === factsTarget
-    ? reviewOf(visit, one, file, { made: choices, earlier })
+    ? shownReview(visit, draft, file)
     : firstReview(visit, draft, file, follows));
   return draw(visit, draft, review, { faults: query.has('questions') ? faultsOf(review) : [], follows });
 };

@@ -31,7 +31,7 @@ import { isNotLocal, type NotLocalCode } from '../model/import-row.rules.ts';
 import { type CompanyChoices, isDeclared, subjectOf } from '../publishing/rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
-import { anotherCompany, mayBeUnlisted } from './facts/new-companies.rules.ts';
+import { anotherCompany, candidatesOffered, mayBeUnlisted } from './facts/new-companies.rules.ts';
 import {
   type Decision,
   decideFacts,
@@ -170,6 +170,8 @@ export interface RowIdentity {
   readonly key: string | null;
   /** The team said that it is not the listed company that it matches. */
   readonly isApart: boolean;
+  /** The listed companies that the team was offered for it, if it answered that it is another. */
+  readonly refused: readonly KnownActor[];
 }
 
 export function rowIdentity(
@@ -181,9 +183,11 @@ export function rowIdentity(
   const found = Object.values(companies).includes(anotherCompany)
     ? candidatesOf(directory, cell, place)
     : null;
-  const question = found?.otherTown ? companyQuestion(cell, found, place) : '';
-  const isApart = companies[question] === anotherCompany;
-  return { key: sirenOf(cell) ?? (isApart ? question : null), isApart };
+  const question = found ? companyQuestion(cell, found, place) : '';
+  const refused =
+    found && companies[question] === anotherCompany ? found.candidates.slice(0, candidatesOffered) : [];
+  const isApart = refused.length > 0 && found?.otherTown !== undefined;
+  return { key: sirenOf(cell) ?? (isApart ? question : null), isApart, refused };
 }
 
 function findCompany(

@@ -10,7 +10,12 @@ import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
-import { anotherCompany, askNewCompanies, mayBeUnlisted } from './facts/new-companies.rules.ts';
+import {
+  anotherCompany,
+  askNewCompanies,
+  candidatesOffered,
+  mayBeUnlisted,
+} from './facts/new-companies.rules.ts';
 import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './facts/row-company.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
@@ -81,7 +86,7 @@ function askCompany(
 ): string | undefined {
   const { candidates, otherTown, mayBeSite } = found;
   const site = `${localSiteAnswer}${candidates[0]?.slug}`;
-  const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
+  const options = candidates.slice(0, candidatesOffered).map(({ slug, name, sirens, websites = [] }) => {
     const text = `${name} (${[`/acteurs/${slug}`, ...sirens, ...websites].join(', ')})`;
     return { value: slug, label: { fr: text, en: text } };
   });

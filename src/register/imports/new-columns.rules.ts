@@ -259,6 +259,7 @@ export async function finalColumns(choices: Choices, all: ChosenRows): Promise<C
       return {
         ...asPrivate(column, cellsOf(data, column.index)),
         notation: column.notation,
+        undated: column,
       };
     const isDeclined = column.field === null && all.filled(column.index).some(Boolean);
     return isDeclined ? { ...column, isDeclined } : column;

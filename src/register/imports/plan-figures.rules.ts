@@ -33,6 +33,8 @@ import type { PlannedRow } from './plan-import.rules.ts';
 export interface FigureHistory {
   /** What applied imports gave, oldest first, even if it was corrected since. */
   readonly imported: readonly StandingFigure[];
+  /** The ids of the figures that the list's earlier versions gave, which it withdraws if it differs. */
+  readonly earlier?: ReadonlySet<string>;
   readonly isOwnFile: boolean;
   /** The lines that replace such a figure even so. */
   readonly replaced?: ReadonlySet<number> | undefined;
@@ -64,14 +66,8 @@ export function withFigures(
   });
   if (held.length === 0) return [...planned];
   const stored = Map.groupBy(standing, (one) => keyOf(one.actor, one));
-  const imported = new Map(history.imported.map((one) => [keyOf(one.actor, one), one.content]));
-  const named = new Set(history.imported.map((one) => one.actor));
   const removed = Map.groupBy(history.removed ?? [], (one) => yearKey(one.actor, one.subject, one.year));
-  const isTyped = (actor: string, key: string, content: FigureContent, shown?: Figure): boolean => {
-    const last = imported.get(key);
-    if (last === undefined) return history.isOwnFile && named.has(actor) && shown !== undefined;
-    return (history.isOwnFile || sameFigure(last, content)) && !(shown && sameFigure(shown.content, last));
-  };
+  const isTyped = typedTest(history);
   return planned.map((row) => {
     const { actor } = row;
     if (actor === null || row.outcome === 'refused' || row.outcome === 'alert') return row;
@@ -97,8 +93,13 @@ export function withFigures(
       const confidential =
         figure.confidential ??
         [shown, ...competing].some((one) => one?.confidential && sameFigure(one.content, content));
+      const added = { content, period: figure.year, confidential };
+      const isEarlier = ({ id }: Figure): boolean =>
+        figure.yearAt === undefined && history.earlier?.has(id) === true;
+      const follows = shown !== undefined && isEarlier(shown);
+      if (follows && !rival && !confidential && shown.mark === source.mark) continue;
       const code = shown
-        ? effectOn(shown, { content, period: figure.year, confidential }, source, indicator)
+        ? effectOn(shown, added, source, indicator)
         : rival
           ? 'FIGURE_BESIDE'
           : 'FIGURE_ADDED';
@@ -120,8 +121,12 @@ export function withFigures(
         remarks.push(keptRemark(heading, plainFigure(shown?.content), plainFigure(content)));
         continue;
       }
+      const effects = competing.map((one) => !isEarlier(one) && effectOn(one, added, source, indicator));
+      const effect = code === 'FIGURE_BESIDE' && follows && !effects.includes(code) ? 'FIGURE_ADDED' : code;
       remarks.push({
-        code: isHiddenBy(history.choices?.get(actor), indicator, figure.year) ? 'FIGURE_CONFIDENTIAL' : code,
+        code: isHiddenBy(history.choices?.get(actor), indicator, figure.year)
+          ? 'FIGURE_CONFIDENTIAL'
+          : effect,
         text: said,
         stored: storedOf(content),
         replaced: shown && replacedOf(shown.content),
@@ -133,6 +138,19 @@ export function withFigures(
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+/** Tells the figures that were typed or accepted since the last import. */
+function typedTest(
+  history: FigureHistory,
+): (actor: string, key: string, content: FigureContent, shown?: Figure) => boolean {
+  const imported = new Map(history.imported.map((one) => [keyOf(one.actor, one), one.content]));
+  const named = new Set(history.imported.map((one) => one.actor));
+  return (actor, key, content, shown) => {
+    const last = imported.get(key);
+    if (last === undefined) return history.isOwnFile && named.has(actor) && shown !== undefined;
+    return (history.isOwnFile || sameFigure(last, content)) && !(shown && sameFigure(shown.content, last));
+  };
 }
 
 /** Gives the row's own year to the columns that take it from another. A figure without one is left out, with a remark. */

@@ -41,7 +41,7 @@ import { type SizeContext, withSize } from '../kinds/plan.rules.ts';
 import { type FilledColumn, filledColumns, withOwnValues } from '../own-columns.rules.ts';
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
-import { earlierValueIds, withOutdatedFigures } from '../versions/queries.ts';
+import { earlierFigures, earlierValueIds, withOutdatedFigures } from '../versions/queries.ts';
 import { withStillPublic } from '../visibility/queries.ts';
 import { GivenByRows, type GivenTo, type StandingFigure } from './given.rules.ts';
 import type { IdentifiedRows, PlannedImport } from './identify.queries.ts';
@@ -117,8 +117,9 @@ async function planBatch(
     givenTo,
   );
   await setImmediate();
-  rows = await addFigures(ctx, planning, rows, ids);
-  rows = await withOutdatedFigures(ctx.db, rows, columns, single);
+  const figures = await earlierFigures(ctx.db, columns, single);
+  rows = await addFigures(ctx, planning, rows, ids, new Set(figures.map(({ id }) => id)));
+  rows = withOutdatedFigures(rows, columns, figures);
   rows = await addOwnValues(ctx, planning, rows, matched);
   rows = await withContacts(ctx, rows, columns, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));
@@ -179,6 +180,7 @@ async function addFigures(
   { one, terms: { columns }, ticked, indicators, confidential, readRaised, givenTo }: Planning,
   rows: readonly PlannedRow[],
   ids: readonly string[],
+  earlier: ReadonlySet<string>,
 ): Promise<readonly PlannedRow[]> {
   if (!columns.some(({ figure }) => figure)) return rows;
   const withOthers = withFigures(
@@ -190,6 +192,7 @@ async function addFigures(
     ids.length > 0 ? await readFigures(ctx, 'team', ids) : new Map(),
     {
       imported: await standingFigures(ctx.db, ids, 'imported'),
+      earlier,
       isOwnFile: isOwnFile(one),
       replaced: ticked.replaced,
       removed: await removedFigures(ctx, ids),

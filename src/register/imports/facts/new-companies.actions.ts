@@ -9,6 +9,7 @@ import { type ChosenRow, type ChosenRows, cellWriter, withoutNameLinks } from '#
 import type { Choices } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { actorIndex } from '../../actors/finder.queries.ts';
+import { storeVerdict } from '../../duplicates/actions.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { NotLocalCode } from '../../model/import-row.rules.ts';
 import { perimeterCodes } from '../../places/perimeter.queries.ts';
@@ -145,5 +146,9 @@ export async function createCompanies(
     id: string;
   }>`select line, actor_id as id from register.import_row
     where import_id = ${held.id}::uuid and actor_id is not null`.execute(tx);
+  const answered = rows.filter(({ line }) => companies.others.has(line));
+  for (const [id, own] of Map.groupBy(answered, (row) => row.id))
+    for (const other of new Set(own.flatMap(({ line }) => companies.others.get(line) ?? [])))
+      if (other !== id) await storeVerdict(tx, ctx, [id, other], 'apart', { at, mandateId: acting.id });
   return new Map(rows.map(({ line, id }) => [line, id]));
 }

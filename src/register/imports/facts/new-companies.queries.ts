@@ -23,6 +23,8 @@ export interface CompanyRows {
   readonly sameAs: ReadonlyMap<number, string>;
   /** The lines that are not the listed company that they match. */
   readonly apart: ReadonlySet<number>;
+  /** By line, the ids of the listed companies that the team said it is not. */
+  readonly others: ReadonlyMap<number, readonly string[]>;
 }
 
 export interface NewCompanies extends CompanyRows {
@@ -105,9 +107,15 @@ async function companyRows(
   // By key, the listed company that one of its rows names, or else its first row.
   const owners = new Map<string | null, string>();
   const keys = new Map<number, string>();
+  const others = new Map<number, string[]>();
   for await (const row of withPauses(table.rows)) {
     const id = lines.get(row.line)?.id;
-    const { key, isApart } = rowIdentity(directory, table, row);
+    const { key, isApart, refused } = rowIdentity(directory, table, row);
+    if (id === unlisted && refused.length > 0)
+      others.set(
+        row.line,
+        refused.map((one) => one.id),
+      );
     if (id === undefined || key === null) continue;
     if (isApart && !owners.has(key)) apart.add(row.line);
     if (id === unlisted) keys.set(row.line, key);
@@ -126,7 +134,7 @@ async function companyRows(
       if (owner !== unlisted && owner !== `line:${line}`) sameAs.set(line, listed?.slug ?? owner);
     }
   }
-  return { columns, rows, sameAs, apart };
+  return { columns, rows, sameAs, apart, others };
 }
 
 function placeOf({ changes, remarks }: PlannedRow): Partial<Located> {

@@ -10,6 +10,7 @@ import type { RowCompany } from './row-company.rules.ts';
 export const newCompaniesField = 'newCompanies';
 /** The answer that a doubtful company is none of those listed. */
 export const anotherCompany = '+';
+export const candidatesOffered = 20;
 
 const words = {
   question: (count: number): Said => ({

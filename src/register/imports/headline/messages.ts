@@ -1,8 +1,8 @@
 export const headlineWords = {
   caption: { fr: 'Chiffres publics du territoire', en: 'The territory’s public figures' },
   note: {
-    fr: 'Si vous importez le fichier tel qu’il est proposé.',
-    en: 'If you import the file as suggested.',
+    fr: 'Si vous importez le fichier tel qu’il est proposé. Les fonds sont ceux des levées datées et des totaux annuels, sans les totaux levés à ce jour.',
+    en: 'If you import the file as suggested. Funds are those of dated rounds and yearly totals. Totals raised to date are not counted.',
   },
   figure: { fr: 'Chiffre', en: 'Figure' },
   before: { fr: 'Aujourd’hui', en: 'Today' },

@@ -19,23 +19,35 @@ export interface Headline {
   readonly jobs: number;
   /** Raised in all years. */
   readonly cents: bigint;
+  /** The large employers that `jobs` leaves out. */
+  readonly large: number;
 }
 
-export function headlineOf({ companies, jobs, funds }: TerritoryMeasure<Measurable>): Headline {
+export function headlineOf({
+  companies,
+  jobs,
+  funds,
+  largeWithoutJobs,
+}: TerritoryMeasure<Measurable>): Headline {
   const cents = sumCents([...funds.values()].map((one) => one.cents));
-  return { companies: companies.length, jobs: jobs.minimum ?? 0, cents };
+  return { companies: companies.length, jobs: jobs.minimum ?? 0, cents, large: largeWithoutJobs };
 }
 
 const gainField = 'headlineGain';
 
 /** A list's preview is stored, so its gain is kept with its choices. */
-export function withGain(choices: Choices, { companies, jobs, cents }: Headline): Choices {
-  return { ...choices, answers: { ...choices.answers, [gainField]: `${companies} ${jobs} ${cents}` } };
+export function withGain(choices: Choices, { companies, jobs, cents, large }: Headline): Choices {
+  return {
+    ...choices,
+    answers: { ...choices.answers, [gainField]: `${companies} ${jobs} ${cents} ${large}` },
+  };
 }
 
 export function storedGain(choices: Choices | null): Headline | undefined {
-  const [companies, jobs, cents] = choices?.answers[gainField]?.split(' ') ?? [];
-  return cents ? { companies: Number(companies), jobs: Number(jobs), cents: BigInt(cents) } : undefined;
+  const [companies, jobs, cents, large = '0'] = choices?.answers[gainField]?.split(' ') ?? [];
+  return cents
+    ? { companies: Number(companies), jobs: Number(jobs), cents: BigInt(cents), large: Number(large) }
+    : undefined;
 }
 
 const blank: Measurable = {
@@ -130,7 +142,7 @@ export interface Territory {
 export class Forecast {
   readonly #territory: Territory;
   readonly #changed = new Map<string, Measurable>();
-  readonly #gain = { companies: 0, jobs: 0, cents: 0n };
+  readonly #gain = { companies: 0, jobs: 0, cents: 0n, large: 0 };
 
   constructor(territory: Territory) {
     this.#territory = territory;
@@ -166,6 +178,7 @@ export class Forecast {
     this.#gain.companies += after.companies - before.companies;
     this.#gain.jobs += after.jobs - before.jobs;
     this.#gain.cents += after.cents - before.cents;
+    this.#gain.large += after.large - before.large;
   }
 
   gain(): Headline {

@@ -6,6 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { measureTerritory } from '../../figures/measure.queries.ts';
+import { territoryWords } from '../../figures/territory-definitions.rules.ts';
 import { headlineWords } from './messages.ts';
 import { type Headline, headlineOf } from './rules.ts';
 
@@ -13,10 +14,14 @@ import { type Headline, headlineOf } from './rules.ts';
 export async function headlineTable({ ctx, lang }: Visit, gain: Headline | undefined): Promise<VNode | null> {
   if (!gain) return null;
   const w = inLang(headlineWords, lang);
-  const { companies, jobs, cents } = headlineOf(await measureTerritory(ctx, civilDay(ctx.now())));
+  const { companies, jobs, cents, large } = headlineOf(await measureTerritory(ctx, civilDay(ctx.now())));
+  const jobsText = (count: number, leftOut: number): string => {
+    const text = count > 0 ? formatNumber(count, lang) : w.unknown;
+    return leftOut > 0 ? `${text} (${territoryWords.withoutLarge[lang](leftOut)})` : text;
+  };
   const rows = [
     [w.companies, ...[companies, companies + gain.companies].map((one) => formatNumber(one, lang))],
-    [w.jobs, ...[jobs, jobs + gain.jobs].map((one) => (one > 0 ? formatNumber(one, lang) : w.unknown))],
+    [w.jobs, jobsText(jobs, large), jobsText(jobs + gain.jobs, large + gain.large)],
     [w.funds, ...[cents, cents + gain.cents].map((one) => (one > 0n ? formatAmount(one, lang) : w.unknown))],
   ];
   return (

@@ -54,7 +54,7 @@ function yearOptions(thisYear: number): ValueOption[] {
   }));
 }
 
-function yearQuestion(column: ColumnChoice): { name: string; label: Said } {
+export function yearQuestion(column: ColumnChoice): { name: string; label: Said } {
   return { name: questionName('year', column.index, column.heading), label: words.year(columnName(column)) };
 }
 

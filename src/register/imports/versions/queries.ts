@@ -46,23 +46,22 @@ function figureRemarks(
     .filter((one) => !given || !sameFigure(given.content, contentOf(one)))
     .map(({ id }) => id);
   if (ids.length === 0) return [];
-  const isReplaced = row.remarks.some(
-    ({ code, text }) => code === 'FIGURE_ADDED' && text?.startsWith(heading),
+  const isReported = row.remarks.some(
+    ({ code, text }) => (code === 'FIGURE_ADDED' || code === 'FIGURE_BESIDE') && text?.startsWith(heading),
   );
-  if (isReplaced) return [{ code: 'SUPERSEDED', text: heading, superseded: { table: 'figure', ids } }];
+  if (isReported) return [{ code: 'SUPERSEDED', text: heading, superseded: { table: 'figure', ids } }];
   const superseded = { table: 'figure', ids, column: index } as const;
   return [{ code: 'SUPERSEDED', text: heading, replaced: replacedOf(contentOf(last)), superseded }];
 }
 
-/** Marks the figures that these rows change or leave blank. One that was corrected by hand or is confidential stays. */
-export async function withOutdatedFigures(
+/** Those that a next version may replace. One that was corrected by hand or is confidential stays. */
+export async function earlierFigures(
   db: ReadDb,
-  planned: readonly PlannedRow[],
   columns: readonly MappedColumn[],
   actorIds: readonly string[],
-): Promise<readonly PlannedRow[]> {
+): Promise<EarlierFigure[]> {
   const imports = replacedImports(columns);
-  if (imports.length === 0 || actorIds.length === 0 || !columns.some(({ figure }) => figure)) return planned;
+  if (imports.length === 0 || actorIds.length === 0 || !columns.some(({ figure }) => figure)) return [];
   const { rows } = await sql<EarlierFigure>`
     select f.id, f.actor_id as actor, i.code, i.id as "indicatorId", f.period, f.number::text as number, f.amount_cents, f.words,
       f.unknown_reason
@@ -71,7 +70,17 @@ export async function withOutdatedFigures(
     where f.import_id = any(${idArray(imports)}) and not ${keptConfidential}
       and not exists (select from register.figure_withdrawal where figure_id = f.id)
       and not exists (select from register.actor_figure where replaces = f.id) order by f.rank`.execute(db);
-  const byActor = Map.groupBy(rows, ({ actor }) => actor);
+  return rows;
+}
+
+/** Marks the figures that these rows change or leave blank. */
+export function withOutdatedFigures(
+  planned: readonly PlannedRow[],
+  columns: readonly MappedColumn[],
+  earlier: readonly EarlierFigure[],
+): readonly PlannedRow[] {
+  if (earlier.length === 0) return planned;
+  const byActor = Map.groupBy(earlier, ({ actor }) => actor);
   return planned.map((row) => {
     const remarks = columns.flatMap((column) =>
       figureRemarks(row, column, byActor.get(row.actor ?? '') ?? []),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { criteriaFields, writeRules } from '../../../../test/harness/champions-steps.ts';
+import { checkColumns } from '../../../../test/harness/import-steps.ts';
 import {
   applied,
   headline,
@@ -12,8 +13,10 @@ import {
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
+import { territoryWords } from '../../figures/territory-definitions.rules.ts';
 import { summaryWords } from '../changes/summary.messages.ts';
 import { raisedToDateField } from '../column-values.rules.ts';
+import { remarkWords } from '../rows.messages.ts';
 import { importRefusals, importStepsWords } from '../steps.messages.ts';
 
 function preview(lead: Visitor, file: string, answers?: Record<string, string>): Promise<SeenPage> {
@@ -74,6 +77,7 @@ onPeople('a round placed elsewhere follows the answer, until its import is undon
     await undo(lead, done);
     assert.deepEqual(await headline(lead), [1, 90, 0]);
   }
+  await storedRow(world, 'register.pair_decision', { verdict: 'apart' });
   await imported(lead, file, { asksChanges: '' });
   assert.deepEqual(await headline(lead), [1, 90, 80e6]);
 });
@@ -140,4 +144,23 @@ onPeople('a selected company’s likely duplicate is named before its cohort is 
   });
   const rules = await writeRules(lead, 'Champions', criteriaFields('turnover >= 5 M€'));
   assert.match((await lead.get(`${rules.path}/publication`)).text, /Tarvelo \/ (?:Groupe )?Tarvelo/);
+});
+
+onPeople('a next version keeps the answers, and stores only the figures that changed', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = (staff: number): string =>
+    `Nom;Type;Ville;Staff\nOrvandis;PME;Meylan;${staff}\nArdonex;PME;Meylan;20\nTarvelo;PME;Meylan;9000`;
+  const columns = await lead.get(`${(await preview(lead, file(5))).path}/colonnes`);
+  const year = columns.root.querySelector('[name^="year-"]')?.getAttribute('name') ?? assert.fail();
+  const first = await applied(lead, await checkColumns(lead, columns, { [year]: '2025' }));
+  const next = await preview(lead, file(40), { visibility: 'team' });
+  next.shows(territoryWords.withoutLarge.fr(1));
+  next.lacks(remarkWords.FIGURE_BESIDE);
+  await applied(lead, next);
+  assert.deepEqual(await headline(lead), [3, 60, 0]);
+  assert.equal((await storedRows(world, 'register.standing_figure', { period: '2025' })).length, 3);
+  const refused = await lead.send(first.form(importStepsWords.undo), {});
+  assert.deepEqual(refused.refusals(importRefusals), { _form: 'DECISIONS_REST_ON_IT' });
+  await imported(lead, `${file(41)}\nSilvaperle;PME;Meylan;7`);
+  assert.deepEqual(await headline(lead), [3, 61, 0]);
 });
