@@ -73,7 +73,7 @@ async function save(
   contact: { readonly id: string | null; readonly actorId: string },
   input: object,
 ): Promise<Written> {
-  const done = await saveContact(ctx, contact, api.changesOf(input), crypto.randomUUID());
+  const done = await saveContact(ctx, contact, api.changesOf(input), crypto.randomUUID(), 'api');
   return done.ok ? ok(done.value.id) : refuse(...faultsFrom(done.refusals, contactRefusals, lang, api.names));
 }
 

@@ -13,7 +13,7 @@ import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { compareNames, contactRetentionYears, undoDays } from '#people/public.ts';
 import { type Revocation, recordAddresses } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -70,12 +70,13 @@ export interface SavedRecord {
   readonly changeId: string | null;
 }
 
-/** Adds a contact to an actor, or edits the one with this id. */
+/** Adds a contact to an actor, or edits the one with this id. A form sends the predecessor's phone number back, so it is cleared. */
 export async function saveContact(
   ctx: Ctx,
   { id: editedId, actorId }: { readonly id: string | null; readonly actorId: string },
   changes: Changes<ContactValues>,
   once: string,
+  origin: 'form' | 'api' = 'form',
 ): Promise<Result<SavedRecord, ContactRefusal>> {
   const id = editedId ?? newId(ctx.now());
   let changeId: string | null = null;
@@ -90,8 +91,11 @@ export async function saveContact(
     const replaced = held
       .filter((one) => changed.value.main && one.main && one.id !== id)
       .map((one) => one.id);
+    const { name, phone } = changed.value;
+    const isInherited =
+      origin === 'form' && before?.phone === phone && compareNames(before.name, name) === 'other';
     changeId = await withHistory(tx, ctx, { kind: 'contact', id, actorId, replaced }, () =>
-      writeContact(tx, { ...changed.value, id, actorId }, before === null),
+      writeContact(tx, { ...changed.value, phone: isInherited ? null : phone, id, actorId }, before === null),
     );
     await recordAddresses(tx, [{ id, before }], { at: ctx.now(), data: ctx.data });
     if (before?.email && before.email !== changed.value.email)
@@ -220,14 +224,16 @@ export async function upsertContacts(
       held.find((other) => email !== null && other.email === email) ??
       held.find((other) => other.id === one.replaces) ??
       held.find(isNamesake);
+    const isSuccessor = origin === 'import' && compareNames(before?.name ?? null, one.name) === 'other';
+    const kept = isSuccessor ? undefined : before;
     const row: Row = {
       id: before?.id ?? newId(writer.at),
       actorId: one.actorId,
       name: one.name ?? before?.name ?? null,
       firstName: one.firstName ?? (before ? firstNameAfter(before, one.name ?? before.name) : null),
-      jobTitle: one.jobTitle ?? before?.jobTitle ?? null,
+      jobTitle: one.jobTitle ?? kept?.jobTitle ?? null,
       email: email ?? before?.email ?? null,
-      phone: one.phone ?? before?.phone ?? null,
+      phone: one.phone ?? kept?.phone ?? null,
       main: before?.main ?? held.length === 0,
     };
     const fields = ['name', 'firstName', 'jobTitle', 'email', 'phone'] as const;

@@ -1,8 +1,8 @@
 export const addressQuestionWords = {
   title: { fr: 'Vérifier les changements d’adresse', en: 'Check address changes' },
   lead: {
-    fr: 'Jusqu’à votre réponse, les inscriptions et les courriels restent à l’ancienne adresse, et son refus des envois groupés vaut aussi pour la nouvelle.',
-    en: 'Until you answer, registrations and mail stay with the former address, and its refusal of mailings also applies to the new one.',
+    fr: 'Jusqu’à votre réponse, les inscriptions et les courriels restent à l’ancienne adresse, et son refus des envois groupés vaut aussi pour la nouvelle. Si c’est quelqu’un d’autre, le téléphone et la fonction du contact précédent sont retirés.',
+    en: 'Until you answer, registrations and mail stay with the former address, and its refusal of mailings also applies to the new one. If it is somebody else, the previous contact’s phone number and job title are removed.',
   },
   question: {
     fr: (email: string, former: string) => `${email} remplace ${former}. Est-ce la même personne ?`,
@@ -21,6 +21,10 @@ export const addressQuestionWords = {
   open: {
     fr: 'Cette adresse en remplace une autre. Indiquez s’il s’agit de la même personne.',
     en: 'This address replaces another. Say whether it is the same person.',
+  },
+  cleared: {
+    fr: 'Le téléphone et la fonction du contact précédent ont été retirés.',
+    en: 'The previous contact’s phone number and job title were removed.',
   },
   inTable: {
     fr: 'Est-ce la même personne ? Répondez depuis l’accueil : « Vérifier les changements d’adresse ».',

@@ -13,8 +13,9 @@ import { writeContact } from './actions.ts';
 import { contactKeys, isContactKey } from './cells.rules.ts';
 import { type ContactValues, firstNameAfter } from './fields.rules.ts';
 import { type Contact, readContacts } from './queries.ts';
+import { inheritedDetails, recentContactCells } from './successor.actions.ts';
 
-type Writer = Reader & Revocation & { readonly db: Tx };
+type Writer = Reader & Revocation & { readonly db: Tx; readonly isUndo?: boolean };
 
 async function contactsByActor(ctx: Reader, edits: readonly FieldEdit[]): Promise<Map<string, Contact[]>> {
   const ids = [...new Set(edits.map((one) => one.actorId))];
@@ -80,6 +81,12 @@ export async function writeContactCells(
   const people: WrittenPerson[] = [];
   const withoutMain = cells.map((one) => one.actorId).filter((id) => !held.get(id)?.some((one) => one.main));
   const deleted = await justDeleted(writer, withoutMain);
+  const renamed = new Set(
+    cells.flatMap(({ key, actorId }) =>
+      key === 'contact' && held.has(actorId) && !writer.isUndo ? actorId : [],
+    ),
+  );
+  const recent = await recentContactCells(tx, [...renamed], at);
   for (const [actorId, own] of Map.groupBy(cells, (one) => one.actorId)) {
     const contacts = held.get(actorId) ?? [];
     const before = contacts.find((one) => one.main);
@@ -91,6 +98,11 @@ export async function writeContactCells(
     for (const { key, value } of possible)
       if (isContactKey(key)) after[contactKeys[key]] = value?.toString() ?? null;
     after.firstName = firstNameAfter(before ?? nobody, after.name);
+    const cleared =
+      before && renamed.has(actorId) ? inheritedDetails(before, after, recent.get(actorId)) : undefined;
+    const restored = own.find((cell) => cell.cleared)?.cleared;
+    for (const key of ['phone', 'jobTitle'] as const)
+      after[key] = cleared?.[key] ? null : (after[key] ?? restored?.[key] ?? null);
     const isEmpty = (after.name ?? after.email ?? after.phone) === null;
     if (isEmpty && before) {
       await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at} where id = ${before.id}`.execute(
@@ -103,8 +115,10 @@ export async function writeContactCells(
     }
     if (before && (isEmpty || (before.email && before.email !== after.email)))
       former.push({ actorId, contactId: before.id, email: before.email });
-    const about = [before?.email, after.email].filter(Boolean).join(' ');
-    written.push(...possible.map((cell) => ({ ...cell, about })));
+    // The predecessor's address may have been replaced first, and their erasure must find what is cleared.
+    const earlier = cleared && recent.get(actorId)?.findLast(({ key }) => key === 'contact_email')?.before;
+    const about = [earlier, before?.email, after.email].filter(Boolean).join(' ');
+    written.push(...possible.map((cell) => ({ ...cell, about, ...(cell.key === 'contact' && { cleared }) })));
   }
   await recordAddresses(tx, people, writer);
   await endAddresses(tx, former, writer);

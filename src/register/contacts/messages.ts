@@ -12,8 +12,8 @@ export const contactWords = {
   private: { fr: 'Visible par votre équipe seulement.', en: 'Visible to your team only.' },
   add: { fr: 'Ajouter un contact', en: 'Add a contact' },
   newAddress: {
-    fr: 'Si l’adresse change, son refus des envois et ses inscriptions la suivent. Pour un successeur, changez aussi le nom.',
-    en: 'If the address changes, their refusal of mailings and their registrations follow. For a successor, change the name too.',
+    fr: 'Si l’adresse change, son refus des envois et ses inscriptions la suivent. Pour un successeur, changez aussi le nom. L’ancien téléphone est alors retiré.',
+    en: 'If the address changes, their refusal of mailings and their registrations follow. For a successor, change the name too. The former phone number is then removed.',
   },
   editContact: { fr: 'Modifier le contact', en: 'Edit the contact' },
   addNote: { fr: 'Ajouter une note', en: 'Add a note' },

@@ -20,6 +20,8 @@ export interface ChangedCell {
   readonly isImplied?: true;
   /** For a contact: its addresses, by which an erasure finds the change. */
   readonly about?: string;
+  /** For a successor's name: the predecessor's details that went with it. */
+  readonly cleared?: { readonly phone: string | null; readonly jobTitle: string | null } | undefined;
 }
 
 export type CellPlace = Pick<ChangedCell, 'actorId' | 'key'>;

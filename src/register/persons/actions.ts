@@ -14,6 +14,7 @@ import {
   undoImportedRefusals,
 } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
+import { clearInherited } from '../contacts/successor.actions.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { StatusChange } from './rules.ts';
 
@@ -89,6 +90,7 @@ export function answerAddressQuestions(
           at: ctx.now(),
           data: ctx.data,
         });
+      for (const one of answered) if (answers.get(one.id) === 'other') await clearInherited(tx, ctx, one);
       return ok(answered.length);
     },
   });

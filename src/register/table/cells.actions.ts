@@ -50,6 +50,8 @@ export interface RowOutcome {
   /** What each cell that was sent shows now, by column. */
   readonly shown: Map<string, string>;
   readonly faults: Map<string, string>;
+  /** Its contact was replaced, and the predecessor's details were cleared. */
+  hasSuccessor?: boolean;
 }
 
 interface Edit extends ChangedCell {
@@ -85,7 +87,10 @@ export async function writeBatch(
   const right = possible.filter((edit) => !faults.has(edit));
   for (const { row, field, value } of right) row.shown.set(field.key, field.show(value, lang));
   const cells = right.map(({ actorId, key, before, value }) => ({ actorId, key, before, value }));
-  return { cells: [...added, ...(await writeCells(writer, cells, writeChanges))], detail: rows };
+  const written = await writeCells(writer, cells, writeChanges);
+  const cleared = new Set(written.filter((cell) => cell.cleared).map((cell) => cell.actorId));
+  for (const { row, actorId } of right) if (cleared.has(actorId)) row.hasSuccessor = true;
+  return { cells: [...added, ...written], detail: rows };
 }
 
 /** The faults that depend on what else is stored. */

@@ -39,6 +39,7 @@ export interface Writer extends TableReader, FieldAuthor, Pick<Ctx, 'data'> {
   readonly db: Tx;
   /** For an import or an undo: no company is told of the memberships that it writes. */
   readonly isSilent?: boolean;
+  readonly isUndo?: boolean;
 }
 
 export function actingOf({ ctx, viewer }: Requester): NonNullable<Viewer['acting']> {

@@ -131,6 +131,7 @@ export const saveGridCells: Screen = async (visit) => {
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
+    rows.some((row) => row.hasSuccessor) && addressQuestionWords.cleared[lang],
     (await awaitsAddressCheck(visit, contacts)) && addressQuestionWords.inTable[lang],
     mailed?.to && visit.site.mail !== 'none' && mailedText(mailed, lang),
     changeId !== null &&

@@ -131,7 +131,7 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
   await withdrawActors(writer.db, [...addedActors(undone)], writer.at);
   await restoreSources(writer, change, cells);
   await writeCells(
-    { ...writer, isSilent: true },
+    { ...writer, isSilent: true, isUndo: true },
     cells.map((cell) => ({ ...cell, before: cell.value, value: cell.before })),
     writeFields,
   );
