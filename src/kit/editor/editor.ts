@@ -6,7 +6,7 @@ import { visibleLength } from '../formats/rich-text.ts';
 import { showLength } from '../forms/length.island.ts';
 import { contextOf, type EditorContext } from './context.ts';
 import { element } from './dom.ts';
-import { EmbedView } from './embed-view.ts';
+import { EmbedView } from './embed-view.island.ts';
 import { askLink } from './link-box.ts';
 import { pastePlugin } from './paste.ts';
 import { editingPlugins } from './plugins.ts';
