@@ -23,6 +23,7 @@ const speakersData: DataDeclaration = {
       personal: 'name iban',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
       address: { email: 'email', name: 'name' },
+      addressFrom: 'appointed',
       expires: { from: 'spoke_on', days: 365, erase: 'delete', about },
       merge: { actor_id: 'survivor' },
       download: { file: 'intervenants.csv', about, columns: 'name actor_id', territory: 'territory_id' },

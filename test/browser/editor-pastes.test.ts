@@ -1,7 +1,17 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Document, ImageRun, Packer, Paragraph, Table, TableCell, TableRow, TextRun } from 'docx';
+import {
+  Document,
+  FootnoteReferenceRun,
+  ImageRun,
+  Packer,
+  Paragraph,
+  Table,
+  TableCell,
+  TableRow,
+  TextRun,
+} from 'docx';
 import { zipSync } from 'fflate';
 import { editorWords, pasteNotes, pasteRefusals } from '#kit/editor/messages.ts';
 import { png, type Writer, writer } from './editor-stage.ts';
@@ -212,4 +222,18 @@ test('a DOCX fills an answer, with its pictures', async () => {
     '## Le lieu\n\n- 12 ; 10³\n\n![Le plan](image:ID)\n\n| Salles | << |\n| --- | --- |\n| 12 | 450 |',
   );
   await editor.locator('.editor-embed img').evaluate((picture: HTMLImageElement) => picture.decode());
+});
+
+test('a DOCX keeps the numbers of a resumed list, and its footnotes', async () => {
+  const item = (text: string) => new Paragraph({ text, numbering: { reference: 'steps', level: 0 } });
+  const noted = new Paragraph({ children: [new TextRun('450'), new FootnoteReferenceRun(1)] });
+  const file = new Document({
+    numbering: { config: [{ reference: 'steps', levels: [{ level: 0, format: 'decimal', text: '%1.' }] }] },
+    footnotes: { 1: { children: [new Paragraph('Insee')] } },
+    sections: [{ children: [item('Un'), noted, item('Deux')] }],
+  });
+  const { editor, source, choose } = await writer('');
+  await choose(editorWords.docx.fr, 'plan.docx', await Packer.toBuffer(file));
+  await editor.getByText('Insee').waitFor();
+  assert.equal(await source(), '1. Un\n\n450 (note 1)\n\n2. Deux\n\n(note 1) Insee');
 });

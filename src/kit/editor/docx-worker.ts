@@ -29,6 +29,32 @@ function withExponents(xml: string): string {
     .replace(/<w:position w:val="-[1-9]\d?"\/>/g, '<w:vertAlign w:val="subscript"/>');
 }
 
+/** mammoth starts each list at 1. A bookmark carries each first-level item's rank in its list through the conversion. */
+function withItemRanks(xml: string): string {
+  const counts = new Map<string, number>();
+  const parts = xml.split('</w:pPr>');
+  const marked = parts.slice(0, -1).map((part) => {
+    const list = /<w:ilvl w:val="0"\/><w:numId w:val="([1-9]\d*)"\/>/.exec(part)?.[1];
+    if (!list) return `${part}</w:pPr>`;
+    const rank = (counts.get(list) ?? 0) + 1;
+    counts.set(list, rank);
+    return `${part}</w:pPr><w:bookmarkStart w:name="list-item-${rank}"/>`;
+  });
+  return marked.join('') + parts.at(-1);
+}
+
+/** mammoth ends with a list of the notes, each with a link back to its number. They become paragraphs, as in a paste. */
+function withNotesAsText(html: string): string {
+  const start = html.search(/<ol><li id="(?:foot|end)note-/);
+  if (start < 0) return html;
+  const notes = html
+    .slice(start, -'</ol>'.length)
+    .replace(/<a href="#(?:foot|end)note-ref-\d+">↑<\/a>/g, '')
+    .split(/<li id="(?:foot|end)note-\d+">(?:<p>)?\s*/)
+    .map((note, number) => (number === 0 ? '' : `<p>(note ${number}) ${note}`));
+  return html.slice(0, start) + notes.join('');
+}
+
 function leftOut(xml: string): PasteNote[] {
   const signs: [PasteNote, RegExp][] = [
     ['objects', /<(?:c:chart|wps:wsp|dgm:relIds|m:oMath|w:object)\b/],
@@ -41,7 +67,7 @@ async function convert(file: File): Promise<Converted> {
   try {
     const parts = unpack(new Uint8Array(await file.arrayBuffer()));
     const xml = strFromU8(parts[mainPart] ?? new Uint8Array());
-    if (xml !== '') parts[mainPart] = strToU8(withExponents(xml));
+    if (xml !== '') parts[mainPart] = strToU8(withItemRanks(withExponents(xml)));
     // mammoth would unpack the original without any limit.
     const arrayBuffer = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
     const { value, messages } = await mammoth.convertToHtml(
@@ -49,11 +75,10 @@ async function convert(file: File): Promise<Converted> {
       { styleMap, includeEmbeddedStyleMap: false },
     );
     const notes = leftOut(xml);
-    // mammoth starts each list at 1, even one that continues another.
-    if (value.split('<ol>').length > 2) notes.push('letters');
+    const html = withNotesAsText(value).replace(/<li><a id="list-item-(\d+)"><\/a>/g, '<li value="$1">');
+    // A list may also be lettered, or set to start at another number.
+    if (html.split('<ol>').length > 2) notes.push('letters');
     if (messages.some(({ type }) => type === 'error')) notes.push('linkedPictures');
-    // Each footnote ends with a link back to its number.
-    const html = value.replace(/<a href="#(?:foot|end)note-ref-\d+">↑<\/a>/g, '');
     // Its tabs are the author's.
     return { html: `<pre>${html}</pre>`, notes };
   } catch (error) {

@@ -19,3 +19,17 @@ export function mergeTexts(base: string, mine: string, theirs: string): string |
   if (regions.some((region) => region.conflict)) return null;
   return regions.flatMap((region) => region.ok ?? []).join('\n');
 }
+
+/** For the writer to sort out: what merges comes once, and each disputed passage twice, mine first. */
+export function withBothEdits(base: string, mine: string, theirs: string): string {
+  const both = (...passages: string[][]): string =>
+    passages
+      .map((lines) => lines.join('\n'))
+      .filter(Boolean)
+      .join('\n\n');
+  const [old, own, other] = [linesOf(base), linesOf(mine), linesOf(theirs)];
+  if (base === '' || Math.max(old.length, own.length, other.length) > linesMax) return both(own, other);
+  return diff3Merge(own, old, other, { excludeFalseConflicts: true })
+    .flatMap(({ ok = [], conflict }) => (conflict ? both(conflict.a, conflict.b) : ok))
+    .join('\n');
+}

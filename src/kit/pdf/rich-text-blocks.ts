@@ -25,6 +25,11 @@ export function withStyledTable(block: DossierBlock): DossierBlock {
   return { ...writtenTable({ hasHeader: true, rows }, plain), caption: block.caption };
 }
 
+/** In points. */
+export function printedFontSize(table: RichTable): number {
+  return writtenTable(table, inlineRuns).fontSize;
+}
+
 /** How many characters fit across the page at a size of one point. */
 export const charactersPerLine = 900;
 /** A cell's margins, in characters. */

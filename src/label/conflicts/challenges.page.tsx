@@ -21,14 +21,11 @@ export async function showChallenges(visit: Visit): Promise<Response> {
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: candidature.title[visit.lang], lead: w.challengeLead },
     body: (
-      <>
-        {visit.site.record?.bar}
-        <Declarations
-          visit={visit}
-          under="h2"
-          declared={await declarationsOf(visit.ctx, { candidatureId: own.id })}
-        />
-      </>
+      <Declarations
+        visit={visit}
+        under="h2"
+        declared={await declarationsOf(visit.ctx, { candidatureId: own.id })}
+      />
     ),
   });
 }

@@ -235,7 +235,6 @@ async function draw(visit: Visit, status: number): Promise<Response> {
     heading: {},
     body: (
       <>
-        {visit.site.record?.bar}
         {renewal}
         {taken.length === 0 && !intended && !renewal && <EmptyState title={w.none} text={w.noneHint} />}
         {intended && <TeamIntention visit={visit} candidature={candidature} decision={intended} />}

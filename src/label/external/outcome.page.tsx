@@ -29,6 +29,8 @@ import { pieceWords } from '../dossier/pieces/messages.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { filingWords } from '../filing/messages.ts';
 import { MissingList } from '../filing/missing-items.component.tsx';
+import { OldFigures } from '../filing/old-figures.page.tsx';
+import { oldFigures } from '../filing/old-figures.queries.ts';
 import { printWarningList } from '../filing/print-warnings.component.tsx';
 import { showFollowUp } from '../follow-up/list.page.tsx';
 import { sharingForm } from '../follow-up/sharing.page.tsx';
@@ -73,8 +75,13 @@ function crumbsOf(lang: Lang, { candidature, path }: External): Crumb[] {
 export const filingForm: ActScreens = actScreens({
   load: async (visit) => {
     const external = await loadExternal(visit);
-    const { id, call } = external.candidature;
-    const warnings = await printWarningList(visit, external.candidature);
+    const { id, slug, call } = external.candidature;
+    const warnings = (
+      <>
+        {await printWarningList(visit, external.candidature)}
+        <OldFigures visit={visit} slug={slug} figures={await oldFigures(visit.ctx, external.candidature)} />
+      </>
+    );
     return { ...external, warnings, missing: missingFrom(call.content, await readDraft(visit.ctx, id)) };
   },
   page: (visit, { missing, warnings, ...external }) => {

@@ -5,8 +5,8 @@ export const oldFigureWords = {
     en: (count: number) => (count === 1 ? '1 figure is out of date.' : `${count} figures are out of date.`),
   },
   why: {
-    fr: 'Ces chiffres ont plus de deux ans ou viennent du dossier précédent. Si vous les gardez, ils sont déposés avec leur date.',
-    en: 'These figures are over two years old or come from the previous application. If you keep them, they are submitted with their date.',
+    fr: 'Ces chiffres ont plus de deux ans, viennent du dossier précédent ou ont changé dans l’annuaire. Si vous les gardez, ils sont déposés avec leur date.',
+    en: 'These figures are over two years old, come from the previous application or have changed in the directory. If you keep them, they are submitted with their date.',
   },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
   presented: { fr: 'Dans le dossier', en: 'In the application' },

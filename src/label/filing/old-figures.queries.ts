@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { findFigures } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import {
@@ -13,6 +14,7 @@ import {
   registerCount,
 } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
+import { countDefinitions } from '../model/definitions.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { isOldFigure, newerFigures } from './old-figures.rules.ts';
 
@@ -24,22 +26,27 @@ export interface OldFigure {
   readonly count: RegisterCount | null;
 }
 
-/** The figures of a renewal's draft that need updating. None for a first application. */
+/** The figures that need updating: a renewal's old ones, and before the first filing, counts that the directory no longer gives. */
 export async function oldFigures(ctx: Ctx, candidature: Candidature): Promise<OldFigure[]> {
   const { id, call, state } = candidature;
   const { rows } = await sql<{ renews: string }>`
     select renews from label.renewal where candidature_id = ${id}
     union select renews from label.external_call
       where candidature_id = ${id} and renews is not null and decision is null`.execute(ctx.db);
-  if (!rows[0] || !mayStillChange(state)) return [];
-  const before = [...(await presentedFigures(ctx, rows[0].renews)).values()];
+  if (!mayStillChange(state) || (!rows[0] && (await lastDeposit(ctx, id)) !== null)) return [];
+  const before = rows[0] && [...(await presentedFigures(ctx, rows[0].renews)).values()];
   const presented = await presentedFigures(ctx, id);
   const old: OldFigure[] = [];
   for (const indicator of call.content.indicators) {
     const figure = presented.get(indicator.key);
-    if (!figure || !isOldFigure(figure, before, civilDay(ctx.now()))) continue;
+    if (!figure) continue;
+    const isOld = before && isOldFigure(figure, before, civilDay(ctx.now()));
+    const isCountedHere = figure.definition && !figure.source?.key.startsWith('import-');
+    const count = isOld || isCountedHere ? await registerCount(ctx, id, evidenceSlug(indicator)) : null;
+    const hasMoved =
+      count && figure.definition === countDefinitions[count.counted] && figure.value !== count.value;
+    if (!isOld && !hasMoved) continue;
     const offered = await figuresForFile(ctx, candidature, indicator);
-    const count = await registerCount(ctx, id, evidenceSlug(indicator));
     old.push({ indicator, figure, newer: newerFigures(figure, offered), count });
   }
   return old;

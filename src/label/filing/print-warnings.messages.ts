@@ -11,6 +11,10 @@ export const printWarningWords = {
     fr: 'Le PDF ne peut pas imprimer certains caractères. Remplacez-les, ou collez de nouveau ce passage.',
     en: 'The PDF cannot print some characters. Replace them, or paste the passage again.',
   },
+  TABLE_TOO_WIDE: {
+    fr: 'Un tableau très large s’imprimerait en petits caractères. Divisez-le, ou abrégez ses cellules.',
+    en: 'A very wide table would print in small type. Split it, or shorten its cells.',
+  },
   TABLE_FLATTENED: {
     fr: 'Un tableau s’imprimerait sans ses colonnes. Collez-le de nouveau.',
     en: 'A table would print without its columns. Paste it again.',

@@ -1,4 +1,6 @@
 // What in an answer would not print as its writer meant. None of it prevents filing.
+import { richParts } from '#kit/formats/rich-text.ts';
+import { printedFontSize } from '#kit/pdf/rich-text-blocks.ts';
 import { embedsOf, type WrittenText } from '../dossier/answers/rules.ts';
 import type { RichAnswer } from '../model/rich-answer.rules.ts';
 
@@ -8,7 +10,8 @@ export interface PrintWarning {
     | 'IMAGE_UNDESCRIBED'
     | 'BLOCK_EMPTY'
     | 'SIGNS_UNPRINTABLE'
-    | 'TABLE_FLATTENED';
+    | 'TABLE_FLATTENED'
+    | 'TABLE_TOO_WIDE';
   /** The caption, or the words around the fault. */
   readonly text: string;
 }
@@ -16,6 +19,7 @@ export interface PrintWarning {
 /** Symbol fonts' bullets, hidden breaks, ligatures, emoji, styled letters, and scripts that the PDF's fonts lack. */
 const unprintable =
   /[\p{Co}\p{Emoji_Presentation}\ufb00-\ufb06\u{1d400}-\u{1d7ff}]|[^\P{Cc}\t\r\n]|[^\P{L}\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Hebrew}\p{sc=Common}]/u;
+const fontSizeMin = 7;
 const tabbedCells = /[\p{L}\d]{2}\t+\S/u;
 
 export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer }): PrintWarning[] {
@@ -26,6 +30,11 @@ export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer
     const [words = ''] = text.slice(start, at + 30).split('\n');
     return at < 0 ? [] : [{ code, text: words.replace(/\p{Cc}/gu, ' ').toWellFormed() }];
   };
+  const wideTables = richParts(rich?.text ?? '').flatMap((part): PrintWarning[] =>
+    part.kind === 'table' && printedFontSize(part) < fontSizeMin
+      ? [{ code: 'TABLE_TOO_WIDE', text: '' }]
+      : [],
+  );
   const ofEmbeds = embedsOf(answer).flatMap(({ kind, id, label }): PrintWarning[] => {
     if (!rich?.[kind === 'image' ? 'images' : 'blocks'].some((one) => one.id === id))
       return [{ code: kind === 'image' ? 'IMAGE_MISSING' : 'BLOCK_EMPTY', text: label }];
@@ -33,6 +42,7 @@ export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer
   });
   return [
     ...ofEmbeds,
+    ...wideTables,
     ...around('SIGNS_UNPRINTABLE', unprintable),
     ...around('TABLE_FLATTENED', tabbedCells),
   ];

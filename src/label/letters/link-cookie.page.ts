@@ -4,8 +4,13 @@ import { isLinkSecret } from '#people/public.ts';
 const name = 'totem_lettre';
 
 /** Where the demonstration shows a new personal link once: a cookie of this page, read and dropped by the next one. */
-export function carryLetterLink(visit: Visit, path: string, secret: string): Record<string, string> {
-  if (!visit.site.demo) return {};
+export function carryLetterLink(
+  visit: Visit,
+  path: string,
+  secret: string,
+  isShown = visit.site.demo,
+): Record<string, string> {
+  if (!isShown) return {};
   return { 'set-cookie': `${name}=${secret}; Path=${visit.href(path)}; Max-Age=120; HttpOnly; SameSite=Lax` };
 }
 
@@ -13,8 +18,9 @@ export function carryLetterLink(visit: Visit, path: string, secret: string): Rec
 export function takeLetterLink(
   visit: Visit,
   path: string,
+  isShown = visit.site.demo,
 ): { secret: string; headers: Record<string, string> } | null {
-  const secret = visit.site.demo ? visit.cookie(name) : null;
+  const secret = isShown ? visit.cookie(name) : null;
   if (secret === null || !isLinkSecret(secret)) return null;
   return {
     secret,

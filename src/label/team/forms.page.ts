@@ -16,6 +16,9 @@ import { invitedRoles, readingDays } from './rules.ts';
 
 export const teamPath = ({ params }: Visit): string => `/candidatures/${params['slug']}/dossier/equipe`;
 
+/** A reading link opens nothing that the lead cannot read, so they may hand it over themselves. */
+export const showsReadingLink = ({ site }: Visit): boolean => site.demo || site.mail === 'none';
+
 const onTeamPage = { refusals: teamRefusals, back: teamPath };
 
 /** The row that a button is about. */
@@ -119,7 +122,8 @@ export const readerInvitation = fieldForm({
     const linkTo = (secret: string): string => readingAddress(visit, secret);
     return lendDraft(visit.ctx, visit.viewer, { ...values, slug, lang: visit.lang, once, linkTo });
   },
-  headers: (visit, secret: string) => carryLetterLink(visit, teamPath(visit), secret),
+  headers: (visit, secret: string) =>
+    carryLetterLink(visit, teamPath(visit), secret, showsReadingLink(visit)),
 });
 
 export const readerRemoval = fieldForm({

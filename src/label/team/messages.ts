@@ -77,8 +77,8 @@ export const teamWords = {
   close: { fr: 'Désactiver le lien', en: 'Disable the link' },
   linkOnce: { fr: 'Lien en lecture seule, affiché une seule fois', en: 'Read-only link, shown only once' },
   linkOnceHint: {
-    fr: 'Cette démonstration n’envoie aucun courriel. Copiez ce lien maintenant : il ne sera plus affiché.',
-    en: 'This demonstration does not send e-mails. Copy this link now: it will not be shown again.',
+    fr: 'Ce site n’envoie aucun courriel. Copiez ce lien maintenant : il ne sera plus affiché.',
+    en: 'This site does not send e-mails. Copy this link now: it will not be shown again.',
   },
   editorSubject: {
     fr: (title: string) => `Vous êtes invité à contribuer au dossier « ${title} »`,

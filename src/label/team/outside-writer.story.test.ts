@@ -131,6 +131,12 @@ story('without a mail server, the lead copies the writer’s invitation link', a
     name: 'Wanda (fictive)',
     email,
   });
+  const lent = await lead.send(invited.form(teamWords.lend), {
+    reader: 'CCI',
+    readerEmail: 'cci@example.org',
+  });
+  const reading = lent.root.querySelector('a[href^="/lectures/"]').getAttribute('href');
+  assert.equal((await world.visitor().raw(reading)).status, 200);
   const shown = await lead.send((await lead.follow(invited, teamWords.getLink)).form(copiedLinkWords.create));
   const writer = await open(shown.root.querySelector('#share-link')?.getAttribute('value') ?? '');
   assert.equal((await writer.raw(`${own}/dossier`)).status, 200);

@@ -16,7 +16,14 @@ import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { takeLetterLink } from '../letters/link-cookie.page.ts';
-import { editorInvitation, editorRemoval, readerInvitation, readerRemoval, teamPath } from './forms.page.ts';
+import {
+  editorInvitation,
+  editorRemoval,
+  readerInvitation,
+  readerRemoval,
+  showsReadingLink,
+  teamPath,
+} from './forms.page.ts';
 import { accessWords, teamWords } from './messages.ts';
 import { readingAddress } from './reading.page.tsx';
 import { type ReadingLink, readingLinks } from './reading-links.queries.ts';
@@ -163,7 +170,7 @@ export const showTeam: Screen = async (visit) => {
   for (const { personId, role } of keeps ? team : [])
     if (isInvitedRole(role))
       warnings.set(personId, await leaverNotice(visit, { personId, organisationId, roles: [role] }));
-  const link = takeLetterLink(visit, teamPath(visit));
+  const link = takeLetterLink(visit, teamPath(visit), showsReadingLink(visit));
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),

@@ -8,7 +8,7 @@ import { everyActor } from '../model/filters.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
 import { boundsOf, cornersOf } from '../places/geometry.rules.ts';
 import { outlinesCredit } from '../places/outlines.rules.ts';
-import type { MapView } from '../places/views.rules.ts';
+import { type MapView, viewsOf } from '../places/views.rules.ts';
 import { communeMap, type MapCommune } from './map.queries.ts';
 import { layoutOf, type MapLayout } from './map-layout.rules.ts';
 import { nameSizes } from './map-marks.rules.ts';
@@ -31,12 +31,15 @@ export async function mapPicture(
   ctx: Reader,
   counts: ReadonlyMap<string, number>,
   colours: DocumentColours,
+  frame: 'surroundings' | 'perimeter' = 'surroundings',
 ): Promise<MapPicture | null> {
   if (counts.size === 0) return null;
   const whole = await communeMap(ctx, everyActor);
   const communes = whole.communes.map((one) => ({ ...one, count: counts.get(one.code) ?? 0 }));
   const total = communes.reduce((sum, one) => sum + one.count, 0);
-  const [view] = mainView({ ...whole, communes, total, unplaced: 0 });
+  const [main] = mainView({ ...whole, communes, total, unplaced: 0 });
+  const inside = main?.communes.filter((one) => frame === 'perimeter' && one.inPerimeter) ?? [];
+  const [view = main] = viewsOf(inside.map((one) => ({ ...one, listed: counts.get(one.code) ?? 0 })));
   const layout = view && layoutOf(withNeighbours(view, communes), counts, 'print', '');
   if (!layout || layout.discs.length === 0) return null;
   return {

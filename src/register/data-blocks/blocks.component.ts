@@ -22,7 +22,7 @@ import { type FigureTotal, quoted } from '../figures/totals.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
-import { headlineFigures } from '../profile/headline-figures.component.tsx';
+import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
 import { blockWords } from './messages.ts';
 import type { BlockItem, BlockTexts, DirectoryBlock } from './rules.ts';
 
@@ -91,10 +91,13 @@ async function figuresBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Direc
   };
   const all = await keyTotals(ctx, localActors, Number(measured.day.slice(0, 4)));
   const shown = all.filter((one) => one.isHeadline && one.indicator.type !== null);
+  // The home page also counts the whole directory, which the block's perimeter would misname.
+  const isOfPerimeter = (one: LargeFigure): boolean =>
+    one.href !== '/acteurs' || measured.perimeter.codes.length === 0;
   const totals = shown.map((one) => one.total);
   return blockOf('figures', measured, totals, (lang) => ({
     title: blockWords.figures[lang],
-    items: figures[lang].map(({ label, value, isMinimum, note }) => ({
+    items: figures[lang].filter(isOfPerimeter).map(({ label, value, isMinimum, note }) => ({
       label,
       text: isMinimum ? `${lowerBoundWords.atLeast[lang]} ${value}` : value,
       value: null,
@@ -111,7 +114,12 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
   const counts = new Map<string, number>();
   const towns = measured.companies.flatMap((one) => one.organisation.communeCode ?? []);
   for (const code of towns) countIn(counts, code);
-  const picture = await mapPicture(ctx, counts, { ...documentColours(undefined), deep: 'currentColor' });
+  const picture = await mapPicture(
+    ctx,
+    counts,
+    { ...documentColours(undefined), deep: 'currentColor' },
+    'perimeter',
+  );
   if (!picture) return null;
   const all = measured.companies.length;
   const listed = picture.towns.slice(0, townsMax);

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { mergeTexts, withBothEdits } from '#kit/formats/merge-texts.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
@@ -23,8 +24,8 @@ type AnswerConflictProps = {
   readonly mine: MyAnswer;
   readonly theirs: SavedAnswer | null;
   readonly theirName: string;
-  /** Null where both changed the same line. */
-  readonly merged: string | null;
+  /** The text from which the writer started. */
+  readonly base: string;
   /** Mine, then theirs. */
   readonly shown: readonly ShownText[];
   readonly images: string;
@@ -32,13 +33,14 @@ type AnswerConflictProps = {
 
 /** Both texts side by side, and three ways out: mine, theirs, or both merged by hand. Nothing is lost before a choice. */
 export function AnswerConflict(props: AnswerConflictProps) {
-  const { visit, path, mine, theirs, theirName, merged, shown, images } = props;
+  const { visit, path, mine, theirs, theirName, base, shown, images } = props;
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const version = String(theirs?.version ?? 0);
   const [blank, ready] = [mine.isBlank, mine.isReady ? 'yes' : ''];
   const savedAt = theirs ? formatInstant(theirs.editedAt, lang) : '';
   const theirText = editableText(theirs);
+  const merged = mergeTexts(base, mine.text, theirText);
   const mergeForm = (
     <FormView
       visit={visit}
@@ -48,7 +50,7 @@ export function AnswerConflict(props: AnswerConflictProps) {
         path,
         data: { unsaved: '' },
         hidden: { version, syntax: '2', ready },
-        values: { text: merged ?? [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
+        values: { text: merged ?? withBothEdits(base, mine.text, theirText) },
         questions: [
           {
             kind: 'long',

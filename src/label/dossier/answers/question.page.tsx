@@ -5,7 +5,6 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { photoLimits } from '#kit/fields/image-fields.ts';
-import { mergeTexts } from '#kit/formats/merge-texts.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import { acceptsJson } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
@@ -218,11 +217,10 @@ async function answerConflict(
   }
   const base = await findAnswerText(visit.ctx, candidature.id, place.question.key, Number(version));
   const text = isRich ? mine.text : editableText(mine);
-  const merged = mergeTexts(editableText(base), text, editableText(theirs));
   const conflict = {
     path,
     mine: { ...mine, text },
-    merged,
+    base: editableText(base),
     shown: await withEmbeds(visit.ctx, candidature, [postedText(text, null), theirs ?? { text: '' }]),
     images: draftImages(candidature.slug),
     theirs,

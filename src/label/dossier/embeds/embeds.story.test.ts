@@ -16,8 +16,11 @@ import {
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
+import { oldFigureWords } from '../../filing/old-figures.messages.ts';
 import { printWarningWords } from '../../filing/print-warnings.messages.ts';
 import { limitRefusals } from '../answers/messages.ts';
+import { registerCountWords } from '../figures/messages.ts';
+import { updateWords } from '../figures/update.messages.ts';
 import { embedWords as w } from './messages.ts';
 
 const question = `${file}/dossier/questions/directeur`;
@@ -171,4 +174,17 @@ story('without scripts, the conflict page proposes both writers’ changes', asy
   const conflict = await lead.send(form, { text: 'Premier\n\nDeux\n\n| a | b |' });
   await lead.send(conflict.form(dossierWords.keepMerged));
   assert.partialDeepStrictEqual(await stored(world), { text: 'Premier\n\nDeux\n\n| a | c |', syntax: 2 });
+  const disputed = await lead.send(form, { text: 'Début\n\nDeux\n\n| a | b |' });
+  assert.equal(disputed.form(dossierWords.keepMerged).fields.text, 'Début\n\nPremier\n\nDeux\n\n| a | c |');
+});
+
+story('the check names a very wide table, and a count that the directory no longer gives', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await writeAnswer(lead, file, 'directeur', `${'| Investissement '.repeat(12)}|`);
+  await lead.send((await lead.get(`${file}/dossier/chiffres/emplois`)).form(registerCountWords.accept));
+  const check = () => lead.get(`${file}/dossier/verification`);
+  (await check()).shows(printWarningWords.TABLE_TOO_WIDE);
+  (await check()).lacks(oldFigureWords.title);
+  await addFact(lead, 'lumivane-fictive', 'headcount', { date: '2026', value: '444' });
+  (await lead.send((await check()).form(updateWords.use))).lacks(oldFigureWords.title);
 });

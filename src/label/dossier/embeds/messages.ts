@@ -25,8 +25,8 @@ export const embedWords = {
     en: 'Save and add a picture or data',
   },
   tableHint: {
-    fr: '50 000 caractères au plus. Pour un tableau, collez des cellules, ou séparez-les par des barres : | Filière | Emplois |',
-    en: 'Up to 50,000 characters. For a table, paste cells, or separate them with bars: | Sector | Jobs |',
+    fr: '50 000 caractères au plus. Pour un tableau, collez des cellules, ou séparez-les par des barres : | Filière | Emplois |. Une deuxième ligne | --- | --- | fait de la première un en-tête.',
+    en: 'Up to 50,000 characters. For a table, paste cells, or separate them with bars: | Sector | Jobs |. A second row | --- | --- | makes the first one a header.',
   },
   insertTitle: { fr: 'Ajouter une image ou des données', en: 'Add a picture or data' },
   insertLead: {
