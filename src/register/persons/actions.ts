@@ -71,15 +71,14 @@ export function undoRefusalsImport(ctx: Ctx, importId: string): Promise<Result<n
   });
 }
 
-/** `answers` is by question. One that was settled meanwhile is left out. Answers how many were settled. */
+/** `answers` is by question. One that was settled meanwhile is left out, so it takes no idempotency key. Answers how many were settled. */
 export function answerAddressQuestions(
   ctx: Ctx,
   answers: ReadonlyMap<string, 'same' | 'other' | 'later' | undefined>,
-  once: string,
 ): Promise<Result<number, Repeated>> {
   return runAction<number, never>(ctx, {
     allowed,
-    once,
+    once: null,
     events: (count) => (count > 0 ? { event: 'contact.saved', subject: 'register/contacts' } : []),
     work: async (tx) => {
       await holdValues(tx);

@@ -42,8 +42,8 @@ export const addressQuestionsForm: ActScreens = fieldScreens({
       button: w.save,
     };
   },
-  act: ({ ctx }, rows, { values, once }) =>
-    answerAddressQuestions(ctx, new Map(rows.map((row, rank) => [row.id, values.answers[rank]])), once),
+  act: ({ ctx }, rows, { values }) =>
+    answerAddressQuestions(ctx, new Map(rows.map((row, rank) => [row.id, values.answers[rank]]))),
   refusals: {},
   next: () => addressQuestionsPath,
 });
