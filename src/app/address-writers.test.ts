@@ -14,6 +14,7 @@ const exempt: Readonly<Record<string, string>> = {
   placeContacts: 'it copies a stored contact to a separated profile',
   updateContact: '`saveDetails` calls it for new details; a departure changes only who the main contact is',
   addContacts: 'it lists people who have just been given an account',
+  clearInherited: 'it only clears a phone number and a job title',
 };
 
 /** Each top-level function, by its first line to its closing brace. */
