@@ -8,7 +8,7 @@ export const answerMax = 50_000;
 export const sourceMax = 2 * answerMax;
 /** In one answer's tables. */
 const cellsMax = 3_000;
-/** Pictures and data blocks in a whole dossier, whose PDF a small host must be able to make. */
+/** Pictures and data blocks in a whole dossier, whose files are made in memory. */
 export const embedsMax = 60;
 /** The longest reason for a blank. */
 export const reasonMax = 2_000;
