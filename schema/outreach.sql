@@ -189,11 +189,14 @@ CREATE TABLE outreach.mission_plan (
   intro jsonb,
   picture jsonb,
   stands jsonb,
+  requests_to text,
+  checked_english text,
   PRIMARY KEY (seq),
   FOREIGN KEY (award_id) REFERENCES funding.decision(first_of),
   FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
   CHECK (ends_on >= starts_on),
-  CHECK (country ~ '^[A-Z]{2}$')
+  CHECK (country ~ '^[A-Z]{2}$'),
+  CHECK (requests_to IN ('company', 'team'))
 );
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON outreach.mission_plan FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 

@@ -7,6 +7,7 @@ import type { ReadDb, Tx } from '../db/database.ts';
 import type { ColumnPath } from '../db/refers-to.ts';
 import type { LinkKind } from './link-kind.ts';
 import type { MailTopic } from './mail-topic.ts';
+import type { TradeShow } from './trade-show.ts';
 
 /** What an erasure removes. */
 export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
@@ -213,6 +214,8 @@ export interface Declaration<Ctx> {
   readonly links?: readonly LinkKind[];
   /** The kinds of its mail that are checked again when they leave. */
   readonly mail?: readonly MailTopic[];
+  /** Reads the mission that a lower module's row names by its slug. */
+  readonly findTradeShow?: (ctx: Ctx, slug: string) => Promise<TradeShow | null>;
   readonly obligations?: readonly ObligationShape<Ctx>[];
   readonly numbers?: readonly NumberSeries[];
   /** What a table's `expires` cannot say. */

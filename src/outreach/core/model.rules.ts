@@ -1,7 +1,7 @@
 import { type Award, type Call, type MeasureName, type Standing, stateOf } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Scope } from '#kit/context/scope.ts';
-import { lastDay } from '#kit/dates/calendar.ts';
+import { addDays, lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Source } from '#kit/fields/source-field.ts';
 import { isSameCity, type LabelRow, type PlaceAbroad } from '#label/public.ts';
@@ -134,7 +134,16 @@ export interface Presentation {
   readonly stands: Readonly<Record<string, string>> | null;
 }
 
+/** Who is mailed at once about a request for a meeting. With `nobody`, the territory's settings decide. */
+export type RequestsTo = 'company' | 'team' | 'nobody';
+
+/** In the Americas, a show's last afternoon is already the next day here. */
+export function mayStillRun({ endsOn }: Pick<MissionPlan, 'endsOn'>, today: string): boolean {
+  return today <= addDays(endsOn, 1);
+}
+
 export interface MissionPlan extends PlaceAbroad, Presentation {
+  readonly requestsTo: RequestsTo;
   /** The territory that runs it; null for the programme. */
   readonly owner: NamedTerritory | null;
   readonly slug: string;

@@ -16,6 +16,7 @@ import type {
   MissionPlan,
   MissionResult,
   Presentation,
+  RequestsTo,
   Tie,
 } from '../core/model.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
@@ -23,6 +24,8 @@ import type { OutreachTables } from '../core/tables.ts';
 export interface NewPlan extends Pick<MissionPlan, 'name' | 'startsOn' | 'endsOn'> {
   readonly place: PlaceAbroad;
   readonly tie: Tie;
+  /** Left out, it stays as it is: `nobody` for a new mission. */
+  readonly requestsTo?: RequestsTo | undefined;
 }
 
 export interface NewResults extends Pick<MissionResult, 'asOf' | 'source'> {
@@ -33,9 +36,10 @@ export interface NewResults extends Pick<MissionResult, 'asOf' | 'source'> {
 export function planMission(
   ctx: Ctx,
   mission: Mission | null,
-  { values: { name, place, startsOn, endsOn, tie }, key }: Submitted<NewPlan>,
+  { values: { name, place, startsOn, endsOn, tie, requestsTo }, key }: Submitted<NewPlan>,
   slug: string = mission?.slug ?? slugOf(name.fr),
 ): Written {
+  const told = requestsTo === 'company' && !tie.owner ? 'team' : requestsTo;
   const data = {
     ...place,
     name: JSON.stringify(name),
@@ -50,9 +54,9 @@ export function planMission(
         .values({ slug, standing: tie.standing, owner_id: tie.owner?.id ?? null })
         .execute();
     await lockMission(tx, slug);
-    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands)
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to)
       select slug, ${data.name}::jsonb, ${place.city}::text, ${place.country}::text, ${startsOn}::date, ${endsOn}::date,
-        ${tie.id}::uuid, intro, picture, stands
+        ${tie.id}::uuid, intro, picture, stands, nullif(coalesce(${told ?? null}::text, requests_to), 'nobody')
       from outreach.mission left join outreach.mission_plan as plan on plan.mission = slug
       where slug = ${slug} order by seq desc limit 1`.execute(tx);
   });
@@ -74,8 +78,8 @@ export function presentMission(
   );
   return writeAct(ctx, key, { event: 'mission.presented', slug }, async (tx) => {
     await lockMission(tx, slug);
-    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands)
-      select mission, name, city, country, starts_on, ends_on, award_id, ${intro}::jsonb, ${picture}::jsonb, ${stands}::jsonb
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to)
+      select mission, name, city, country, starts_on, ends_on, award_id, ${intro}::jsonb, ${picture}::jsonb, ${stands}::jsonb, requests_to
       from outreach.mission_plan where mission = ${slug} order by seq desc limit 1`.execute(tx);
   });
 }

@@ -1,5 +1,6 @@
 import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
 import { ownMissions } from './download.queries.ts';
+import { findTradeShow } from './meeting-requests.page.ts';
 
 export const missionsData: DataWithFiles = {
   download: 'missions.json',
@@ -8,7 +9,7 @@ export const missionsData: DataWithFiles = {
     'outreach.delegate_turn': { plain: 'mission actor', merge: { actor: 'survivor' } },
     'outreach.mission': { plain: 'slug standing' },
     'outreach.mission_plan': {
-      plain: 'mission country',
+      plain: 'mission country requests_to checked_english',
       text: 'name city intro picture stands',
       files: {
         key: 'seq',
@@ -18,6 +19,7 @@ export const missionsData: DataWithFiles = {
     },
     'outreach.mission_result': { plain: 'mission measure', text: 'source' },
   },
+  findTradeShow,
   territoryFiles: jsonFile(
     'missions.json',
     {

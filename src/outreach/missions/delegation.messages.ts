@@ -42,5 +42,24 @@ export const delegationWords = {
   removePicture: { fr: 'Retirer l’image', en: 'Remove the picture' },
   stands: { fr: 'Stands', en: 'Stands' },
   standsHint: { fr: 'Par exemple : 60411, Hall G.', en: 'For example: 60411, Hall G.' },
+  requestsTo: {
+    fr: 'Qui prévenir aussitôt d’une demande de rendez-vous ?',
+    en: 'Who is told at once about a request for a meeting?',
+  },
   save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+export const requestsToNames = {
+  company: {
+    fr: 'L’entreprise, ou l’équipe si elle n’a pas de contact',
+    en: 'The company, or the team if it has no contact',
+  },
+  team: {
+    fr: 'L’équipe du territoire, si elle doit valider la demande',
+    en: 'The territory’s team, if it has to approve the request',
+  },
+  nobody: {
+    fr: 'Personne : la demande suit le circuit habituel',
+    en: 'Nobody: the request is handled like any other',
+  },
 } as const;

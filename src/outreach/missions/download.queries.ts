@@ -6,7 +6,7 @@ import { findMission, listMissions } from './queries.ts';
 /** The missions that a territory runs itself, for the download of all its data. */
 export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]> {
   const missions: object[] = [];
-  for (const plan of await listMissions(ctx)) {
+  for (const { requestsTo, ...plan } of await listMissions(ctx)) {
     const mission = plan.owner?.id === territory.id && (await findMission(ctx, plan.slug));
     if (!mission) continue;
     const delegation = delegationOf(mission).map(({ name, siren }) => ({ name, siren }));
@@ -17,6 +17,7 @@ export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]>
       delegation,
       results: mission.results.filter((one) => one !== contracts),
       contracts,
+      requestsTo,
     });
   }
   return missions;

@@ -15,6 +15,7 @@ import { refusals, words } from '../core/messages.ts';
 import { delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { joinFromCohort, joinMission, leaveMission, type NewPlan, planMission } from './actions.ts';
+import { proposedRequestsTo, requestsToField } from './meeting-requests.page.ts';
 import { missionWords } from './messages.ts';
 import { findDelegate, listTerritories, missionTies } from './queries.ts';
 
@@ -38,6 +39,7 @@ export const missionForm: ActScreens = fieldScreens({
         startsOn: ask.day(all.startsOn),
         endsOn: ask.day(all.endsOn),
         tie: tieField(ties).askedIf(!owner),
+        requestsTo: requestsToField(ties.some((one) => one.owner)),
       })
       .check(
         ({ startsOn, endsOn }) => endsOn < startsOn && { field: 'endsOn', code: 'TOO_EARLY', day: startsOn },
@@ -46,7 +48,8 @@ export const missionForm: ActScreens = fieldScreens({
     const w = inLang(all, lang);
     const form = owner ? { hidden: { tie: owner.id } } : { lead: w.planLead };
     const closed = ties.length === 0 ? w.nothingToTie : null;
-    if (!mission) return { ...form, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
+    const values = { requestsTo: proposedRequestsTo(ties.some((one) => one.owner)) };
+    if (!mission) return { ...form, values, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
     const tie = owner ? null : { id: mission.award?.id ?? null, title: null, standing: mission.standing };
     return {
       ...form,

@@ -25,6 +25,7 @@ import {
   type Mission,
   type MissionResult,
   type NamedTerritory,
+  type RequestsTo,
   type Tie,
 } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
@@ -126,6 +127,7 @@ export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
     .distinctOn('slug')
     .select(['slug', 'standing', 'name', 'city', 'country', 'award_id', 'owner_id'])
     .select(['starts_on as startsOn', 'ends_on as endsOn', 'intro', 'picture', 'stands'])
+    .select(sql<RequestsTo>`coalesce(requests_to, 'nobody')`.as('requestsTo'))
     .orderBy('slug')
     .orderBy('seq', 'desc')
     .execute();

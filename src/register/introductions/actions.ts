@@ -65,7 +65,7 @@ function linkMails(
   { state, note }: Decision,
 ): LinkMail[] {
   const notices = [...Map.groupBy(rows, (row) => row.requestId).values()].flatMap((own) =>
-    own[0] && note !== null ? toVisitor(own[0], decisionMail(own, state === 'forwarded', note)) : [],
+    own[0] && note !== null ? toVisitor(own[0], decisionMail(own, state === 'forwarded', note), own) : [],
   );
   return [...rows.flatMap((row) => requestMails(row, addressees(row))), ...notices];
 }
@@ -107,7 +107,7 @@ export function decideIntroductions(
         direct.flatMap((one) => directMails(one, addressees, decision)).map((mail) => ({ ...mail, at })),
       );
       const confirmed = decided.filter((one) => one.isConfirmed);
-      await sendMails(tx, site, linkMails(confirmed, addressees, decision), at);
+      await sendMails(tx, ctx, site, linkMails(confirmed, addressees, decision));
       return ok({ id, hasSkipped: decided.length < waiting.length });
     },
   });

@@ -38,8 +38,9 @@ export async function storeAnswers(
   tx: Tx,
   site: MailSite,
   given: readonly WithSender[],
-  { answer, at }: { readonly answer: Answer; readonly at: Date },
+  { answer, ctx }: { readonly answer: Answer; readonly ctx: Ctx },
 ): Promise<void> {
+  const at = ctx.now();
   const rows = given.map((row) => ({
     ...row,
     answer,
@@ -50,7 +51,7 @@ export async function storeAnswers(
       state = 'forwarded', decided_at = coalesce(decided_at, ${at})
     from jsonb_to_recordset(${JSON.stringify(contacts)}::jsonb) as given (id uuid, email text)
     where i.id = given.id`.execute(tx);
-  await sendMails(tx, site, rows.filter((row) => row.isConfirmed).flatMap(answerMails), at);
+  await sendMails(tx, ctx, site, rows.filter((row) => row.isConfirmed).flatMap(answerMails));
 }
 
 interface CompanyAnswer {
@@ -78,7 +79,7 @@ export function answerIntroduction(
       if (!row || !isForCompany(row)) return refuse('NO_LONGER_OPEN');
       if (row.answer === answer) return refuse('ALREADY_DONE');
       if ((row.answer ?? '') !== seen) return refuse('ANSWERED_MEANWHILE');
-      await storeAnswers(tx, site, [{ ...row, contactEmail: email }], { answer, at: ctx.now() });
+      await storeAnswers(tx, site, [{ ...row, contactEmail: email }], { answer, ctx });
       return ok(null);
     },
   });

@@ -3,26 +3,31 @@
 import { type RawBuilder, sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import { scopedPath } from '#kit/context/scope.ts';
-import type { Tx } from '#kit/db/database.ts';
-import { isDemoAddress } from '#people/public.ts';
+import type { TradeShow } from '#kit/context/trade-show.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { addressesOfHolders, isDemoAddress } from '#people/public.ts';
 import { addMessages, eraseMessages, type Message, newLink, storeLinks } from '#people/writes.ts';
 import { introductionLinkKind } from '../core/link-kinds.rules.ts';
-import { requestMail, type WriteMail } from './mail.messages.ts';
+import { requestMail, type WriteMail, waitingMail, withShow } from './mail.messages.ts';
 import type { Recipient } from './queries.ts';
-import { type MailSite, requestPath, type Side, type WithSender } from './rules.ts';
+import { type MailSite, queuePath, requestPath, type Side, type WithSender } from './rules.ts';
+import { readShows } from './shows.queries.ts';
 import { unansweredTopic } from './unanswered.queries.ts';
 
 export interface LinkMail extends Pick<Message, 'replyTo' | 'usefulUntil' | 'about'> {
   readonly row: WithSender;
+  /** Each company that it is about, if there are others than that of `row`. */
+  readonly rows?: readonly WithSender[];
   readonly side: Side;
   readonly recipient: string;
   readonly write: WriteMail;
 }
 
-export function toVisitor(row: WithSender, write: WriteMail): LinkMail {
-  return { row, side: 'visitor', recipient: row.sender.email, write };
+export function toVisitor(row: WithSender, write: WriteMail, rows: readonly WithSender[] = [row]): LinkMail {
+  return { row, rows, side: 'visitor', recipient: row.sender.email, write };
 }
 
 /** Asks a company to accept or decline. */
@@ -38,17 +43,24 @@ export function requestMails(row: WithSender, addressees: readonly Recipient[]):
 }
 
 /** A visitor is written to in the language of their form; a contact in that of their account, or else in both. */
-export async function sendMails(tx: Tx, site: MailSite, mails: readonly LinkMail[], at: Date): Promise<void> {
+export async function sendMails(tx: Tx, ctx: Ctx, site: MailSite, mails: readonly LinkMail[]): Promise<void> {
   if (site.mail === 'none') return;
+  const at = ctx.now();
+  const showOf = await readShows(
+    tx,
+    ctx,
+    mails.map((mail) => mail.row),
+  );
   const linked = mails.map((mail) => ({ ...mail, link: newLink(introductionLinkKind, at) }));
   const ids = await addMessages(
     tx,
-    linked.map(({ row, side, write, link, ...envelope }) => {
+    linked.map(({ row, rows = [row], side, write, link, ...envelope }) => {
       const { territory, sender, contactEmail } = row;
       const path = scopedPath('territory', territory, `${requestPath}/${link.secret}`);
       const text = translatedMail(
         (lang) => {
-          const { subject, body } = write(lang, site.publicUrl + addressIn(lang, path));
+          const written = write(lang, site.publicUrl + addressIn(lang, path));
+          const { subject, body } = withShow(written, showOf(row), rows, lang);
           return { subject, body: `${body}\n\n-- \n${territory.name}` };
         },
         side === 'visitor' ? sender.lang : undefined,
@@ -72,6 +84,32 @@ export async function sendMails(tx: Tx, site: MailSite, mails: readonly LinkMail
       email: recipient,
       message_id: ids[rank],
     })),
+  );
+}
+
+/** Tells each member of the team that these parts of one request wait for it. */
+export async function alertTeam(
+  tx: Tx,
+  { now }: Ctx,
+  site: MailSite,
+  { show, rows }: { readonly show: TradeShow; readonly rows: readonly WithSender[] },
+): Promise<void> {
+  const territory = rows[0]?.territory;
+  if (!territory || site.mail === 'none') return;
+  const path = scopedPath('territory', territory, queuePath);
+  const text = translatedMail((lang) =>
+    withShow(waitingMail(rows, lang, site.publicUrl + addressIn(lang, path)), show, rows, lang),
+  );
+  const team = await addressesOfHolders(
+    { db: readOnly(tx), now },
+    [territory.id],
+    ['territory_lead', 'territory_editor'],
+  );
+  const from = { role: 'territory_lead', organisationId: territory.id } as const;
+  const addresses = new Set(team.map((one) => one.email));
+  await addMessages(
+    tx,
+    [...addresses].map((recipient) => ({ ...text, recipient, from, at: now() })),
   );
 }
 

@@ -3,6 +3,7 @@
 import { counted, de } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
+import type { TradeShow } from '#kit/context/trade-show.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Introduction, IntroductionRequest, WithSender } from './rules.ts';
 
@@ -25,6 +26,26 @@ export const mailWords = {
       `${author} a vu la page ${de(company)} dans notre annuaire et souhaite vous contacter. Voici son message :`,
     en: (author: string, company: string) =>
       `${author} saw ${company} in our directory and would like to get in touch. Here is their message:`,
+  },
+  wouldMeet: {
+    fr: (author: string, company: string) =>
+      `${author} demande un rendez-vous avec ${company}. Voici son message :`,
+    en: (author: string, company: string) =>
+      `${author} is asking for a meeting with ${company}. Here is their message:`,
+  },
+  stand: {
+    fr: (company: string, stand: string) => `${company} : stand ${stand}`,
+    en: (company: string, stand: string) => `${company}: stand ${stand}`,
+  },
+  waitsSubject: {
+    fr: 'Une demande de rendez-vous vous attend',
+    en: 'A request for a meeting is waiting for you',
+  },
+  waits: {
+    fr: (names: string) =>
+      `Un visiteur demande un rendez-vous avec : ${names}. Sa demande n’a pas encore été transmise. Pour la lire et la transmettre :`,
+    en: (names: string) =>
+      `A visitor is asking for a meeting with: ${names}. The request has not been passed on yet. To read and forward it:`,
   },
   replyDirectly: {
     fr: (email: string) =>
@@ -164,6 +185,29 @@ function mail(subject: string, ...paragraphs: readonly string[]): MailText {
   return { subject, body: paragraphs.filter(Boolean).join('\n\n') };
 }
 
+/** Opens with the show, its dates and these companies' stands. Until they answer, the subject names it too. */
+export function withShow(
+  text: MailText,
+  show: TradeShow | null,
+  rows: readonly Introduction[],
+  lang: Lang,
+): MailText {
+  if (!show) return text;
+  const stands = rows.flatMap(({ slug, company }) => {
+    const stand = show.stands.get(slug);
+    return stand ? mailWords.stand[lang](company, stand) : [];
+  });
+  const heading = [`${show.name[lang]} · ${show.whereAndWhen[lang]}`, ...stands].join('\n');
+  const isPending = rows.some((row) => row.answer === null);
+  return mail(isPending ? `${text.subject} (${show.name[lang]})` : text.subject, heading, text.body);
+}
+
+/** To the team. It holds nothing about the visitor, so an erasure need not find it. */
+export function waitingMail(rows: readonly Introduction[], lang: Lang, url: string): MailText {
+  const w = inLang(mailWords, lang);
+  return mail(w.waitsSubject, w.waits(rows.map((row) => row.company).join(', ')), url);
+}
+
 export type WriteMail = (lang: Lang, url: string) => MailText;
 
 /** Anybody can have it sent to any address, so it holds nothing that the visitor typed. */
@@ -175,10 +219,11 @@ export function confirmationMail(companyCount: number, days: number): WriteMail 
 }
 
 /** To the company, without the visitor's address. */
-export function requestMail({ sender, company, isFromTeam }: WithSender): WriteMail {
+export function requestMail({ sender, company, isFromTeam, mission }: WithSender): WriteMail {
   return (lang, url) => {
     const w = inLang(mailWords, lang);
-    const opening = (isFromTeam ? w.proposed : w.wrote)(senderText(sender), company);
+    const fromVisitor = mission ? w.wouldMeet : w.wrote;
+    const opening = (isFromTeam ? w.proposed : fromVisitor)(senderText(sender), company);
     return mail(w.subject(company), opening, quoted(sender), w.answerHere, url, w.answerEffect);
   };
 }

@@ -31,7 +31,7 @@ function companyMails(row: WithSender, recipients: Recipients): LinkMail[] {
 function questions(rows: readonly WithSender[], recipients: Recipients): LinkMail[] {
   const forVisitors = rows.filter((row) => row.visitorOutcome === null && row.isPublic);
   const toVisitors = [...Map.groupBy(forVisitors, (row) => row.requestId).values()].flatMap((own) =>
-    own[0] ? toVisitor(own[0], outcomeMail(own.map((row) => row.company))) : [],
+    own[0] ? toVisitor(own[0], outcomeMail(own.map((row) => row.company)), own) : [],
   );
   const forCompanies = rows.filter((row) => row.companyOutcome === null);
   return [...toVisitors, ...forCompanies.flatMap((row) => companyMails(row, recipients))];
@@ -63,7 +63,7 @@ export async function askForOutcomes(job: Ctx, publicUrl: string): Promise<void>
           ...mail,
           usefulUntil,
         }));
-        await sendMails(tx, { publicUrl, mail: 'smtp' }, mails, at);
+        await sendMails(tx, ctx, { publicUrl, mail: 'smtp' }, mails);
         return ok(rows.length);
       },
     });

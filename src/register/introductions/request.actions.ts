@@ -1,4 +1,5 @@
 // What a visitor does. The journal is public: its entries name neither the organisation nor a person.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -11,7 +12,7 @@ import { countMailboxRequest } from '#people/writes.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { type DailyLimit, dailyLimit } from '../submissions/daily-limit.queries.ts';
-import { eraseMails, requestMails, sendMails, toVisitor } from './mail.actions.ts';
+import { alertTeam, eraseMails, requestMails, sendMails, toVisitor } from './mail.actions.ts';
 import { confirmationMail } from './mail.messages.ts';
 import {
   addresseesOf,
@@ -30,6 +31,7 @@ import {
   type MailSite,
   type WithSender,
 } from './rules.ts';
+import { readShows } from './shows.queries.ts';
 
 interface NewRows {
   readonly requestId: string | null;
@@ -108,9 +110,12 @@ export function requestIntroductions(
         (await territoryRetryAt(tx, ctx)) ?? (await countMailboxRequest(tx, request.email, at, perSender));
       if (retryAt) return refuse({ code: 'TOO_MANY_TODAY', retryAt });
       await insertRequest(tx, ctx, request, { requestId, actorIds, state: 'unconfirmed' });
-      const first = present((await readRequest(reader, requestId))[0], 'a request names a company');
+      const rows = await readRequest(reader, requestId);
+      const first = present(rows[0], 'a request names a company');
       const write = confirmationMail(actorIds.length, introductionRetention.unconfirmedDays);
-      await sendMails(tx, site, [{ ...toVisitor(first, write), usefulUntil: confirmationDeadline(at) }], at);
+      await sendMails(tx, ctx, site, [
+        { ...toVisitor(first, write, rows), usefulUntil: confirmationDeadline(at) },
+      ]);
       return ok(null);
     },
   });
@@ -191,11 +196,13 @@ export function confirmRequest(ctx: Ctx, site: MailSite, requestId: string): Cha
     const rows = stored.map((row) => ({ ...row, isConfirmed: true }));
     const { approvesIntroductions } = await readCompanySettings(reader);
     const [recipients, earlier] = [await recipientsOf(reader, rows), await earlierRequests(tx, ctx, rows)];
+    const show = (await readShows(tx, ctx, rows))(stored[0]);
     const routed = rows.map((row) => {
       const addressees = addresseesOf(row, recipients);
       if (row.refusesAll || !isReachable(row)) return { row, addressees, state: 'declined', held: null };
       const reason = holdReason(row, addressees, earlier.get(row.actorId) ?? []);
-      const held = reason ?? (approvesIntroductions ? 'approval' : null);
+      const isDirect = show?.directIn === row.territory.id && show.stands.has(row.slug);
+      const held = reason ?? (approvesIntroductions && !isDirect ? 'approval' : null);
       return { row, addressees, state: held ? 'waiting' : 'forwarded', held };
     });
     const given = routed.map(({ row, state, held }) => ({ id: row.id, state, held }));
@@ -206,7 +213,9 @@ export function confirmRequest(ctx: Ctx, site: MailSite, requestId: string): Cha
     const mails = routed
       .filter((one) => one.state === 'forwarded')
       .flatMap(({ row, addressees }) => requestMails(row, addressees));
-    await sendMails(tx, site, mails, at);
+    await sendMails(tx, ctx, site, mails);
+    const waiting = routed.filter((one) => one.state === 'waiting').map((one) => one.row);
+    if (show?.alertsTeam) await alertTeam(tx, ctx, site, { show, rows: waiting });
     return ok(null);
   });
 }

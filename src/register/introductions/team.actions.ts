@@ -69,12 +69,12 @@ export function introduce(
       const recipients = await recipientsOf(reader, rows);
       if (rows.some((row) => addresseesOf(row, recipients).length === 0)) return refuse('NO_CONTACT');
       if (isAgreed) {
-        await storeAnswers(tx, site, withContact(rows, recipients), { answer: 'accepted', at });
+        await storeAnswers(tx, site, withContact(rows, recipients), { answer: 'accepted', ctx });
         return ok(null);
       }
-      const notice = toVisitor(present(rows[0], 'a request names a company'), offerMail(rows));
+      const notice = toVisitor(present(rows[0], 'a request names a company'), offerMail(rows), rows);
       const requests = rows.flatMap((row) => requestMails(row, addresseesOf(row, recipients)));
-      await sendMails(tx, site, [notice, ...requests], at);
+      await sendMails(tx, ctx, site, [notice, ...requests]);
       return ok(null);
     },
   });
@@ -103,7 +103,7 @@ export function recordAnswers(
       if (rows.length === 0) return refuse('ALREADY_DONE');
       await storeAnswers(tx, site, withContact(rows, await recipientsOf(reader, rows)), {
         answer,
-        at: ctx.now(),
+        ctx,
       });
       return ok(rows.length);
     },

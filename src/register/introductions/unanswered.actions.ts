@@ -31,7 +31,8 @@ function unansweredFor(days: number, at: Date): RawBuilder<boolean> {
     and i.decided_at <= ${daysAfter(at, -days)}`;
 }
 
-async function remind(tx: Tx, reader: Reader, site: MailSite, at: Date): Promise<number> {
+async function remind(tx: Tx, reader: Reader, site: MailSite, ctx: Ctx): Promise<number> {
+  const at = ctx.now();
   const isDue = sql`${unansweredFor(reminderDays, at)} and i.reminded_at is null and i.decided_at > ${daysAfter(at, -staleDays)}`;
   const rows = (await introductionsWhere(reader, isDue)).filter(isForCompany);
   const recipients = await recipientsOf(reader, rows);
@@ -41,22 +42,23 @@ async function remind(tx: Tx, reader: Reader, site: MailSite, at: Date): Promise
     .map((mail) => ({ ...mail, write: reminderMail(mail.row, closesAt), usefulUntil: closesAt }));
   const ids = [...new Set(mails.map((mail) => mail.row.id))];
   await sql`update register.introduction set reminded_at = ${at} where id = any(${ids}::uuid[])`.execute(tx);
-  await sendMails(tx, site, mails, at);
+  await sendMails(tx, ctx, site, mails);
   return ids.length;
 }
 
 /** A visitor gets one mail for the companies of a request that close together, unless their address was never confirmed. */
-async function close(tx: Tx, reader: Reader, site: MailSite, at: Date): Promise<number> {
+async function close(tx: Tx, reader: Reader, site: MailSite, ctx: Ctx): Promise<number> {
+  const at = ctx.now();
   const isDue = sql`${unansweredFor(closingDays, at)} and (i.reminded_at is null or i.reminded_at <= ${daysAfter(at, -noticeDays)})`;
   const rows = (await introductionsWhere(reader, isDue)).filter(hasSender);
   await sql`update register.introduction set closed_at = ${at}
     where id = any(${rows.map((row) => row.id)}::uuid[])`.execute(tx);
   const confirmed = rows.filter((row) => row.isConfirmed);
   const mails = [...Map.groupBy(confirmed, (row) => row.requestId).values()].map((own) => ({
-    ...toVisitor(present(own[0], 'a group has a row'), closingMail(own)),
+    ...toVisitor(present(own[0], 'a group has a row'), closingMail(own), own),
     about: own.map((row) => mailAbout(unansweredTopic, row.id)),
   }));
-  await sendMails(tx, site, mails, at);
+  await sendMails(tx, ctx, site, mails);
   return rows.length;
 }
 
@@ -81,8 +83,8 @@ export async function followUnanswered(job: Ctx, publicUrl: string, canMail: boo
           : { event: 'introductions.followed_up', subject: 'register/introduction', data },
       work: async (tx) => {
         const reader = await lockIntroductions(tx, ctx);
-        const reminded = mails ? await remind(tx, reader, site, at) : 0;
-        return ok({ reminded, closed: await close(tx, reader, site, at) });
+        const reminded = mails ? await remind(tx, reader, site, ctx) : 0;
+        return ok({ reminded, closed: await close(tx, reader, site, ctx) });
       },
     });
   }

@@ -1,0 +1,36 @@
+// Who is told when a visitor asks to meet a member of a delegation.
+import type { Ctx } from '#kit/context/ctx.ts';
+import { inBoth } from '#kit/context/public-pages.ts';
+import type { TradeShow } from '#kit/context/trade-show.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import { whereAndWhen } from '../core/display.component.tsx';
+import { delegatesOf, mayStillRun, type RequestsTo, standOf } from '../core/model.rules.ts';
+import { delegationWords, requestsToNames } from './delegation.messages.ts';
+import { findMission } from './queries.ts';
+
+/** For `NewPlan.requestsTo`. Only a territory's own mission may skip its team's approval. */
+export function requestsToField(isTerritorys: boolean): FormField<RequestsTo | undefined> {
+  const among: RequestsTo[] = isTerritorys ? ['company', 'team', 'nobody'] : ['team', 'nobody'];
+  return ask.choice(delegationWords.requestsTo, requestsToNames, { kind: 'radio', among }).ifBlank(undefined);
+}
+
+/** What the form of a new mission proposes. */
+export function proposedRequestsTo(isTerritorys: boolean): RequestsTo {
+  return isTerritorys ? 'company' : 'team';
+}
+
+export async function findTradeShow(ctx: Ctx, slug: string): Promise<TradeShow | null> {
+  const mission = await findMission(ctx, slug);
+  if (!mission) return null;
+  const { name, owner, requestsTo, standing } = mission;
+  const isDirect = requestsTo === 'company' && mayStillRun(mission, civilDay(ctx.now()));
+  return {
+    name,
+    whereAndWhen: inBoth((lang) => whereAndWhen(mission, lang)),
+    stands: new Map(delegatesOf(mission).map((one) => [one.key, standOf(mission, one)])),
+    directIn: isDirect && owner ? owner.id : null,
+    alertsTeam: requestsTo !== 'nobody' && standing === 'real',
+  };
+}
