@@ -49,7 +49,7 @@ async function editsPage(founder: Walker): Promise<void> {
   await answers(founder, { name: company.name, commune: company.commune, summary_fr: summary, website });
   await presses(founder, ownPageWords.showPreview);
   (await founder.seen()).find('region', ownPageWords.preview).shows(summary);
-  await presses(founder, ownPageWords.send);
+  await presses(founder, ownPageWords.save);
 }
 
 async function addsColleague(founder: Walker): Promise<void> {

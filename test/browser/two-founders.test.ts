@@ -114,7 +114,7 @@ async function answerOneCall(founder: Walker, cofounder: Walker): Promise<void> 
 async function editsPage(founder: Walker, values: Record<string, string>): Promise<void> {
   await follows(founder, companyWords.page);
   await answers(founder, { website, ...values });
-  await presses(founder, ownPageWords.send);
+  await presses(founder, ownPageWords.save);
 }
 
 async function handsOver(founder: Walker): Promise<void> {

@@ -52,8 +52,8 @@ export async function chooseOwnFigures(
   group: string,
   state: string,
 ): Promise<SeenPage> {
-  const { action, fields } = (await manager.get(ownPage)).form(ownPageWords.saveFigures);
-  return manager.post(action, { ...fields, accounts: '', headcount: '', funding: '', [group]: state });
+  const { action, fields } = (await manager.get(ownPage)).form(ownPageWords.save);
+  return manager.post(action, { act: 'figures', listed: String(fields['listed']), [group]: state });
 }
 
 export async function saveOwnNeeds({ manager }: TestCompany, answers: Answers): Promise<SeenPage> {
@@ -61,7 +61,7 @@ export async function saveOwnNeeds({ manager }: TestCompany, answers: Answers): 
 }
 
 export async function savePitch({ manager }: TestCompany, text: string): Promise<SeenPage> {
-  return manager.send((await manager.get(ownPage)).form(ownPageWords.publish), { summary_fr: text });
+  return manager.send((await manager.get(ownPage)).form(ownPageWords.save), { summary_fr: text });
 }
 
 export async function proposeFigure(

@@ -169,7 +169,7 @@ onPeople(
     (await directory()).shows(needLabels.investors, '2 M€');
     assert.doesNotMatch(await booklet(), /Zoé|Secretco/);
 
-    await manager.send((await manager.get(ownPage)).form(ownPageWords.saveFounders), { shown: true });
+    await manager.send((await manager.get(ownPage)).form(ownPageWords.save), { shown: true });
     await addFact(team, slug, 'exit', { date: '2026', kind: 'acquisition', parties: 'Zorgcorp' });
     (await directory()).lacks(needLabels.investors, '2 M€', 'Secretco');
     (await directory()).shows('Zorgcorp');

@@ -28,8 +28,8 @@ onPeople(
     const { id, slug, name, email, manager, team } = await companyWithManager(world, person);
     const page = () => manager.get('/mon-entreprise/page');
     const founder = { shown: true, founder: 'Zoé Quillivic-Roy', jobTitle: 'Brasseuse' };
-    await manager.send((await page()).form(ownPageWords.saveFounders), founder);
-    await manager.send((await page()).form(ownPageWords.send), { summary_fr: 'Bières sans alcool' });
+    await manager.send((await page()).form(ownPageWords.save), founder);
+    await manager.send((await page()).form(ownPageWords.save), { summary_fr: 'Bières sans alcool' });
     await saveForm(team, '/territoire/espace-entreprises', {
       joining: 'everybody',
       'rates-1-category': 'Start-up',

@@ -146,7 +146,7 @@ onPeople('a total raised to date ranks a company on the home page', async (world
 onPeople('local jobs are hidden and published with the company’s headcounts', async (world) => {
   const { team, manager, slug } = await companyWithManager(world, { name: 'Bolide' });
   const choose = async (headcount: string): Promise<unknown> =>
-    manager.send((await manager.get(ownPage)).form(ownPageWords.saveFigures), { headcount });
+    manager.send((await manager.get(ownPage)).form(ownPageWords.save), { headcount });
   const isPublic = async (jobs: string): Promise<boolean[]> => [
     (await world.visitor().get(`/acteurs/${slug}`)).text.includes(jobs),
     (await world.visitor().get('/acteurs/chiffres.csv')).body.split(/[;,]/).includes(jobs),

@@ -1,9 +1,12 @@
+// The parts of a company's page. `whole-form.page.ts` joins them; each can also be posted alone, as in earlier releases.
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, formSentBy } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -29,7 +32,7 @@ import {
   withChanges,
 } from '../updates/page-answers.rules.ts';
 import { pageFields } from '../updates/page-fields.component.ts';
-import { chooseFigures, chooseFounders, type FigureChoice } from './consent.actions.ts';
+import { chooseFigures, chooseFounders, type FigureChoice, type FounderChoice } from './consent.actions.ts';
 import { changeOwnLogo, editOwnPage } from './edit.actions.ts';
 import { figureStates, ownPageRefusals, ownPageWords as w } from './messages.ts';
 import {
@@ -88,7 +91,28 @@ function pathOf({ visit }: OwnPage): string {
   return companyPath(visit.company, ownPageTab);
 }
 
-const back = (_: Visit, page: OwnPage): string => pathOf(page);
+export const back = (_: Visit, page: OwnPage): string => pathOf(page);
+
+export function textsSpec(
+  { lang }: Visit,
+  page: OwnPage,
+): Pick<FormSpec, 'path' | 'hidden'> & FormLook & { saved: PageAnswers } {
+  return {
+    path: pathOf(page),
+    intro: (page.reviewsEdits ? w.reviewed : w.direct)[lang],
+    saved: {
+      ...pageAnswersOf(withChanges(page.published, page.waiting)),
+      ...waitingListAnswers(page.waiting),
+    },
+    hidden: { act: 'texts', ...filledForm, ...wholeForm },
+    button: [
+      { label: w.save[lang] },
+      { label: w.showPreview[lang], kind: 'secondary', name: 'preview', value: 'yes' },
+    ],
+    // Turbo does not show a page that answers a post with 200, as the preview does.
+    data: { turbo: 'false' },
+  };
+}
 
 export const textsForm: DeclaredForm<OwnPage> = fieldForm<
   OwnPage,
@@ -98,41 +122,36 @@ export const textsForm: DeclaredForm<OwnPage> = fieldForm<
 >({
   load: async (visit) => ({ ...(await loadOwnPage(visit)), previewed: await formSentBy(visit, 'preview') }),
   fields: ({ lang }: Visit, { published }: OwnPage) => pageFields(published.facts, lang, 'company'),
-  form: ({ lang }, page) => ({
-    path: pathOf(page),
-    intro: (page.reviewsEdits ? w.reviewed : w.direct)[lang],
-    saved: {
-      ...pageAnswersOf(withChanges(page.published, page.waiting)),
-      ...waitingListAnswers(page.waiting),
-    },
-    hidden: { act: 'texts', ...filledForm, ...wholeForm },
-    button: [
-      { label: (page.reviewsEdits ? w.send : w.publish)[lang] },
-      { label: w.showPreview[lang], kind: 'secondary', name: 'preview', value: 'yes' },
-    ],
-    // Turbo does not show a page that answers a post with 200, as the preview does.
-    data: { turbo: 'false' },
-  }),
+  form: textsSpec,
   revise: ({ previewed }) => (previewed ? { form: previewed, isRedrawn: true } : null),
   act: (_, { visit }, sent) => editOwnPage(visit, sent),
   refusals: ownPageRefusals,
   back,
 });
 
-export const logoForm: DeclaredForm<OwnPage> = fieldForm({
-  load: loadOwnPage,
-  fields: (_: Visit, { logo, sentLogo }: OwnPage) => ({
+export interface LogoAnswers {
+  readonly files: IncomingFile | null;
+  readonly remove: boolean;
+}
+
+export function logoFields(_: Visit, { logo, sentLogo }: OwnPage): FormField<LogoAnswers> {
+  return ask.group<LogoAnswers>({
     files: ask
       .file(logoWords.file, { hint: logoWords.fileHint, accept: '.png,.jpg,.jpeg,.webp,.gif,.svg' })
-      .ifBlank(null),
+      .optional(),
     remove: ask
       .tick(logoWords.remove, { hint: logoWords.removeHint })
       .or(false)
       .askedIf(logo !== undefined || sentLogo?.state === 'waiting'),
-  }),
+  });
+}
+
+export const logoForm: DeclaredForm<OwnPage> = fieldForm({
+  load: loadOwnPage,
+  fields: logoFields,
   form: ({ lang }, { visit }) => ({
     path: companyPath(visit.company, `${ownPageTab}/logo`),
-    button: { label: w.saveLogo[lang], kind: 'secondary' },
+    button: w.save[lang],
   }),
   act: async (_, { visit }, { values: { files, remove }, key }) => {
     const logo = remove && !files ? ok(null) : await storeLogo(visit.ctx, files ?? undefined);
@@ -143,30 +162,37 @@ export const logoForm: DeclaredForm<OwnPage> = fieldForm({
   back,
 });
 
+export function founderFields(_: Visit, { visit, founders, contact }: OwnPage): FormField<FounderChoice> {
+  const others = visit.company.reader.isManager ? founders.filter(({ id }) => id !== contact?.id) : [];
+  return ask.group<FounderChoice>({
+    isShown: ask.tick(w.showMe).named('shown'),
+    founder: ask.text(w.founderName, { max: 100, autocomplete: 'name' }).when('shown', ['yes']),
+    jobTitle: ask.text(w.jobTitle, { max: 100 }).optional().when('shown', ['yes']),
+    removed: ask
+      .several(w.removeFounders, others, ({ id, name }) => ({ value: id, label: name }))
+      .or([])
+      .askedIf(others.length > 0),
+  });
+}
+
+export function savedFounder({ founders, contact }: OwnPage): FounderChoice {
+  return {
+    isShown: founders.some(({ id }) => id === contact?.id),
+    founder: contact?.name ?? null,
+    jobTitle: contact?.jobTitle ?? null,
+    removed: [],
+  };
+}
+
 export const foundersForm: DeclaredForm<OwnPage> = fieldForm({
   load: loadOwnPage,
-  fields: (_: Visit, { visit, founders, contact }: OwnPage) => {
-    const others = visit.company.reader.isManager ? founders.filter(({ id }) => id !== contact?.id) : [];
-    return {
-      isShown: ask.tick(w.showMe).named('shown'),
-      founder: ask.text(w.founderName, { max: 100, autocomplete: 'name' }).when('shown', ['yes']),
-      jobTitle: ask.text(w.jobTitle, { max: 100 }).optional().when('shown', ['yes']),
-      removed: ask
-        .several(w.removeFounders, others, ({ id, name }) => ({ value: id, label: name }))
-        .or([])
-        .askedIf(others.length > 0),
-    };
-  },
+  fields: founderFields,
   form: ({ lang }, page) => ({
     path: pathOf(page),
     intro: w.foundersLead[lang],
-    saved: {
-      isShown: page.founders.some(({ id }) => id === page.contact?.id),
-      founder: page.contact?.name,
-      jobTitle: page.contact?.jobTitle,
-    },
+    saved: savedFounder(page),
     hidden: { act: 'founders' },
-    button: { label: w.saveFounders[lang], kind: 'secondary' },
+    button: w.save[lang],
   }),
   act: (_, { visit }, { values }) => chooseFounders(visit, values),
   refusals: {},
@@ -182,12 +208,15 @@ function hiddenFiguresNote(figures: readonly OwnFigures[], lang: Lang): FormFiel
   return ask.note(w.figures, itemLists(lists, lang, ids.join(' ') || 'none'));
 }
 
-export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
-  load: async (visit: Visit): Promise<OwnPage> => {
-    const page = await loadOwnPage(visit);
-    return found(page.visit.company.reader.isManager ? page : null);
-  },
-  fields: ({ lang }: Visit, { figures }: OwnPage) => ({
+export interface FigureAnswers {
+  readonly choices: readonly FigureChoice[];
+  readonly lists: null;
+  readonly others: null;
+  readonly listed: string;
+}
+
+export function figureFields({ lang }: Visit, { figures }: OwnPage): FormField<FigureAnswers> {
+  return ask.group<FigureAnswers>({
     choices: ask.each(figures, ({ group, state: held, facts, others }) => {
       const among: FigureState[] = [
         'public',
@@ -211,13 +240,25 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
     lists: hiddenFiguresNote(figures, lang),
     others: ask.note(w.neverPublished),
     listed: ask.hidden(),
-  }),
+  });
+}
+
+export function savedFigures({ figures }: OwnPage): FigureChoice[] {
+  return figures.map(({ group, state }) => ({ group, state: proposedState(state) }));
+}
+
+export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
+  load: async (visit: Visit): Promise<OwnPage> => {
+    const page = await loadOwnPage(visit);
+    return found(page.visit.company.reader.isManager ? page : null);
+  },
+  fields: figureFields,
   form: ({ lang }, page) => ({
     path: pathOf(page),
     intro: w.figuresLead[lang],
-    saved: { choices: page.figures.map(({ group, state }) => ({ group, state: proposedState(state) })) },
+    saved: { choices: savedFigures(page) },
     hidden: { act: 'figures' },
-    button: { label: w.saveFigures[lang], kind: 'secondary' },
+    button: w.save[lang],
   }),
   act: (_, { visit }, { values }) =>
     chooseFigures(visit, values.choices, values.listed === '' ? null : values.listed.split(' ')),

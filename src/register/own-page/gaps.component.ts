@@ -43,7 +43,7 @@ export const gapItems: MailedSource = async (reading) => {
   const gaps = [
     [gapWords.frenchPitch, lacks('summary_fr'), texts],
     [gapWords.englishPitch, lacks('summary_en'), texts],
-    [gapWords.logo, !hasLogo, `${page}#own-logo`],
+    [gapWords.logo, !hasLogo, `${page}#f-files`],
     [gapWords.sector, lacks('domains'), texts],
     [gapWords.website, lacks('website'), texts],
     [gapWords.town, lacks('commune') && lacks('city'), texts],

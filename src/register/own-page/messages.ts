@@ -37,18 +37,17 @@ export const ownPageWords = {
   },
   texts: { fr: 'Présentation', en: 'Description' },
   reviewed: {
-    fr: 'L’équipe relit vos modifications avant de les publier.',
-    en: 'The team reviews your changes before publishing them.',
+    fr: 'L’équipe relit vos textes et votre logo avant de les publier.',
+    en: 'The team reviews your texts and logo before publishing them.',
   },
   direct: {
     fr: 'Vos modifications sont publiées aussitôt. L’équipe vérifie seulement le nom et les informations d’identité, comme le SIREN ou les dates.',
     en: 'Your changes are published at once. The team only checks the name and identity details, such as the SIREN or the dates.',
   },
-  send: { fr: 'Envoyer à l’équipe', en: 'Send to the team' },
-  publish: { fr: 'Publier', en: 'Publish' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  nothingToChange: { fr: 'Rien à modifier ?', en: 'Nothing to change?' },
   showPreview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
   logo: { fr: 'Logo', en: 'Logo' },
-  saveLogo: { fr: 'Enregistrer le logo', en: 'Save the logo' },
   logoRefused: {
     fr: 'L’équipe n’a pas retenu votre logo. Vous pouvez en envoyer un autre.',
     en: 'The team declined your logo. You can send another.',
@@ -62,7 +61,6 @@ export const ownPageWords = {
   founderName: { fr: 'Votre nom', en: 'Your name' },
   jobTitle: { fr: 'Votre fonction', en: 'Your job title' },
   removeFounders: { fr: 'Retirer de la page', en: 'Remove from the page' },
-  saveFounders: { fr: 'Enregistrer mon choix', en: 'Save my choice' },
   figures: { fr: 'Chiffres publics', en: 'Public figures' },
   figuresLead: {
     fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Avec « Confidentiel », les prochains le seront aussi. Sinon, ils pourront être publiés. Seule l’équipe voit un chiffre confidentiel.',
@@ -80,7 +78,6 @@ export const ownPageWords = {
   headcount: { fr: 'Effectif', en: 'Headcount' },
   funding: { fr: 'Levées de fonds et financements', en: 'Funding rounds and other funding' },
   staysPublic: { fr: 'Ne rien changer (actuellement public)', en: 'No change (currently public)' },
-  saveFigures: { fr: 'Enregistrer ces choix', en: 'Save these choices' },
   links: { fr: 'Liens', en: 'Links' },
   removeLinks: { fr: 'Retirer ces liens', en: 'Remove these links' },
   givenByCompany: { fr: 'Indiqués par l’entreprise.', en: 'Provided by the company.' },

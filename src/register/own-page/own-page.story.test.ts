@@ -27,7 +27,7 @@ const tab = '/mon-entreprise/page';
 const svg =
   '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"><circle cx="20" cy="20" r="15"/></svg>';
 const sendLogo = async (who: Visitor) =>
-  who.send((await who.get(tab)).form(w.saveLogo), { files: new File([svg], 'logo.svg') });
+  who.send((await who.get(tab)).form(w.save), { files: new File([svg], 'logo.svg') });
 
 onPeople('a company previews and edits its filled-in page; what the team accepts shows', async (world) => {
   const fields = { summary_fr: 'Texte de l’équipe', website: 'https://brassik.example' };
@@ -35,15 +35,15 @@ onPeople('a company previews and edits its filled-in page; what the team accepts
   const shown = () => world.visitor().get(`/acteurs/${slug}`);
   const page = await manager.follow(await manager.get(`/acteurs/${slug}`), w.edit);
   assert.match((await manager.get(`/acteurs/${slug}/modifier`)).path, /^\/mon-entreprise\/page/);
-  assert.partialDeepStrictEqual(page.form(w.send).fields, fields);
+  assert.partialDeepStrictEqual(page.form(w.save).fields, fields);
 
   const previewed = await manager.send(page.form(w.showPreview), { summary_fr: 'Bières sans alcool' });
   previewed.find('region', w.preview).shows('Bières sans alcool');
-  const refused = await manager.send(previewed.form(w.send), { name: '', links: 'javascript:alert(1)' });
+  const refused = await manager.send(previewed.form(w.save), { name: '', links: 'javascript:alert(1)' });
   assert.deepEqual(refused.refusals(ownPageRefusals), { name: 'NAME_INVALID', links: 'LINKS_INVALID' });
-  const first = await manager.send(previewed.form(w.send));
+  const first = await manager.send(previewed.form(w.save));
   first.shows(w.waiting.fr('Résumé en français'));
-  await manager.send(first.form(w.send), {
+  await manager.send(first.form(w.save), {
     summary_en: 'Alcohol-free beer',
     links: 'https://jobs.example/brassik',
   });
@@ -58,7 +58,7 @@ onPeople('a company previews and edits its filled-in page; what the team accepts
   (await world.visitor().get(`/en/acteurs/${slug}`)).shows('Alcohol-free beer');
   const after = await manager.get(tab);
   after.shows(w.logoRefused);
-  await manager.send(after.form(w.send), { website: '' });
+  await manager.send(after.form(w.save), { website: '' });
   await decide(team, await openItem(team, 'corrections'), 'refuse', { reason: 'Le site répond.' });
   (await manager.get(tab)).shows(w.refused.fr('Site', 'Le site répond.'));
   await team.send((await team.get(`/acteurs/${slug}`)).form(w.removeLinks));
@@ -75,7 +75,7 @@ onPeople(
       team,
     });
     await saveForm(team, companySettingsPath, { edits: 'direct' });
-    await manager.send((await manager.get(tab)).form(w.publish), {
+    await manager.send((await manager.get(tab)).form(w.save), {
       name: 'Brasserie K',
       summary_fr: 'Bières',
     });
@@ -95,7 +95,7 @@ onPeople(
       (await waiting()).map((key) => key.split('.')[0]),
       ['corrections'],
     );
-    await manager.send((await manager.get(tab)).form(w.publish), { name });
+    await manager.send((await manager.get(tab)).form(w.save), { name });
     assert.deepEqual(await waiting(), []);
 
     assert.equal(
@@ -113,8 +113,8 @@ onPeople('a founder chooses to be shown, and a manager chooses which figures are
   await addFact(team, slug, 'headcount', { date: '2025', value: '217' });
   (await shown()).lacks('Zoé Martin');
   (await shown()).shows('217');
-  await manager.send((await manager.get(tab)).form(w.saveFounders), { shown: true, jobTitle: 'Présidente' });
-  await manager.send((await manager.get(tab)).form(w.saveFigures), {
+  await manager.send((await manager.get(tab)).form(w.save), { shown: true, jobTitle: 'Présidente' });
+  await manager.send((await manager.get(tab)).form(w.save), {
     headcount: 'confidential',
     accounts: 'public',
   });
@@ -148,7 +148,7 @@ onPeople('a founder chooses to be shown, and a manager chooses which figures are
   const publishing = { confidential: false, groups: ['headcount'], year: null } as const;
   assert.deepEqual(figuresToChange(await storedFigures(world.ctx, [id]), publishing), []);
 
-  await manager.send((await manager.get(tab)).form(w.saveFigures), { headcount: 'public' });
+  await manager.send((await manager.get(tab)).form(w.save), { headcount: 'public' });
   await sqlOn(world, `update register.contact set name = 'Léo Petit' where email = $1`, [email]);
   (await shown()).shows('217');
   (await shown()).lacks('Léo Petit', 'Zoé Martin');
@@ -173,7 +173,7 @@ onPeople('accepted links are in the files, the API and the webhooks’ versions'
   const version = async () => (await actorVersions({ ...world.ctx, territory }))[0]?.version;
   const [csvBefore, versionBefore] = [await read('/acteurs.csv'), await version()];
 
-  const sent = await manager.send((await manager.get(tab)).form(w.send), { links: links.join('\n') });
+  const sent = await manager.send((await manager.get(tab)).form(w.save), { links: links.join('\n') });
   assert.equal(sent.status, 200, sent.text);
   assert.deepEqual(await answers(), none);
   await decide(team, await openItem(team, 'corrections'), 'accept');
@@ -259,11 +259,11 @@ onPeople(
     const { id, slug, manager, team, email } = await companyWithManager(world, { fields });
     const claim = `/acteurs/${slug}/revendication`;
     assert.match((await manager.post(claim, { email })).path, /^\/mon-entreprise\/page/);
-    const changed = await manager.send((await manager.get(claim)).form(w.send), {
+    const changed = await manager.send((await manager.get(claim)).form(w.save), {
       domains: 'energy',
       'remove-domains': ['food'],
     });
-    await manager.send(changed.form(w.send), { summary_fr: 'Du biogaz.' });
+    await manager.send(changed.form(w.save), { summary_fr: 'Du biogaz.' });
     await decide(team, await openItem(team, 'corrections'), 'accept');
     assert.deepEqual((await storedRow(world, 'register.actor', { id }))['domains'], ['energy']);
     assert.ok((await outbox(world, { to: email })).some((mail) => mail.body.includes(domains.food.fr)));
@@ -298,4 +298,30 @@ onPeople('a round whose English date reads two ways is refused, and not stored',
   assert.deepEqual(await storedRows(world, 'register.company_fact_request'), []);
   await manager.send(form, { date: '3 April 2026' });
   assert.equal((await storedRows(world, 'register.company_fact_request')).length, 1);
+});
+
+onPeople('one button saves every part or none, and each part can still be posted alone', async (world) => {
+  const { id, slug, manager, team } = await companyWithManager(world);
+  await saveForm(team, companySettingsPath, { edits: 'direct' });
+  await addFact(team, slug, 'headcount', { date: '2025', value: '217' });
+  const shown = () => world.visitor().get(`/acteurs/${slug}`);
+  const form = (await manager.get(tab)).form(w.save);
+  assert.deepEqual((await manager.send(form)).refusals(ownPageRefusals), { _form: 'NOTHING_CHANGED' });
+  const files = new File([svg], 'logo.svg');
+  const all = { summary_fr: 'Bières', shown: true, headcount: 'confidential', files };
+  const refused = await manager.send(form, { ...all, links: 'javascript:alert(1)' });
+  assert.deepEqual(refused.refusals(ownPageRefusals), { links: 'LINKS_INVALID' });
+  (await shown()).shows('217').lacks('Zoé Martin');
+  await manager.send(form, all);
+  (await manager.send(form, all)).withStatus(200);
+  (await shown()).shows('Bières', 'Zoé Martin').lacks('217');
+  await storedRow(world, 'register.logo', { actor_id: id });
+
+  await manager.post(tab, { act: 'founders' });
+  await manager.post(tab, { act: 'figures', headcount: 'public' });
+  const removal = new FormData();
+  removal.set('remove', 'yes');
+  await manager.navigate(`${tab}/logo`, removal);
+  (await shown()).shows('Bières', '217').lacks('Zoé Martin');
+  await storedRow(world, 'register.logo', { actor_id: id, sha256: null });
 });

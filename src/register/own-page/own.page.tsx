@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { typedSoFar } from '#kit/fields/typed-so-far.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { summaryIn } from '../actors/display.rules.ts';
 import { companyPath, introductionsTab } from '../companies/company.rules.ts';
@@ -13,7 +14,7 @@ import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { claimWords, correctedFieldNames } from '../updates/claims.messages.ts';
 import { type PageContent, pageAnswersOf, readPageEdit, withChanges } from '../updates/page-answers.rules.ts';
 import { pageFields } from '../updates/page-fields.component.ts';
-import { figuresForm, foundersForm, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import type { OwnPage } from './forms.page.ts';
 import { confirmationForm, leavingForm } from './listing.page.ts';
 import { ownPageWords } from './messages.ts';
 import { type RefusedChange, refusedChanges } from './queries.ts';
@@ -22,7 +23,8 @@ import { hostOf } from './rules.ts';
 /** The page with what was just typed, or else with what waits. */
 async function previewContent({ visit, published, waiting, previewed }: OwnPage): Promise<PageContent> {
   if (!previewed) return withChanges(published, waiting);
-  const answers = await typedSoFar(pageFields(published.facts, visit.lang, 'company'), visit);
+  const posted = { ...visit, form: async () => previewed };
+  const answers = await typedSoFar(pageFields(published.facts, visit.lang, 'company'), posted);
   return withChanges(published, readPageEdit(answers, published, await perimeterCodes(visit.ctx)).changes);
 }
 
@@ -91,7 +93,7 @@ async function notices({ visit, waiting, sentLogo, previewed }: OwnPage): Promis
 }
 
 interface PartProps {
-  readonly name: 'introductions' | 'preview' | 'texts' | 'logo' | 'founders' | 'figures';
+  readonly name: 'introductions' | 'preview' | 'texts';
   readonly lang: Lang;
   readonly children: ComponentChildren;
 }
@@ -106,7 +108,11 @@ function Part({ name, lang, children }: PartProps): VNode {
 }
 
 /** /mon-entreprise/page */
-export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<Response> {
+export async function drawOwnPage(
+  frame: CompanyFrame,
+  page: OwnPage,
+  form: DeclaredForm<OwnPage>,
+): Promise<Response> {
   const { visit } = page;
   const { lang, company } = visit;
   const props = { visit, thing: page };
@@ -117,21 +123,15 @@ export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<R
         {await notices(page)}
         <Part name="preview" lang={lang}>
           {await preview(page)}
-          {page.waiting.length === 0 && !page.previewed && <confirmationForm.Form {...props} />}
         </Part>
         <Part name="texts" lang={lang}>
-          <textsForm.Form {...props} />
+          <form.Form {...props} />
         </Part>
-        <Part name="logo" lang={lang}>
-          <logoForm.Form {...props} />
-        </Part>
-        <Part name="founders" lang={lang}>
-          <foundersForm.Form {...props} />
-        </Part>
-        {company.reader.isManager && (
-          <Part name="figures" lang={lang}>
-            <figuresForm.Form {...props} />
-          </Part>
+        {page.waiting.length === 0 && !page.previewed && (
+          <details open={page.listingRequests.some((one) => one.kind === 'confirms')}>
+            <summary>{ownPageWords.nothingToChange[lang]}</summary>
+            <confirmationForm.Form {...props} />
+          </details>
         )}
         {await companyViews(visit)}
         <Part name="introductions" lang={lang}>

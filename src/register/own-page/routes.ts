@@ -1,8 +1,9 @@
-import { byField } from '#kit/forms/declare-form.tsx';
+import { isMultipart } from '#kit/files/multipart.ts';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, those } from '#kit/http/route-line.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { companyHomePath, companyPermissions } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
@@ -14,6 +15,7 @@ import { drawOwnPage } from './own.page.tsx';
 import { linksRemoval } from './public.page.tsx';
 import { ownFiguresTab, ownPageTab } from './rules.ts';
 import { companySettingsForm } from './settings.page.ts';
+import { wholePageForm } from './whole-form.page.ts';
 
 const own = hidden(companyPermissions, 'company.read');
 
@@ -29,18 +31,22 @@ export const ownPageTeamRoutes: readonly Route[] = [
 
 export function ownPageRoutes(frame: CompanyFrame): Route[] {
   const path = companyHomePath + ownPageTab;
-  const draw = (_: Visit, page: OwnPage): Promise<Response> => drawOwnPage(frame, page);
+  const draw = (_: Visit, page: OwnPage): Promise<Response> => drawOwnPage(frame, page, wholePageForm);
+  const postAlone = (part: DeclaredForm<OwnPage>): Screen =>
+    part.postOn((_, page) => drawOwnPage(frame, page, part));
   const forms = {
-    texts: textsForm.postOn(draw),
-    founders: foundersForm.postOn(draw),
-    figures: figuresForm.postOn(draw),
+    page: wholePageForm.postOn(draw),
+    texts: postAlone(textsForm),
+    founders: postAlone(foundersForm),
+    figures: postAlone(figuresForm),
     confirms: confirmationForm.postOn(draw),
     withdraws: leavingForm.postOn(draw),
   };
+  const post: Screen = (visit) => (isMultipart(visit.request) ? forms.page : byField('act', forms))(visit);
   return [
     at('GET', path, own, async (visit) => draw(visit, await loadOwnPage(visit))),
-    at('POST', path, own, byField('act', forms)),
-    at('POST', `${path}/logo`, own, logoForm.postOn(draw), { upload: true }),
+    at('POST', path, own, post, { upload: 'optional' }),
+    at('POST', `${path}/logo`, own, postAlone(logoForm), { upload: true }),
     ...form(companyHomePath + ownFiguresTab, own, ownFigureScreens(frame)),
   ];
 }

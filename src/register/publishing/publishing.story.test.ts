@@ -53,7 +53,7 @@ onPeople('a company publishes only what it hid and was shown', async (world) => 
   page.lacks('731 001', 'zqbanker');
   await addFact(team, slug, 'turnover', { date: '2024', value: '731003', ...secret, confidential: '' });
   await addFact(team, slug, 'valuation', { date: '2024', value: '731004' });
-  const refused = await manager.send(page.form(ownPageWords.saveFigures), { accounts: 'public' });
+  const refused = await manager.send(page.form(ownPageWords.save), { accounts: 'public' });
   assert.deepEqual(refused.refusals(publishingRefusals), { _form: 'LIST_CHANGED' });
   refused.shows('731 004');
   assert.deepEqual(await published(world), []);
@@ -137,7 +137,7 @@ onPeople('what waited in the inbox undoes no later edit', async (world) => {
 
   await saveForm(team, '/territoire/espace-entreprises', { edits: 'review' });
   waitAMinute(world);
-  await manager.send((await manager.get(ownPage)).form(ownPageWords.send), {
+  await manager.send((await manager.get(ownPage)).form(ownPageWords.save), {
     summary_fr: 'zqwaited',
     summary_en: 'zqtaken',
   });
@@ -215,7 +215,7 @@ onPeople('an older confidential answer leaves public what the company has publis
   await sendAnswer(b, { headcount: '731003', confidential: ['headcount'] });
   for (const company of [a, b]) {
     await acceptAnswer(company);
-    const { fields } = (await company.manager.get(ownPage)).form(ownPageWords.saveFigures);
+    const { fields } = (await company.manager.get(ownPage)).form(ownPageWords.save);
     assert.equal(String(fields['headcount']), 'mixed');
   }
   await chooseOwnFigures(b, 'headcount', 'confidential');
@@ -224,8 +224,8 @@ onPeople('an older confidential answer leaves public what the company has publis
   (await world.visitor().get(`/acteurs/${a.slug}`)).shows('731 001');
   const page = await a.manager.get(ownPage);
   await addFact(team, a.slug, 'headcount', { date: '2025', value: '731005' });
-  const refused = await a.manager.send(page.form(ownPageWords.saveFigures), { headcount: 'public' });
-  await a.manager.send(refused.form(ownPageWords.saveFigures));
+  const refused = await a.manager.send(page.form(ownPageWords.save), { headcount: 'public' });
+  await a.manager.send(refused.form(ownPageWords.save));
   assert.deepEqual(await published(world), ['731002', '731005']);
 });
 

@@ -67,7 +67,7 @@ export const peopleMoves: Record<string, Move> = {
   'the company hides its headcount, and leaves the rest as proposed': {
     weight: 2,
     play: async ({ model, profile, company: { manager } }) => {
-      const form = (await manager.get(ownPage)).form(ownPageWords.saveFigures);
+      const form = (await manager.get(ownPage)).form(ownPageWords.save);
       await manager.send(form, { headcount: 'confidential' });
       for (const group of ['accounts', 'headcount', 'funding'] as const)
         if (group === 'headcount' || form.fields[group] === 'confidential')
