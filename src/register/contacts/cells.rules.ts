@@ -38,3 +38,10 @@ export const contactColumns: readonly Field[] = [
   column('contact_email', { fr: 'E-mail du contact', en: 'Contact e-mail' }, 'email'),
   column('contact_phone', { fr: 'Téléphone du contact', en: 'Contact phone' }, 'phone'),
 ];
+
+/** The names of all of an organisation's contacts. The table searches them, and does not show them. */
+export const contactNamesField: Field = tableField(
+  'contact_names',
+  { fr: 'Contacts', en: 'Contacts' },
+  'text',
+);

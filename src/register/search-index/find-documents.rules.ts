@@ -73,7 +73,7 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
     pool,
     matches.map((match) => match.full),
   );
-  addNamesBegun(index, typed, query, holders, all);
+  const onlyBegun = addNamesBegun(index, typed, query, holders, all);
   const named = (): DocSet => inEvery(pool, withPairs(pool, holders, pairs, 'named'));
   const bearers = index.wholeNames.bearing(plainText(typed));
   for (const doc of bearers) addDoc(all, doc);
@@ -93,7 +93,7 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
       pairs,
     );
   const found: Found =
-    total > 0
+    total > 0 || (onlyBegun && countDocs(onlyBegun) > 0)
       ? { match: 'exact', all, total, groups }
       : nearest(
           index,
@@ -105,31 +105,36 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
     isName: () => intersectCounted(named(), all) > 0,
     partial: () => {
       const docs = pool.copy(ranked().candidates);
+      if (onlyBegun) unite(docs, onlyBegun);
       subtract(docs, found.all);
       return { docs, count: countDocs(docs), scoreOf };
     },
   };
 }
 
-/** The first letters of a name find it, even when they are read as a whole word, a phrase or the start of a question. */
+/**
+ * The first letters of a name find it, even when they are read as a phrase or the start of a question. If they are a known word, such
+ * names are returned instead, as partial matches: Air Alpin does not work in "AI".
+ */
 function addNamesBegun(
   index: SearchIndex,
   typed: string,
   query: Query,
   holders: readonly WordHolders[],
   all: DocSet,
-): void {
+): DocSet | null {
   // In « C.E.A. T », the last letter starts a word.
   const words = wordsOf(typed.replace(/ (?=\S$)/, ', '));
-  if (words.length === query.terms.length && !query.words.some((word) => word.isWhole)) return;
+  if (words.length === query.terms.length && !query.words.some((word) => word.isWhole)) return null;
   const begun = namesBeginning(index, words);
+  intersect(begun, index.documents.alive);
+  if (words.length === 1 && words.every(isInGlossary)) return begun;
   unite(all, begun);
-  // For "AI", Air Alpin comes after those who work in AI.
-  if (words.length === 1 && words.every(isInGlossary)) return;
   for (const { named, first } of holders) {
     unite(named, begun);
     unite(first, begun);
   }
+  return null;
 }
 
 function addNotes(index: SearchIndex, notes: SearchIndex, query: Query, matches: readonly TermMatch[]): void {

@@ -27,7 +27,7 @@ const index = indexDocuments(documents);
 const searches: readonly (readonly [query: string, full: string[], partial: string[]])[] = [
   ['recyclage des déchets', ['Bravo'], ['Kilo']],
   ['recylage', [], ['Bravo']],
-  ['AI', ['Bravo', 'Air Alpin'], []],
+  ['AI', ['Bravo'], ['Air Alpin']],
   ['intelligence artificielle', ['Bravo'], []],
   ['eau', ['Yankee'], []],
   ['paie', ['Tango'], []],
@@ -110,7 +110,7 @@ test('a phrase, a repeated word and an early word come first', () => {
   assert.deepEqual(fullMatches('vaccine', ...texts), [2, 1, 0]);
 });
 
-test('every beginning of a name finds it', () => {
+test('every beginning of a name finds it, as a partial match if it is a known word', () => {
   const all = [
     'STMicroelectronics',
     'Iadys',
@@ -127,7 +127,8 @@ test('every beginning of a name finds it', () => {
       .map((_, end) => name.slice(0, end + 1))
       .filter((typed) => !searchRanks(named, typed).full.includes(at)),
   );
-  assert.deepEqual(missed, []);
+  assert.deepEqual(missed, ['Ia']);
+  assert.deepEqual(searchRanks(named, 'Ia').partial, [1]);
 });
 
 test('an excerpt is a few lines around the best passage', () => {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { preparedIfFew } from '#kit/db/parameters.ts';
 import { findKnownUnits } from '#sirene/public.ts';
@@ -22,6 +23,7 @@ import type { FacetNames } from '../model/facet-label.rules.ts';
 import { type ActorRequest, everyActor } from '../model/filters.rules.ts';
 import type { StoredNeed } from '../need-data/need.rules.ts';
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
+import { isInGlossary } from '../search-index/glossary.rules.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
 import { figuresByRank } from './figure-filters.queries.ts';
 import { type ActorCounts, countOwnFacets, matchedActors, readCounts } from './filters.queries.ts';
@@ -168,20 +170,29 @@ const suggestedMax = 8;
 
 /** The first actors of the list for what is being typed, without any other filter. */
 export async function suggestedActors(ctx: Reader, typed: string): Promise<SuggestedActors> {
-  const { total, match, ranks } = await matchedActors(ctx, { ...everyActor, q: typed });
-  const first = ranks('relevance', new Map(), 0, suggestedMax);
-  const { rows } = await sql<Row>`
+  const { total, match, ranks, partialRanks } = await matchedActors(ctx, { ...everyActor, q: typed });
+  const full = ranks('relevance', new Map(), 0, suggestedMax);
+  const start = plainText(typed);
+  // Somebody who has typed « Ai » may be typing a name.
+  const first = full.length < suggestedMax && isInGlossary(start) ? [...full, ...partialRanks()] : full;
+  const { rows: candidates } = await sql<Row>`
     select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren, a.visibility = 'team' as "isTeamOnly",
       a.active_until as "activeUntil", ${ownKindOfActor} as "ownKind"
     from unnest(${first}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
     order by cut.place`.execute(ctx.db);
+  const rows = candidates
+    .filter(
+      ({ name, otherNames }, at) =>
+        at < full.length || [name, ...otherNames].some((one) => plainText(one).startsWith(start)),
+    )
+    .slice(0, suggestedMax);
   const namesakes = await namesakeForms(ctx, rows);
   const actors = rows.map(({ otherNames, siren: _siren, ...actor }) => ({
     ...actor,
     namesake: namesakes.get(actor.slug),
     matched: matchedName(typed, actor.name, otherNames),
   }));
-  return { total, match, actors };
+  return { total: Math.max(total, actors.length), match, actors };
 }
 
 type Row = Omit<SuggestedActor, 'matched' | 'namesake'> & {

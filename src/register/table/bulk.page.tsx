@@ -8,7 +8,6 @@ import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Mails } from '#kit/forms/mailed.ts';
-import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
@@ -24,7 +23,8 @@ import { ifNews, toMembers } from '../memberships/mailed.component.ts';
 import { archiveActors, confirmActors, giveValue } from './bulk.actions.ts';
 import { actingOf, refuseStaleSelection, type Saved } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
-import { listChoices } from './columns.rules.ts';
+import { ColumnPicker, valueQuestions } from './give-value/questions.component.tsx';
+import { ensureSector } from './give-value/sector.actions.ts';
 import { listSeparator } from './grid.rules.ts';
 import { nameOf, selectionTable } from './list.page.tsx';
 import { countsText, tableRefusals, tableWords } from './messages.ts';
@@ -60,15 +60,19 @@ function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
     page: ({ lang }, thing) => {
       const { rows, back, list, seen } = thing;
       const names = rows.map((row) => row.name);
+      const shown = bulk.page(lang, thing);
       return {
-        ...bulk.page(lang, thing),
+        ...shown,
         crumbs: [{ path: back, label: tableWords.title[lang] }],
         before: rows.length > 0 && (
-          <Notice
-            kind="info"
-            title={counted(rows.length, lang, 'organisation')}
-            text={namesText(names, lang)}
-          />
+          <>
+            <Notice
+              kind="info"
+              title={counted(rows.length, lang, 'organisation')}
+              text={namesText(names, lang)}
+            />
+            {shown.before}
+          </>
         ),
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
@@ -155,7 +159,7 @@ export const restorationForm: ActScreens = bulkForm({
 
 interface ValueSelection extends Selection {
   readonly field: Field;
-  readonly tabs: ActPage['tabs'];
+  readonly picker: ActPage['before'];
 }
 
 /** No two organisations share these. */
@@ -169,35 +173,21 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
     const table = await selectionTable(visit, [key]);
     const fields = table.fields.filter((one) => one.editable && !singleKeys.includes(one.key));
     const field = found(fields.find((one) => one.key === key));
-    const tabs = fields.map((one) => {
-      const query = new URLSearchParams(url.search);
-      query.set('champ', one.key);
-      return { path: `${visit.path}?${query}`, label: one.label[lang], current: one === field };
-    });
+    const picker = <ColumnPicker visit={visit} fields={fields} current={field} />;
     const rows = await mapSelectedRows(visit, table, (actor) => ({
       id: actor.id,
       name: nameOf(actor),
       seen: field.show(field.read(actor), lang),
     }));
-    return { rows, back: table.address, field, tabs };
+    return { rows, back: table.address, field, picker };
   },
-  page: (lang, { field, tabs }) => {
-    const w = inLang(tableWords, lang);
-    const modes = [
-      { value: 'add', label: w.modeAdd },
-      { value: 'remove', label: w.modeRemove },
-      { value: 'replace', label: w.modeReplace },
-    ];
-    const mode: Question = { kind: 'radio', name: 'mode', label: w.mode, choices: modes };
-    return {
-      title: w.setValueTitle,
-      lead: w.setValueLead,
-      tabs,
-      questions: [valueQuestion(field, lang), ...(field.many ? [mode] : [])],
-      values: { mode: 'add' },
-      button: w.save,
-    };
-  },
+  page: (lang, { field, picker }) => ({
+    title: tableWords.setValueTitle[lang],
+    before: picker,
+    questions: valueQuestions(field, lang),
+    values: { mode: 'add' },
+    button: tableWords.save[lang],
+  }),
   mails: ({ ctx }, { field, rows }) =>
     isMembershipKey(field.key)
       ? toMembers(
@@ -209,11 +199,14 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
   act: async (visit, { rows, field }, { form, once }) => {
     const { lang } = visit;
     const labels = new Map(field.choices.map((one) => [one.code, one.label[lang]]));
-    const text = form
-      .all('value')
-      .map((code) => labels.get(code) ?? code)
-      .join(listSeparator);
     const mode = (['add', 'remove'] as const).find((one) => one === form.text('mode'));
+    const chosen = form.all('value').map((code) => labels.get(code) ?? code);
+    const name = field.key === 'domains' && rows.length > 0 ? form.text('newSector') : '';
+    if (name !== '' && mode !== 'remove') {
+      const known = await ensureSector(visit, field, { name, chosen, once });
+      if (!known.ok) return known;
+    }
+    const text = [...chosen, name].filter((one) => one !== '').join(listSeparator);
     const done = await giveValue(visit, { rows, cell: { column: field.key, text, mode }, lang, once });
     if (!done.ok) return done;
     const { fault, rows: refused } = done.value.detail;
@@ -224,14 +217,3 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
     return refuse({ field: 'value', code: 'VALUE_REFUSED', sentence });
   },
 });
-
-function valueQuestion(field: Field, lang: Lang): Question {
-  const base = { name: 'value', label: field.label[lang], optional: !field.required };
-  const choices = listChoices(field, lang);
-  if (field.type === 'choices') return { ...base, kind: 'ticks', choices };
-  if (field.key === visibilityKey)
-    return { ...base, kind: 'radio', hint: editWords.visibilityHint[lang], choices };
-  const hint = field.required ? '' : tableWords.emptyClears[lang];
-  if (choices.length > 0) return { ...base, kind: 'choice', hint, choices };
-  return { ...base, kind: field.long ? 'long' : 'text', hint };
-}

@@ -10,6 +10,7 @@ import { type DataColumn, dataColumns, type Group, type List } from '#kit/lists/
 import { type ListQuery, queryParameters } from '#kit/lists/query.ts';
 import { isBlocked } from '#kit/lists/unapplied.ts';
 import { sortedRows } from '#kit/lists/values.ts';
+import { contactNamesField } from '../contacts/cells.rules.ts';
 import { followUpKeys } from '../contacts/follow-up-cells.rules.ts';
 import { cacheKey } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
@@ -116,13 +117,13 @@ async function searchedRanks(request: TableRequest): Promise<readonly number[]> 
   return byRelevance ? found : inNameOrder(ctx, found);
 }
 
-/** The ranks of the actors whose own columns hold every word. The public index has none of them, since some are private. */
+/** The ranks of the actors whose own columns and contacts hold every word. The public index has none of them, since some are private. */
 async function ownMatches({ ctx, fields, query, lang }: TableRequest): Promise<Set<number>> {
   const words = plainText(query.search)
     .split(/\s+/)
     .filter((word) => word !== '');
-  const own = fields.filter(isSearched);
-  return words.length === 0 || own.length === 0 ? new Set() : ranksWithWords(ctx, own, words, lang);
+  const own = [...fields.filter(isSearched), contactNamesField];
+  return words.length === 0 ? new Set() : ranksWithWords(ctx, own, words, lang);
 }
 
 /** `read`, from an organisation's rank. */

@@ -25,14 +25,22 @@ export const tableWords = {
   restore: { fr: 'Restaurer', en: 'Restore' },
   save: { fr: 'Enregistrer', en: 'Save' },
   setValueTitle: { fr: 'Modifier la sélection', en: 'Edit the selection' },
-  setValueLead: {
-    fr: 'Choisissez une colonne, puis la valeur à donner à toutes ces organisations.',
-    en: 'Choose a column, then the value to apply to all these organisations.',
+  otherColumn: { fr: 'Modifier une autre colonne', en: 'Edit another column' },
+  column: { fr: 'Colonne', en: 'Column' },
+  chooseColumn: { fr: 'Choisir cette colonne', en: 'Choose this column' },
+  newSector: { fr: 'Ou un nouveau secteur', en: 'Or a new sector' },
+  sectorNameInvalid: {
+    fr: 'Saisissez le nom d’un seul secteur, en 100 caractères au plus, sans « ; » ni « | ».',
+    en: 'Enter the name of one sector, in 100 characters at most, without “;” or “|”.',
+  },
+  sectorExists: {
+    fr: 'Un secteur porte déjà ce nom, ou presque. Choisissez-le dans la liste.',
+    en: 'A sector already has this name, or nearly. Choose it from the list.',
   },
   emptyClears: { fr: 'Laissez vide pour effacer la valeur.', en: 'Leave empty to clear the value.' },
-  mode: { fr: 'Que faire de ces valeurs ?', en: 'What should be done with these values?' },
-  modeAdd: { fr: 'Les ajouter', en: 'Add them' },
-  modeRemove: { fr: 'Les retirer', en: 'Remove them' },
+  mode: { fr: 'Que faire de ce choix ?', en: 'What should be done with this choice?' },
+  modeAdd: { fr: 'L’ajouter', en: 'Add it' },
+  modeRemove: { fr: 'Le retirer', en: 'Remove it' },
   modeReplace: { fr: 'Remplacer les valeurs actuelles', en: 'Replace the current values' },
   confirmTitle: { fr: 'Confirmer que la sélection est à jour', en: 'Mark the selection as up to date' },
   confirmLead: {

@@ -9,7 +9,7 @@ import type { Recipient } from '#kit/lists/list.ts';
 import { deadAmong } from '#people/public.ts';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
-import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
+import { contactKeys, contactNamesField, isContactKey } from '../contacts/cells.rules.ts';
 import { readFollowUps } from '../contacts/follow-up.queries.ts';
 import { followUpCells, isFollowUpKey } from '../contacts/follow-up-cells.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -93,6 +93,7 @@ async function withLinkedValues(
   if (keys.some(isFollowUpKey)) actors = await withFollowUps(ctx, actors);
   if (keys.some(isNeedKey)) actors = await withNeeds(ctx, actors, civilDay(ctx.now()));
   if (keys.some(isContactKey)) actors = await withMainContact(ctx, actors);
+  if (keys.includes(contactNamesField.key)) actors = await withContactNames(ctx, actors);
   return figureYears ? withFigures(ctx, actors, figureYears) : actors;
 }
 
@@ -126,6 +127,14 @@ async function withMainContact(ctx: Reader, actors: readonly StoredActor[]): Pro
       mains.get(actor.id)?.[field] ?? null,
     ]);
     return { ...actor, values: { ...actor.values, ...Object.fromEntries(cells) } };
+  });
+}
+
+async function withContactNames(ctx: Reader, actors: readonly StoredActor[]): Promise<StoredActor[]> {
+  const contacts = Map.groupBy(await readContacts(ctx, idsOf(actors)), (one) => one.actorId);
+  return actors.map((actor) => {
+    const names = contacts.get(actor.id)?.flatMap((one) => [one.firstName, one.name]) ?? [];
+    return { ...actor, values: { ...actor.values, [contactNamesField.key]: names.join(' ') || null } };
   });
 }
 

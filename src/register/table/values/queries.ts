@@ -1,4 +1,5 @@
 // A column's cells for every organisation, to filter, sort, group and search by.
+
 import { setImmediate } from 'node:timers/promises';
 import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -8,6 +9,7 @@ import { createCache } from '#kit/cache/cache.ts';
 import { PackedTexts, type TextColumn } from '#kit/cache/text-column.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
+import { contactNamesField } from '../../contacts/cells.rules.ts';
 import { isFollowUpKey } from '../../contacts/follow-up-cells.rules.ts';
 import { lastRemindersByRank } from '../../contacts/sent-mail.queries.ts';
 import type { Reader } from '../../core/territory.queries.ts';
@@ -16,6 +18,8 @@ import { reminderColumn, statusKey } from '../../memberships/cells.rules.ts';
 import { membershipYears } from '../../memberships/queries.ts';
 import { isNeedKey } from '../../need-data/cells.rules.ts';
 import { needValues } from '../../need-data/queries.ts';
+import { isInGlossary } from '../../search-index/glossary.rules.ts';
+import { isBuiltOn, readQuery } from '../../search-index/query.rules.ts';
 import { cellText } from '../columns.rules.ts';
 import { currentYear, followUpValues, type TableReader } from '../rows.queries.ts';
 import { cachedColumn, valuesOf } from './column-cache.queries.ts';
@@ -148,6 +152,21 @@ async function searchedTexts(column: Column, field: Field, lang: Lang): Promise<
   return texts;
 }
 
+/**
+ * What a text that has these letters must also pass. A short known word must be whole, as in the directory: "AI" is not in « domaine ».
+ * A contact's name is found by its start, or whole if it is a known word.
+ */
+function closerTest(word: string, field: Field): ((text: string) => boolean) | null {
+  if (!/^[a-z]+$/.test(word)) return null;
+  const partsOf = (text: string): string[] => text.split(/[^a-z]+/);
+  if (field === contactNamesField)
+    return isInGlossary(word)
+      ? (text) => partsOf(text).includes(word)
+      : (text) => partsOf(text).some((part) => part.startsWith(word));
+  const [typed] = readQuery(word).words;
+  return typed?.isWhole ? (text) => partsOf(text).some((part) => isBuiltOn(typed, part)) : null;
+}
+
 /** The ranks of the organisations whose own columns together hold every word. The words have passed through `plainText`. */
 export async function ranksWithWords(
   ctx: TableReader,
@@ -163,6 +182,11 @@ export async function ranksWithWords(
     for (const { word, isInRow } of sought) {
       const isInText = texts.containing(word);
       if (!isInText.includes(1)) continue;
+      const test = closerTest(word, field);
+      if (test)
+        isInText.forEach((isIn, position) => {
+          if (isIn && !test(texts.at(position))) isInText[position] = 0;
+        });
       byName.forEach((rank, at) => {
         if (isInText[column.stored.positionAt(rank)]) isInRow[at] = 1;
       });

@@ -1,7 +1,7 @@
 // Where each column of the table is read from, for every actor at once.
 import { type RawBuilder, sql } from 'kysely';
 import type { CellValue } from '#kit/fields/field.ts';
-import { contactKeys, isContactKey } from '../../contacts/cells.rules.ts';
+import { contactKeys, contactNamesField, isContactKey } from '../../contacts/cells.rules.ts';
 import { countingKey } from '../../core/counting.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import { communeValue } from '../../fields/parse.rules.ts';
@@ -27,6 +27,7 @@ export async function valueSource(ctx: Reader, key: string, year: number): Promi
   const membersOf = membershipKeyYear(key) ?? statusKeyYear(key);
   if (membersOf !== null) return membershipSource(membersOf);
   if (isContactKey(key)) return contactSource;
+  if (key === contactNamesField.key) return contactNamesSource;
   if (key === 'kind') return kindSource;
   if (key === 'commune') return townSource;
   if (key === 'domains') return sectorSource;
@@ -85,6 +86,14 @@ const contactSource: ValueSource<readonly (string | null)[]> = {
   ) => sql`select actor_id, to_json(array[${sql.join(Object.values(contactKeys).map((one) => sql.ref(one)))}])::text
     from register.contact where main and deleted_at is null and ${those('actor_id')}`,
   values: ([row]) => Object.fromEntries(contactSource.keys.map((key, at) => [key, row?.[at] ?? null])),
+};
+
+const contactNamesSource: ValueSource<string> = {
+  family: 'stored',
+  keys: [contactNamesField.key],
+  select: (those) => sql`select actor_id, to_json(concat_ws(' ', first_name, name))::text
+    from register.contact where deleted_at is null and ${those('actor_id')}`,
+  values: (names) => ({ [contactNamesField.key]: names.join(' ') || null }),
 };
 
 type MembershipRow = readonly [
