@@ -86,6 +86,30 @@ onEmpty('a jury is set up in one submission, scores, is ranked, closed and corre
   await b.score(three, scores('2', '2'));
   assert.deepEqual(await ranking(manager), ['Projet 1 1 4 1 0', 'Projet 2 1 4 1 0', 'Projet 3 3 1 2 2']);
   const corrected = await manager.follow(await manager.get(`${jury}/classement`), rankingWords.calibrate);
+  // As released in 0.7: a new column goes last.
+  const columns = [
+    'Dossier',
+    'Rang',
+    'Moyenne',
+    'Avis',
+    'Jurés prévus',
+    'Écart',
+    'Note la plus basse',
+    'Note la plus haute',
+    'Moyenne corrigée',
+    'Rang corrigé',
+    'Innovation (×3)',
+    'Écart : Innovation',
+    'Équipe (×1)',
+    'Écart : Équipe',
+    'Candidat',
+    'Commentaires',
+    'Abstentions',
+  ];
+  assert.deepEqual(
+    Object.keys((await exported(manager, corrected))[0] ?? {}).slice(0, columns.length),
+    columns,
+  );
   assert.partialDeepStrictEqual(
     (await exported(manager, corrected)).find((row) => row[juryWords.application.fr] === 'Projet 1'),
     {
