@@ -18,7 +18,6 @@ export const completenessWords = {
   save: { fr: 'Enregistrer la vérification', en: 'Save the check' },
   isComplete: { fr: 'Le dossier est complet', en: 'The application is complete' },
   accept: { fr: 'Déclarer le dossier complet', en: 'Mark as complete' },
-  isMissing: { fr: 'Le dossier est incomplet', en: 'The application is incomplete' },
   missingItems: { fr: 'Éléments manquants', en: 'Missing items' },
   otherMissing: { fr: 'Autres éléments manquants', en: 'Other missing items' },
   onePerLine: { fr: 'Un élément par ligne.', en: 'One item per line.' },

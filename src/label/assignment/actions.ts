@@ -1,12 +1,14 @@
-import { runAction } from '#journal/action.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { type Pair, pairKey } from '#jury/public.ts';
 import { addAssignments } from '#jury/writes.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
@@ -20,7 +22,8 @@ import { expertAssignedTopic } from '../jury/mail-topic.queries.ts';
 import { juryMessage } from '../jury/messages.ts';
 import { findSession, toldSession } from '../jury/sessions.queries.ts';
 import type { ExpertsTables } from '../model/jury.tables.ts';
-import { proposalPrint, propose, type Terms } from './propose.rules.ts';
+import { type directRefusals, directWords } from './direct.messages.ts';
+import { type JuryToAssign, proposalPrint, propose, type Terms } from './propose.rules.ts';
 import { readJury } from './queries.ts';
 
 /** `PROPOSAL_CHANGED`: what would be written is not what was read. */
@@ -59,21 +62,81 @@ export async function applyAssignment(
       if (proposalPrint(terms, proposal) !== seen) return refuse('PROPOSAL_CHANGED');
       const fresh = proposal.pairs.filter((one) => one.standing !== 'kept');
       if (fresh.length === 0) return refuse('NOTHING_NEW');
-      const rows = fresh.map(({ dossier, expert, standing, why }) => ({
-        ...{ dossier, expert, session_id: held.id, why_fr: why.fr, why_en: why.en },
-        seed: standing === 'chosen' ? terms.seed : null,
-        ...signature(viewer, at),
-      }));
-      await addAssignments(tx, 'label', rows, at);
-      const session = present(await findSession(reading, slug), 'a held session exists');
-      const experts = [...new Set(fresh.map((one) => one.expert))];
-      await tell(tx, at, experts, {
-        ...juryMessage('entrust', toldSession(session), publicUrl),
-        about: mailAbout(expertAssignedTopic, session.id),
-      });
+      const pairs = fresh.map((one) => ({ ...one, seed: one.standing === 'chosen' ? terms.seed : null }));
+      await storeAssignments(tx, viewer, { session: slug, publicUrl, pairs }, at);
       return ok(fresh.length);
     },
     constraints: { assignment_once: 'PROPOSAL_CHANGED' },
+  });
+}
+
+interface Assigning<Assigned> {
+  readonly session: string;
+  readonly pairs: readonly Assigned[];
+  readonly publicUrl: string;
+}
+
+async function storeAssignments(
+  tx: Tx,
+  viewer: Viewer,
+  {
+    session: slug,
+    pairs,
+    publicUrl,
+  }: Assigning<Pair & { readonly why: Said; readonly seed: Terms['seed'] | null }>,
+  at: Date,
+): Promise<void> {
+  const session = present(await findSession({ db: readOnly(tx) }, slug), 'a held session exists');
+  const rows = pairs.map(({ dossier, expert, why, seed }) => ({
+    dossier,
+    expert,
+    seed,
+    session_id: session.id,
+    why_fr: why.fr,
+    why_en: why.en,
+    ...signature(viewer, at),
+  }));
+  await addAssignments(tx, 'label', rows, at);
+  await tell(tx, at, [...new Set(pairs.map((one) => one.expert))], {
+    ...juryMessage('entrust', toldSession(session), publicUrl),
+    about: mailAbout(expertAssignedTopic, session.id),
+  });
+}
+
+type DirectFault = Objection<keyof typeof directRefusals>;
+
+function directFault(jury: JuryToAssign, pair: Pair): DirectFault | null {
+  const dossier = jury.dossiers.find((one) => one.id === pair.dossier);
+  const expert = jury.experts.find((one) => one.id === pair.expert);
+  if (!dossier || !expert) return { field: 'experts', code: 'NOT_AVAILABLE' };
+  const about = { field: 'experts', text: `${expert.name}, ${dossier.title.fr}` };
+  if (jury.conflicts.has(pairKey(pair))) return { ...about, code: 'IN_CONFLICT' };
+  return jury.barred.has(pairKey(pair)) ? { ...about, code: 'BARRED' } : null;
+}
+
+/** Assigns these pairs and no other, all or none. */
+export function assignDirectly(
+  ctx: Ctx,
+  viewer: Viewer,
+  given: Assigning<Pair> & { readonly once: string },
+): Promise<Result<string, DirectFault | Repeated>> {
+  return runAction<string, DirectFault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: given.once,
+    events: (id) => ({ event: 'session.assigned', subject: `label/session/${id}` }),
+    work: async (tx) => {
+      const { id } = await holdSession(tx, given.session);
+      const jury = await readJury({ db: readOnly(tx), now: ctx.now }, id);
+      const [fault] = given.pairs.flatMap((pair) => directFault(jury, pair) ?? []);
+      if (fault) return refuse(fault);
+      const kept = new Set(jury.kept.map(pairKey));
+      const fresh = given.pairs.filter((pair) => !kept.has(pairKey(pair)));
+      if (fresh.length === 0) return refuse<DirectFault>({ field: 'experts', code: 'ALL_ASSIGNED' });
+      const pairs = fresh.map((pair) => ({ ...pair, why: directWords.why, seed: null }));
+      await storeAssignments(tx, viewer, { ...given, pairs }, ctx.now());
+      return ok(id);
+    },
+    constraints: { assignment_once: { field: 'experts', code: 'ALL_ASSIGNED' } },
   });
 }
 

@@ -8,6 +8,8 @@ import { MailNotice } from '#people/parts.tsx';
 import { pairChoices, standingAssignments } from '../jury/jury.queries.ts';
 import { juryWords } from '../jury/messages.ts';
 import { findSession } from '../jury/sessions.queries.ts';
+import { directWords } from './direct.messages.ts';
+import { directForm, loadOffer } from './direct.page.ts';
 import { assignmentPath, pairChoice, pairChoiceEnd, proposalApproval, withdrawal } from './forms.page.ts';
 import { assignmentWords } from './messages.ts';
 import { AssignmentTerms, ProposalSection } from './proposal.page.tsx';
@@ -116,6 +118,7 @@ async function draw(visit: Visit, text: (name: string) => string): Promise<Respo
     titles: new Map(jury.dossiers.map((one) => [one.id, one.title[lang]])),
     names: new Map(jury.experts.map((one) => [one.id, one.name])),
   };
+  const offer = await loadOffer(visit);
   const isEmpty = jury.dossiers.length === 0 || jury.experts.length === 0;
   return page(visit, {
     title: w.title,
@@ -128,6 +131,12 @@ async function draw(visit: Visit, text: (name: string) => string): Promise<Respo
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+        {offer.dossiers.length > 0 && offer.experts.length > 0 && (
+          <section>
+            <h2>{directWords.title[lang]}</h2>
+            <directForm.Form visit={visit} thing={offer} />
+          </section>
+        )}
         {isEmpty ? (
           <Notice kind="info" text={w.needBoth} />
         ) : (

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { conflictRefusals } from '../conflicts/messages.ts';
@@ -19,6 +20,10 @@ export function assignmentPath({ params }: Visit): string {
   return `/jury/${params['session']}/affectation`;
 }
 
+export const toAssignedExperts: Mailed = {
+  to: { fr: 'chaque expert qui reçoit un dossier', en: 'each expert who gets an application' },
+};
+
 async function juryOf({ ctx, params }: Visit): Promise<JuryToAssign> {
   return readJury(ctx, found(await findSession(ctx, params['session'] ?? '')).id);
 }
@@ -32,7 +37,7 @@ export const proposalApproval = declareForm<Readonly<Record<string, string>>, st
     intro: assignmentWords.applyMeans[visit.lang],
     button: assignmentWords.apply[visit.lang],
   }),
-  mails: { to: { fr: 'chaque expert qui reçoit un dossier', en: 'each expert who gets an application' } },
+  mails: toAssignedExperts,
   act: async (visit, _hidden, { form }) => {
     await recomputeConflicts(visit.ctx);
     const done = await applyAssignment(visit.ctx, visit.viewer, {

@@ -2,8 +2,8 @@
 export const assignmentWords = {
   title: { fr: 'Répartition', en: 'Assignment' },
   lead: {
-    fr: 'Totem propose une répartition des dossiers entre les experts. Vérifiez-la, puis validez-la.',
-    en: 'Totem suggests which experts review each application. Check the suggestion, then confirm it.',
+    fr: 'Choisissez les experts de chaque dossier, ou validez la répartition que Totem propose plus bas.',
+    en: 'Choose the experts for each application, or confirm what Totem suggests further down.',
   },
   costs: {
     fr: 'Totem compte 4 points d’écart par compétence qui manque à un expert, et 3 s’il est de la même région que le dossier ou si sa région n’est pas connue. Moins il y a de points, mieux c’est.',

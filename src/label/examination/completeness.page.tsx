@@ -3,14 +3,21 @@ import { inLang } from '#kit/base/i18n.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { lastDeposit } from '../candidatures/deposits.queries.ts';
+import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import { toTeam, toTeamAndContact } from '../candidatures/mailed.component.ts';
+import type { FileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
+import type { CallItem } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
+import type { DepositContent } from '../model/deposit-content.rules.ts';
 import { actionInput, contactsOf, deskOf, deskWithItems } from './access.page.ts';
+import { besideAnswers } from './checklist.component.tsx';
+import { checklistWords } from './checklist.messages.ts';
+import { isBlankItem } from './checklist.rules.ts';
 import { acceptCompleteness, refuseCompleteness } from './completeness.actions.ts';
 import { deskFrame } from './desk.component.tsx';
 import { requestRefusals } from './messages.ts';
@@ -49,9 +56,29 @@ export const acceptance = declareForm({
   back: (_, { slug }) => `/instruction/${slug}`,
 });
 
+interface Check {
+  readonly file: FileNow;
+  readonly items: readonly CallItem[];
+  /** The latest filed version. */
+  readonly content: DepositContent | null;
+}
+
+async function loadCheck(visit: Visit): Promise<Check> {
+  const { file, items } = await deskWithItems(visit);
+  const deposit = await findDeposit(visit.ctx, file.id, (await lastDeposit(visit.ctx, file.id)) ?? 0);
+  return { file, items, content: deposit?.content ?? null };
+}
+
 export const missing = fieldForm({
-  load: deskWithItems,
-  fields: (_, { items }) => missingField(items),
+  load: loadCheck,
+  fields: (visit, { file, items, content }) => {
+    const field = missingField(items);
+    if (!content) return field;
+    const filed = { visit, slug: file.slug, items, content };
+    return field.askedAs({
+      parts: { questions: (name, lang) => besideAnswers(field.parts.questions(name, lang), filed) },
+    });
+  },
   form: ({ lang }, { file }) => ({
     path: `/instruction/${file.slug}/completude/manque`,
     button: { label: completenessWords.refuse[lang], kind: 'secondary' },
@@ -65,10 +92,10 @@ export const missing = fieldForm({
 
 /** GET /instruction/:slug/completude: says that the file is complete, with its contact, or what is missing. */
 export async function showCheck(visit: Visit): Promise<Response> {
-  const { ctx, lang } = visit;
+  const { lang } = visit;
   const w = inLang(instructionWords, lang);
-  const { file, items } = await deskWithItems(visit);
-  const version = await lastDeposit(ctx, file.id);
+  const { file, items, content } = await loadCheck(visit);
+  const asked = items.filter(({ kind }) => kind !== 'criterion');
   const possible = eventsFor(visit.viewer.acting?.role, file.state).includes('completeness_accepted');
   return page(visit, {
     ...deskFrame(visit, file, w.completeness),
@@ -76,23 +103,38 @@ export async function showCheck(visit: Visit): Promise<Response> {
       <>
         <ExpectedLine visit={visit} expected={file.expected} />
         <p>{w.checkLead}</p>
-        {version !== null && (
+        {content && (
           <p>
-            <a href={visit.href(`/candidatures/${file.slug}/depots/${version}`)}>{w.readVersion(version)}</a>
+            <strong>
+              {checklistWords.blanks[lang](
+                asked.filter((item) => isBlankItem(item, content)).length,
+                asked.length,
+              )}
+            </strong>{' '}
+            <a href={visit.href(`/candidatures/${file.slug}/depots/${content.number}`)}>
+              {w.readVersion(content.number)}
+            </a>
           </p>
         )}
         {possible ? (
           <>
+            <section aria-labelledby="missing">
+              <h2 id="missing">{checklistWords.title[lang]}</h2>
+              {content?.questionnaire && (
+                <AnswersView
+                  lang={lang}
+                  questionnaire={content.questionnaire.asked}
+                  answers={content.questionnaire.answers}
+                />
+              )}
+              <missing.Form visit={visit} thing={{ file, items, content }} />
+            </section>
             <section aria-labelledby="complete">
               <h2 id="complete">{completenessWords.isComplete[lang]}</h2>
               <acceptance.Form
                 visit={visit}
                 thing={{ slug: file.slug, people: await contactsOf(visit, file) }}
               />
-            </section>
-            <section aria-labelledby="missing">
-              <h2 id="missing">{completenessWords.isMissing[lang]}</h2>
-              <missing.Form visit={visit} thing={{ file, items }} />
             </section>
           </>
         ) : (

@@ -43,6 +43,14 @@ story(
     const lead = await fileRehearsal(world);
     const office = await world.enter('mandate/programme-office');
     const page = await office.get(`${rehearsalDesk}/completude`);
+    const row = (key: string) => page.root.querySelector(`input[value="${key}"]`)?.closest('.checklist-row');
+    assert.match(row('projet')?.textContent ?? '', /Trois axes/);
+    assert.deepEqual(
+      ['projet', 'reseaux', 'entreprises', 'grandes-entreprises'].filter((key) =>
+        row(key)?.querySelector('[id$="-blank"]'),
+      ),
+      ['reseaux', 'grandes-entreprises'],
+    );
     const nobody = await office.submit(page, 'Déclarer le dossier complet');
     assert.equal(nobody.status, 422);
     assert.match(nobody.text, /Choisissez un interlocuteur/);

@@ -181,7 +181,7 @@ export function FrozenPieces({ visit, slug, call, content, reader, pieceAt }: Fr
   );
 }
 
-function Blank({ visit, filled }: { visit: Visit; filled: Filled<unknown> | undefined }) {
+export function Blank({ visit, filled }: { visit: Visit; filled: Filled<unknown> | undefined }) {
   const w = inLang(filingWords, visit.lang);
   if (filled !== undefined && 'given' in filled) return null;
   if (filled !== undefined && 'waived' in filled) {
