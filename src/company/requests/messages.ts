@@ -7,6 +7,14 @@ export const requestWords = {
       `${team} or one of the company’s managers will review your request. The invitation will be sent to ${email}.`,
   },
   name: { fr: 'Vos prénom et nom', en: 'Your full name' },
+  reviewed: {
+    fr: 'L’équipe du territoire ou un responsable de l’entreprise examinera votre demande.',
+    en: 'The territory’s team or one of the company’s managers will review your request.',
+  },
+  saved: {
+    fr: 'Votre demande est enregistrée. Contactez l’équipe du territoire pour connaître sa réponse.',
+    en: 'Your request is saved. Contact the territory’s team for its answer.',
+  },
   sent: {
     fr: 'Votre demande est envoyée. Si elle est acceptée, vous recevrez une invitation par courriel.',
     en: 'Your request has been sent. If it is accepted, you will get an invitation by e-mail.',

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -41,7 +42,7 @@ async function load({ ctx, params }: Visit): Promise<Asker> {
 export const accessRequestForm: ActScreens = fieldScreens({
   load,
   fields: { name: ask.text(requestWords.name, { max: 140, autocomplete: 'name' }) },
-  page: ({ lang, href }, { holder, company, state }) => {
+  page: ({ lang, href, site }, { holder, company, state }) => {
     const w = inLang(requestWords, lang);
     const frame = {
       kicker: company.name,
@@ -49,9 +50,13 @@ export const accessRequestForm: ActScreens = fieldScreens({
       crumbs: [],
       headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     };
-    if (state === 'sent') return { ...frame, sent: w.sent };
+    if (state === 'sent') return { ...frame, sent: ifMailed({ site, lang }, w.sent, w.saved) };
     if (state === 'new')
-      return { ...frame, lead: w.lead(company.territory.name, holder.email), values: { name: holder.name } };
+      return {
+        ...frame,
+        lead: ifMailed({ site, lang }, w.lead(company.territory.name, holder.email), w.reviewed),
+        values: { name: holder.name },
+      };
     const open = (
       <p>
         <a class="button" href={href(companyPath(company))}>

@@ -64,6 +64,10 @@ export const convocationWords = {
     fr: (count: number) => `${count} par courriel, avec un lien personnel`,
     en: (count: number) => `${count} by e-mail, with a personal link`,
   },
+  notByEmail: {
+    fr: (count: number) => `${count} avec une adresse, à qui transmettre vous-même la convocation`,
+    en: (count: number) => `${count} with an address, to whom you must send the notice yourself`,
+  },
   byHand: {
     fr: (count: number) =>
       count === 0

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -166,7 +167,7 @@ async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
         <Panel id="members" title={w.toMembers}>
           <ul>
             <li>{w.membersCount(members.length)}</li>
-            <li>{w.byEmail(withAddress)}</li>
+            <li>{ifMailed(visit, w.byEmail(withAddress), w.notByEmail(withAddress))}</li>
             {members.length > withAddress && <li>{w.byHand(members.length - withAddress)}</li>}
           </ul>
           <CopyReminder visit={visit} draft={draft} />

@@ -25,8 +25,8 @@ export const agreementWords = {
   rejected: { fr: 'Refuser et demander un nouvel exemplaire', en: 'Reject it and ask for a new copy' },
   rejectionReason: { fr: 'Motif du refus', en: 'Reason for rejection' },
   reasonHint: {
-    fr: 'Le bénéficiaire reçoit ce motif par courriel.',
-    en: 'The beneficiary receives this reason by email.',
+    fr: 'Ce motif est destiné au bénéficiaire.',
+    en: 'This reason is meant for the beneficiary.',
   },
   template: { fr: 'Modèle de lettre', en: 'Letter template' },
   signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and job title' },

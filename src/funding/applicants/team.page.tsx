@@ -8,6 +8,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -109,7 +110,7 @@ export const showTeam: Screen = async (visit) => {
     (await findDraft(ctx, call, organisationId)) &&
     (await deadlineFor(actionContextOf(visit), call, organisationId)) !== false;
   const done = new Map([
-    ['invitation', w.colleagueInvited],
+    ['invitation', ifMailed(visit, w.colleagueInvited)],
     ['validation', w.colleagueAwaits],
     ['retrait', w.removed],
   ]).get(visit.url.searchParams.get('fait') ?? '');

@@ -84,8 +84,8 @@ export const callWords = {
   },
   correct: { fr: 'Corriger ou prolonger', en: 'Correct or extend' },
   correctLead: {
-    fr: 'Les demandeurs sont prévenus par courriel. Les demandes déjà déposées restent soumises aux règles en vigueur à leur dépôt.',
-    en: 'Applicants are notified by e-mail. Applications already submitted remain subject to the earlier rules.',
+    fr: 'Les demandes déjà déposées restent soumises aux règles en vigueur à leur dépôt.',
+    en: 'Applications already submitted remain subject to the earlier rules.',
   },
   reason: { fr: 'Motif de la modification', en: 'Reason for the change' },
   reasonHint: { fr: 'Ce texte est public.', en: 'This text is public.' },

@@ -15,8 +15,8 @@ export const withdrawalWords = {
   refusedOn: { fr: 'Refus du {day}', en: 'Refusal dated {day}' },
   reasons: { fr: 'Motifs du retrait', en: 'Reasons for the withdrawal' },
   reasonsHint: {
-    fr: 'Le demandeur reçoit ces motifs par courriel.',
-    en: 'The applicant receives these reasons by email.',
+    fr: 'Ces motifs sont destinés au demandeur.',
+    en: 'These reasons are meant for the applicant.',
   },
   history: { fr: 'Refus retirés', en: 'Withdrawn refusals' },
   refusalReasons: { fr: 'Motifs du refus', en: 'Reasons for the refusal' },

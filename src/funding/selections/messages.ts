@@ -3,8 +3,8 @@ import { bankRefusals } from '../payments/messages.ts';
 
 export const actLeads = {
   relance: {
-    fr: 'Chaque bénéficiaire coché reçoit ce rappel par e-mail, avec le lien de son dossier.',
-    en: 'Each ticked beneficiary gets this reminder by email, with a link to its award.',
+    fr: 'Ce rappel s’adresse à chaque bénéficiaire coché, avec le lien de son dossier.',
+    en: 'This reminder is for each ticked beneficiary, with a link to its award.',
   },
   convention: {
     fr: 'Ouvrez chaque exemplaire et vérifiez qu’il est complet et signé. Pour en refuser un, décochez sa ligne et ouvrez son dossier.',

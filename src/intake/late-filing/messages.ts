@@ -1,8 +1,8 @@
 export const lateFilingWords = {
   title: { fr: 'Autoriser un dépôt tardif', en: 'Allow a late submission' },
   lead: {
-    fr: 'Une seule organisation pourra déposer après la clôture. Elle est prévenue par courriel.',
-    en: 'This allows a single organisation to submit after the closing date. It will be notified by e-mail.',
+    fr: 'Une seule organisation pourra déposer après la clôture.',
+    en: 'This allows a single organisation to submit after the closing date.',
   },
   organisation: { fr: 'Organisation', en: 'Organisation' },
   choose: { fr: 'Choisissez', en: 'Choose' },

@@ -5,6 +5,8 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed, mailOutcome } from '#kit/forms/mail-outcome.ts';
+import { missingMailWords } from '#kit/forms/mailed.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -166,7 +168,11 @@ export function showDesk(visit: Visit, desk: JurorDesk, promising: DeclaredForm<
   if (juror.promisedAt === null)
     return page(visit, { ...frame, title: w.welcome, body: <promising.Form visit={visit} thing={desk} /> });
   const next = closedAt ? undefined : tasks.find(isPending);
-  const state = closedAt ? w.closed : tasks.length === 0 ? w.nothing : !next && w.finished;
+  const state = closedAt
+    ? w.closed
+    : tasks.length === 0
+      ? ifMailed(visit, w.nothing, w.comeBack)
+      : !next && w.finished;
   return page(visit, {
     ...frame,
     title: w.title,
@@ -205,7 +211,7 @@ export function showLinkForm(visit: Visit, asking: DeclaredForm<null>): Response
     headers: personalHeaders,
     notice: isGone
       ? { kind: 'warning', text: w.linkGone }
-      : visit.url.searchParams.has('envoi') && { kind: 'success', text: w.linkSent },
+      : visit.url.searchParams.has('envoi') && mailOutcome(visit, w.linkSent, missingMailWords.askTeam),
     body: <asking.Form visit={visit} thing={null} />,
   });
 }

@@ -33,6 +33,10 @@ export const scoringWords = {
     fr: 'Vous avez tout noté, merci. Vous pouvez corriger vos notes jusqu’à la clôture.',
     en: 'You have scored everything. Thank you. You can correct your scores until scoring closes.',
   },
+  comeBack: {
+    fr: 'Aucun dossier ne vous est attribué pour le moment. Gardez ce lien pour revenir.',
+    en: 'No application is assigned to you yet. Keep this link to come back.',
+  },
   nothing: {
     fr: 'Aucun dossier ne vous est attribué pour le moment. Vous serez prévenu par courriel.',
     en: 'No application is assigned to you yet. You will be told by email.',

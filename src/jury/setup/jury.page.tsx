@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
+import { mailOutcome } from '#kit/forms/mail-outcome.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -160,7 +161,7 @@ function Notices({ visit, jury, forms }: Props): VNode {
         visit={visit}
         jurors={jury.jurors.map(({ id, email }) => ({ id, label: email ?? '' }))}
       />
-      {reminded > 0 && <Notice kind="success" text={w.reminded(reminded)} />}
+      {reminded > 0 && <Notice {...mailOutcome(visit, w.reminded(reminded))} />}
       {url.searchParams.has('fait') && <Notice kind="success" text={w.done} />}
       {closedAt && (
         <Notice kind="info" text={worded(setupWords.closedOn, { day: civilDay(closedAt) }, lang)} />

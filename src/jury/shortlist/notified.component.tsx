@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { mailOutcome } from '#kit/forms/mail-outcome.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { shortlistWords } from './messages.ts';
@@ -9,5 +10,5 @@ export const notifiedQuery = (count: number): string => (count > 0 ? `?prevenus=
 export function NotifiedNotice({ visit }: { readonly visit: Visit }): VNode | null {
   const count = Number(visit.url.searchParams.get('prevenus'));
   if (!Number.isSafeInteger(count) || count < 1) return null;
-  return <Notice kind="success" text={shortlistWords.notified[visit.lang](count)} />;
+  return <Notice {...mailOutcome(visit, shortlistWords.notified[visit.lang](count))} />;
 }

@@ -52,6 +52,11 @@ export function mailedText({ to, when, atMost = false }: Mailed, lang: Lang): st
 
 export const missingMailWords = {
   title: { fr: 'Ce site n’envoie pas de courriel.', en: 'This site does not send email.' },
+  notSent: {
+    fr: 'Aucun courriel n’est parti : ce site n’en envoie pas.',
+    en: 'No email was sent: this site does not send any.',
+  },
+  askTeam: { fr: 'Contactez directement l’équipe.', en: 'Contact the team directly.' },
   tellThem: {
     fr: 'Prévenez vous-même les personnes concernées.',
     en: 'You will need to notify the people concerned yourself.',

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '../base/i18n.ts';
+import { mailOutcome } from '../forms/mail-outcome.ts';
 import type { Visit } from '../http/visit.ts';
 import { EmptyState } from '../ui/empty-state.tsx';
 import { listLead, setListPart } from '../ui/list-page.tsx';
@@ -97,8 +98,8 @@ function DoneNotices({ visit }: { visit: Visit }): VNode {
   const changed = /^\d{1,6}$/.exec(visit.url.searchParams.get('modifiees') ?? '');
   return (
     <>
-      {sent && <Notice kind="success" text={w.queued(Number(sent[0]))} />}
-      {sent && (
+      {sent && <Notice {...mailOutcome(visit, w.queued(Number(sent[0])))} />}
+      {sent && visit.site.mail !== 'none' && (
         <p>
           <a href={visit.href(ownMailPath)}>{w.followMailing}</a>
         </p>

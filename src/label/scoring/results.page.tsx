@@ -5,6 +5,7 @@ import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -177,7 +178,9 @@ export function JuryProgress({ visit, jury, results, reminders }: JuryProgressPr
             cell: ([id, own]) => (
               <>
                 {reminders.has(id) && (
-                  <p class="muted">{w.reminded(formatInstant(reminders.get(id) as Date, visit.lang))}</p>
+                  <p class="muted">
+                    {ifMailed(visit, w.reminded(formatInstant(reminders.get(id) as Date, visit.lang)))}
+                  </p>
                 )}
                 {own.some((one) => one.state !== 'given') && (
                   <reminder.Form visit={visit} thing={id} about={results.names.get(id)} />

@@ -21,8 +21,8 @@ export const callWords = {
   },
   edit: { fr: 'Modifier l’appel', en: 'Edit the call' },
   editLead: {
-    fr: 'Pour prolonger l’appel, changez son dernier jour : les candidats en sont prévenus par courriel.',
-    en: 'To extend the call, change its last day. Applicants are told by email.',
+    fr: 'Pour prolonger l’appel, changez son dernier jour.',
+    en: 'To extend the call, change its last day.',
   },
   saveDraft: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
   save: { fr: 'Enregistrer', en: 'Save' },

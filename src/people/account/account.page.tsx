@@ -4,6 +4,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { mailConditions, toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -55,7 +56,11 @@ export const accountForm: ActScreens = actScreens({
             <>
               <Notice
                 kind="info"
-                text={w.pending(pending.email, formatInstant(pending.expires_at, visit.lang))}
+                text={ifMailed(
+                  visit,
+                  w.pending(pending.email, formatInstant(pending.expires_at, visit.lang)),
+                  w.unconfirmed(pending.email),
+                )}
               />
               <MailNotice visit={visit} email={pending.email} />
             </>

@@ -16,6 +16,10 @@ export const accountWords = {
     fr: 'Pour changer d’adresse, vous devrez confirmer la nouvelle avec le lien reçu par courriel.',
     en: 'Your address only changes once you confirm the new one using the link we send you.',
   },
+  unconfirmed: {
+    fr: (email: string) => `L’adresse ${email} reste à confirmer.`,
+    en: (email: string) => `The address ${email} still needs to be confirmed.`,
+  },
   pending: {
     fr: (email: string, until: string) =>
       `L’adresse ${email} doit être confirmée. Ouvrez le lien envoyé à cette adresse avant le ${until}, sans vous déconnecter.`,

@@ -4,6 +4,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -48,7 +49,9 @@ export const showFailedMail: Screen = async (visit) => {
     body: (
       <>
         <MailNotice visit={visit} />
-        {/^\d{1,6}$/.test(queued) && <Notice kind="info" role="status" text={w.queued(Number(queued))} />}
+        {/^\d{1,6}$/.test(queued) && (
+          <Notice kind="info" role="status" text={ifMailed(visit, w.queued(Number(queued)))} />
+        )}
         <PauseNotice lang={lang} pause={pause} />
         {(delayed.total > 0 ||
           causes.some((one) => !['permanent', 'unconfirmed', 'stale'].includes(one.failure))) && (

@@ -5,6 +5,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
@@ -117,7 +118,9 @@ function mailingPage(
     lead: w.lead,
     before: (
       <>
-        {tried?.values.act === 'test' && <Notice kind="success" text={w.tested(tried.ownAddress ?? '')} />}
+        {tried?.values.act === 'test' && (
+          <Notice kind="success" text={ifMailed(visit, w.tested(tried.ownAddress ?? ''))} />
+        )}
         <PauseNotice lang={lang} pause={pause} />
         {invitation?.event && (
           <ChosenEvent visit={visit} query={query} event={invitation.event} addresses={mailing.addresses} />

@@ -6,6 +6,7 @@ import { siteMay } from '#kit/context/site-mode.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -65,7 +66,7 @@ const showOwnMail: Screen = async (visit) => {
     body: (
       <>
         {/^\d{1,6}$/.test(queued) && (
-          <Notice kind="info" role="status" text={shared.queued(Number(queued))} />
+          <Notice kind="info" role="status" text={ifMailed(visit, shared.queued(Number(queued)))} />
         )}
         {!(await siteMay(ctx, 'send')) && (
           <Notice kind="warning" title={frameWords.mailHeld[lang]} text={frameWords.mailHeldDetail[lang]} />

@@ -1,6 +1,10 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const stopWords = {
+  heldCaption: {
+    fr: 'Envois bloqués : ce site n’a pas de serveur de courriel',
+    en: 'Mailings on hold: this site has no mail server',
+  },
   caption: { fr: 'Envois groupés en cours', en: 'Mailings being sent' },
   note: {
     fr: 'Les messages déjà partis ne peuvent pas être rappelés.',

@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ownMailPath } from '#kit/lists/list.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -34,7 +35,7 @@ export async function waitingMailings(visit: Visit): Promise<VNode> {
         <Notice kind="info" role="status" text={stopped === '0' ? w.tooLate : w.stopped(Number(stopped))} />
       )}
       <DataTable
-        caption={w.caption}
+        caption={ifMailed(visit, w.caption, w.heldCaption)}
         note={w.note}
         rows={await listWaitingMailings(visit.ctx, visit.viewer)}
         columns={[

@@ -3,14 +3,17 @@ import { nameWithAddress } from '#kit/base/email.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { closedField, MailNotice } from '#people/parts.tsx';
+import { closedField, SignInCommand } from '#people/parts.tsx';
 import { uninvitableAmong, unsubscribedAmong } from '#people/public.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
@@ -107,6 +110,24 @@ function namesOf(companies: readonly ListedCompany[]): string {
   return names.join(', ') + (companies.length > namesShown ? `… (${companies.length})` : '');
 }
 
+/** The team gets no sign-in link for a company, since it could then act in its name. */
+function WithoutMail({ visit, selection }: { readonly visit: Visit; readonly selection: string }): VNode {
+  const w = inLang(invitationWords, visit.lang);
+  const path = '/territoire/acteurs/selection/enquete';
+  return (
+    <MissingMail visit={visit} advice={w.noMail}>
+      {isOffered(visit.ctx, { path }) && (
+        <p>
+          <a href={visit.href(path + selection)}>{w.useSurvey}</a>
+        </p>
+      )}
+      <p>
+        {w.hostLink} <SignInCommand lang={visit.lang} email={null} />
+      </p>
+    </MissingMail>
+  );
+}
+
 /** /territoire/acteurs/selection/invitation */
 export const invitationForm: ActScreens = fieldScreens({
   load,
@@ -132,7 +153,7 @@ export const invitationForm: ActScreens = fieldScreens({
       closed: companies.length === 0 ? nothing : null,
       before: companies.length > 0 && (
         <>
-          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          <WithoutMail visit={visit} selection={hidden.list} />
           <p>{namesOf(companies)}</p>
           {newcomerLists(newcomers, visit.lang)}
           {unreachable.length > 0 && <Notice kind="info" text={`${w.unreachable} ${namesOf(unreachable)}`} />}
@@ -140,7 +161,7 @@ export const invitationForm: ActScreens = fieldScreens({
       ),
       hidden,
       values: { whom: 'main' as const, closed: 'skip' as const, managed: 'skip' as const },
-      button: w.send,
+      button: ifMailed(visit, w.send, w.giveAccess),
     };
   },
   act: async (visit, selection, sent) => {

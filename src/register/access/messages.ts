@@ -27,6 +27,16 @@ export const invitationWords = {
   },
   note: { fr: 'Votre message', en: 'Your message' },
   noteHint: { fr: 'Il est ajouté à l’invitation.', en: 'It is added to the invitation.' },
+  giveAccess: { fr: 'Ouvrir leur accès', en: 'Give them access' },
+  noMail: { fr: 'Ces personnes ne recevront rien.', en: 'These people will receive nothing.' },
+  useSurvey: {
+    fr: 'Obtenir plutôt leurs liens d’enquête, à envoyer depuis votre messagerie',
+    en: 'Get their survey links instead, to send from your own mailbox',
+  },
+  hostLink: {
+    fr: 'Pour se connecter, chacune aura besoin d’un lien créé par la personne qui gère le serveur :',
+    en: 'To sign in, each will need a link from whoever runs the server:',
+  },
   send: { fr: 'Envoyer les invitations', en: 'Send the invitations' },
   unreachable: {
     fr: 'Les organisations sans contact, ou dont les contacts se sont désabonnés, ne sont pas invitées.',

@@ -1,8 +1,8 @@
 export const requestWords = {
   propose: { fr: 'Proposer une donnée', en: 'Suggest an entry' },
   proposeLead: {
-    fr: 'L’équipe du territoire examine chaque demande et vous répond par courriel. Vous pouvez en envoyer plusieurs.',
-    en: 'The territory’s team reviews each request and replies by e-mail. You can send more than one request.',
+    fr: 'L’équipe du territoire examine chaque demande. Vous pouvez en envoyer plusieurs.',
+    en: 'The territory’s team reviews each request. You can send more than one request.',
   },
   dispute: { fr: 'Contester', en: 'Dispute' },
   disputeTitle: { fr: 'Contester une donnée', en: 'Dispute an entry' },

@@ -7,8 +7,8 @@ export const ownFigureWords = {
   headcount: { fr: 'Mettre à jour l’effectif', en: 'Update the headcount' },
   turnover: { fr: 'Indiquer le chiffre d’affaires', en: 'Give the turnover' },
   lead: {
-    fr: 'L’équipe relit votre demande et vous répond par courriel.',
-    en: 'The team reviews your request and replies by email.',
+    fr: 'L’équipe relit votre demande.',
+    en: 'The team reviews your request.',
   },
   roundLead: {
     fr: 'Sauf si elle est confidentielle, la levée paraît ensuite sur votre page et dans les nouveautés de l’annuaire.',

@@ -95,6 +95,10 @@ export const invitationWords = {
     en: 'Select rows in the directory’s table or in the contacts, then press “Invite to a survey”.',
   },
   inviteAll: { fr: 'Inviter tout l’annuaire', en: 'Invite the whole directory' },
+  linksLead: {
+    fr: 'Chaque contact a un lien personnel vers un questionnaire prérempli.',
+    en: 'Each contact has a personal link to a prefilled questionnaire.',
+  },
   inviteLead: {
     fr: 'Chaque contact reçoit un lien personnel vers un questionnaire prérempli. Les contacts déjà invités par courriel ne reçoivent pas de second courriel.',
     en: 'Each contact gets a personal link to a prefilled questionnaire. Contacts already invited by email are not emailed again.',

@@ -7,6 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -192,7 +193,7 @@ export const invitationForm: ActScreens = actScreens({
     return {
       ...sendingLook(visit, without(closed, guests)),
       title: contactWords.invite[lang],
-      lead: w.inviteLead,
+      lead: ifMailed(visit, w.inviteLead, w.linksLead),
       crumbs: [{ path: surveysPath, label: campaignWords.title[lang] }],
       closed:
         campaigns.length === 0 ? w.noCampaign : guests.length === 0 ? listWords.noneSelected[lang] : null,

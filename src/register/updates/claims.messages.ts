@@ -13,6 +13,10 @@ export const claimWords = {
     fr: 'Vous travaillez pour cette organisation ? Corrigez sa page, confirmez-la ou demandez son retrait. L’équipe du territoire examine votre demande et vous répond.',
     en: 'Do you work for this organisation? You can correct its page, confirm it or ask for its removal. The territory’s team will review your request and reply.',
   },
+  linkByHand: {
+    fr: 'Saisissez votre adresse, puis demandez votre lien personnel à l’équipe.',
+    en: 'Enter your address, then ask the team for your personal link.',
+  },
   own: {
     fr: (domain: string) =>
       `Saisissez une adresse électronique du domaine ${domain}, celui du site affiché sur la page. Vous y recevrez un lien personnel.`,

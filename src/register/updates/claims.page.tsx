@@ -8,6 +8,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -53,7 +54,7 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
           {moved}
           {visit.site.mail === 'none' && <MailNotice visit={visit} forCompany />}
           {own === null && <h2>{w.noneTitle}</h2>}
-          <p>{own === null ? w.none : w.own(own.domain)}</p>
+          <p>{ifMailed(visit, own === null ? w.none : w.own(own.domain), w.linkByHand)}</p>
         </>
       ),
       questions: [
