@@ -367,6 +367,24 @@ CREATE TABLE label.contact (
 );
 CREATE UNIQUE INDEX contact_one_at_a_time ON label.contact (candidature_id) WHERE ended_at IS NULL;
 
+CREATE TABLE label.council_note (
+  id uuid NOT NULL,
+  candidature_id uuid NOT NULL,
+  council text NOT NULL,
+  project text NOT NULL,
+  pledges jsonb NOT NULL,
+  council_id uuid,
+  sent jsonb,
+  sent_at timestamptz,
+  settled_at timestamptz,
+  PRIMARY KEY (id),
+  CONSTRAINT council_note_once UNIQUE (candidature_id, council),
+  CONSTRAINT council_note_sent_once UNIQUE (candidature_id, council_id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK ((council_id IS NULL) = (sent IS NULL) AND (sent IS NULL) = (sent_at IS NULL)),
+  CHECK (council <> '')
+);
+
 CREATE TABLE label.council_request (
   candidature_id uuid NOT NULL,
   organisation_id uuid NOT NULL,

@@ -50,7 +50,7 @@ import { labelSessions } from '#label/committee/meeting.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
 import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
-import { agendaCandidatures } from '#label/public.ts';
+import { agendaCandidatures, papersSentTo } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
 import { networkSupport } from '#network/from-office/accelerator.page.tsx';
@@ -131,7 +131,12 @@ const fixedRoutes: readonly Route[] = [
   ...callListRoutes(callKinds),
   ...labelRoutes,
   ...guarded(deskRoutes(labelDeskKind)),
-  ...councilRoutes({ dossiers: agendaCandidatures, mayOpenSubject, recount: whyVoteApprovesNothing }),
+  ...councilRoutes({
+    dossiers: agendaCandidatures,
+    papers: papersSentTo,
+    mayOpenSubject,
+    recount: whyVoteApprovesNothing,
+  }),
   ...sireneRoutes,
   at('GET', '/donnees', everybody(), showOpenData(openDataFiles), steady),
   ...apiRoutes,

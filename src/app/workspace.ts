@@ -14,6 +14,7 @@ import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import type { HomeCard, SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { HomeLine, Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import { councilNoteWorkspace } from '#label/council-note/workspace.page.ts';
 import { draftingWorkspace } from '#label/drafting/workspace.page.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
 import { awardTerritoriesWorkspace } from '#network/awards/workspace.page.ts';
@@ -44,6 +45,7 @@ export const sources: readonly SourceWithCards[] = [
   forHosted(callsMenu),
   label,
   draftingWorkspace,
+  councilNoteWorkspace,
   council,
   convocationWorkspace,
   funding,

@@ -9,3 +9,4 @@ export {
 } from './members/assembly-fields.component.tsx';
 export { DocumentBlocks } from './minutes/document-blocks.component.tsx';
 export { outsideVoteQuestions, outsideVoteRefusals } from './past-votes/outside.component.ts';
+export { draftText } from './publication/register.component.ts';

@@ -14,6 +14,8 @@ export { quorumOf } from './law/quorum.rules.ts';
 export { type Committee, findCommittee } from './members/queries.ts';
 export { minutesToday } from './minutes/queries.ts';
 export type { CitedDeliberation, Deliberation } from './model/deliberation.rules.ts';
+export { takingPath, waitingPapers } from './papers/queries.ts';
+export type { ItemPapers, SentPapers } from './papers/rules.ts';
 export { citedDeliberations, outsideVotes } from './past-votes/outside.queries.ts';
 export { citedOutsideVote, type OutsideVote, readOutsideVote } from './past-votes/outside.rules.ts';
 export type { PastObjection } from './past-votes/rules.ts';

@@ -13,10 +13,11 @@ import { legalProfileRoutes } from './legal-profile/routes.ts';
 import { memberImportRoutes } from './member-import/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
-import { minutesProposals } from './minutes/submission.page.tsx';
 import { nameRoutes } from './names/routes.ts';
 import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
+import { agendaProposals, type PapersSource } from './papers/page.tsx';
+import { papersRoutes } from './papers/routes.ts';
 import { pastVoteRoutes } from './past-votes/routes.ts';
 import { issueCorrectedExtracts } from './publication/publish.page.tsx';
 import { publicationRoutes } from './publication/routes.ts';
@@ -27,13 +28,16 @@ import { videoRoutes } from './video/routes.ts';
 /** What the council needs from the label and the funding, which it may not import. */
 interface Dependencies {
   readonly dossiers: Dossiers;
+  readonly papers: PapersSource;
   readonly mayOpenSubject: MayOpenSubject;
   readonly recount: Recount;
 }
 
-export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencies): readonly Route[] {
+export function councilRoutes({ dossiers, papers, mayOpenSubject, recount }: Dependencies): readonly Route[] {
+  const { proposals, take } = agendaProposals(papers);
   return [
-    ...agendaRoutes(dossiers, minutesProposals),
+    ...agendaRoutes(dossiers, proposals),
+    ...papersRoutes(take),
     ...assemblyRoutes,
     ...convocationRoutes,
     ...correctionRoutes,

@@ -6,6 +6,7 @@ import { callEditorData } from './call-editor/data.ts';
 import { candidaturesData } from './candidatures/data.ts';
 import { committeeData } from './committee/data.ts';
 import { conflictsData } from './conflicts/data.ts';
+import { councilNoteData } from './council-note/data.ts';
 import { decisionsData } from './decisions/data.ts';
 import { dossierData } from './dossier/data.ts';
 import { writingData } from './dossier/writing/data.ts';
@@ -31,6 +32,7 @@ export const labelData: readonly DataDeclaration[] = [
   dossierData,
   filingData,
   openingData,
+  councilNoteData,
   teamData,
   examinationData,
   juryData,

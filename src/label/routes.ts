@@ -7,6 +7,7 @@ import { guarded } from './candidatures/route-guards.page.ts';
 import { committeeRoutes } from './committee/routes.ts';
 import { conflictsRoutes } from './conflicts/routes.ts';
 import { correctionsRoutes } from './corrections/routes.ts';
+import { councilNoteRoutes } from './council-note/routes.ts';
 import { deadlinesRoutes } from './deadlines/routes.ts';
 import { decisionsRoutes } from './decisions/routes.ts';
 import { dossierRoutes } from './dossier/routes.ts';
@@ -38,6 +39,7 @@ const routes: readonly Route[] = [
   ...committeeRoutes,
   ...conflictsRoutes,
   ...correctionsRoutes,
+  ...councilNoteRoutes,
   ...deadlinesRoutes,
   ...decisionsRoutes,
   ...dossierRoutes,

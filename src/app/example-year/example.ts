@@ -1,9 +1,12 @@
+import { addRehearsalPapers } from '#council/example/council.example.ts';
 import { chainedRows } from '#journal/public.ts';
 import { record, recordAsOne } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { sendRehearsalNote } from '#label/example/council-note.example.ts';
 import { illustrateRehearsal } from '#label/example/dossier.example.ts';
+import { sentNote } from '#label/parts.tsx';
 import { addOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -58,6 +61,10 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   added += await loadOnce(ctx, 'register/example-year/dossier', (joined) =>
     illustrateRehearsal(joined, lead),
   );
+  added += await loadOnce(ctx, 'register/example-year/council-note', async (joined) => {
+    const papers = await sendRehearsalNote(joined, sentNote);
+    return papers ? addRehearsalPapers(joined, papers) : 0;
+  });
   added += await addPaymentOrder(loader);
   return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }

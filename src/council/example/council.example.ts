@@ -7,8 +7,10 @@ import { storeAssembly } from '../assemblies/assembly.writes.ts';
 import type { NewAssembly } from '../assemblies/new-assembly.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
+import type { ItemPapers } from '../papers/rules.ts';
 import { storeGroupsDescription, storePastDeliberation } from '../past-votes/actions.ts';
 import { type NewGroupsDescription, type PastDeliberation, seatsAddUp } from '../past-votes/rules.ts';
+import { storeText } from '../publication/text.actions.ts';
 import { storeRehearsalHall } from '../rehearsal/assembly.actions.ts';
 import type { RehearsalPlan } from '../rehearsal/plan.rules.ts';
 
@@ -105,4 +107,14 @@ export async function loadDeliberationExample(ctx: Ctx): Promise<number> {
   );
   assert(done.ok, 'loading the deliberation of the example cannot be refused');
   return descriptions.reduce((rows, one) => rows + 1 + one.groups.length, 3 + deliberation.positions.length);
+}
+
+/** A rehearsal has no meeting notice, so the note is the report of the item about the example's candidature. */
+export async function addRehearsalPapers(ctx: Ctx, { note, text }: ItemPapers): Promise<number> {
+  const rank = readCouncilExample().rehearsal.items.findIndex((item) => item.subject !== null) + 1;
+  await record(ctx, { event: 'example.loaded', subject: 'council/example' }, async (tx) => {
+    await storeText(tx, exampleId(`council-item/repetition/${rank}`), { ...text, report: note }, ctx.now());
+    return ok(null);
+  });
+  return 1;
 }

@@ -1,12 +1,14 @@
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { lockRegister } from '../deliberations/numbering.queries.ts';
+import type { DeliberationText } from '../minutes/resolution-text.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { isItemPublished, readText } from './extract.queries.ts';
 
@@ -34,14 +36,18 @@ export async function saveText(
     work: async (tx) => {
       await lockRegister(tx, assemblyId);
       if (await isItemPublished(tx, itemId)) return refuse({ field: null, code: 'TEXT_PUBLISHED' });
-      const version = ((await readText(tx, itemId))?.version ?? 0) + 1;
-      await tx
-        .withTables<RecordTables>()
-        .insertInto('council.item_text')
-        .values({ ...text.value, item_id: itemId, version, at: ctx.now() })
-        .execute();
+      await storeText(tx, itemId, text.value, ctx.now());
       return ok(null);
     },
     events: { event: 'item_text.saved', subject: `council/assembly/${assemblyId}` },
   });
+}
+
+export async function storeText(tx: Tx, itemId: string, text: DeliberationText, at: Date): Promise<void> {
+  const version = ((await readText(tx, itemId))?.version ?? 0) + 1;
+  await tx
+    .withTables<RecordTables>()
+    .insertInto('council.item_text')
+    .values({ ...text, item_id: itemId, version, at })
+    .execute();
 }

@@ -114,6 +114,7 @@ export const kinds: Phrases = {
     'a proposé une candidature au vote du conseil',
     'proposed an application for the council’s vote',
   ],
+  'papers.taken': ['a inscrit à l’ordre du jour les textes d’une équipe', 'put a team’s texts on the agenda'],
   'draft.taken_back': ['a retiré un accès à un brouillon', 'withdrew access to a draft'],
   'edition.read': ['a importé le répertoire Sirene', 'imported the Sirene register'],
   'envelope.entrusted': ['a confié une enveloppe à un gestionnaire', 'assigned a budget to a manager'],

@@ -187,6 +187,8 @@ export const nouns: Phrases = {
   piece: ['une pièce', 'a document'],
   place_application: ['une candidature à un appel', 'an application to a call'],
   place_call: ['un appel', 'a call'],
+  council_note: ['une note pour un conseil', 'a note for a council'],
+  council_pledges: ['les engagements votés par un conseil', 'commitments voted by a council'],
   pledges: ['les engagements de lettres de soutien', 'pledges from letters of support'],
   post: ['une actualité', 'a news post'],
   presence: ['des arrivées ou des départs', 'arrivals or departures'],

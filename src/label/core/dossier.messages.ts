@@ -209,6 +209,7 @@ export const dossierNavWords = {
   cover: { fr: 'Couverture', en: 'Cover' },
   wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
   owners: { fr: 'Répartir les questions', en: 'Assign questions' },
+  councilNote: { fr: 'Note pour le conseil', en: 'Note for the council' },
   vote: { fr: 'Délibération', en: 'Council resolution' },
   tasks: { fr: 'Liste des tâches', en: 'Task list' },
   pieces: { fr: 'Pièces', en: 'Documents' },

@@ -33,14 +33,11 @@ export class PrintedFigures {
   }
 
   keyFigures(): PdfBlock[] {
-    const items = this.#given
-      .filter(({ figure }) => figure.value !== null)
-      .slice(0, keyFiguresMax)
-      .map(({ indicator, figure }) => ({
-        value: exportedFigure(figure, this.#lang),
-        label: indicator.name[this.#lang],
-        note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
-      }));
+    const items = this.#keyOnes().map(({ indicator, figure }) => ({
+      value: exportedFigure(figure, this.#lang),
+      label: indicator.name[this.#lang],
+      note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
+    }));
     return items.length === 0 ? [] : [{ kind: 'figures', items }];
   }
 
@@ -87,6 +84,16 @@ export class PrintedFigures {
       text: `[${rank + 1}] ${text}`,
       muted: true,
     }));
+  }
+
+  /** Those that the key figures cite. */
+  keySources(): PdfBlock[] {
+    const cited = new Set(this.#keyOnes().map(({ figure }) => this.#sources.indexOf(sourceText(figure))));
+    return this.sources().filter((_, rank) => cited.has(rank));
+  }
+
+  #keyOnes(): Given[] {
+    return this.#given.filter(({ figure }) => figure.value !== null).slice(0, keyFiguresMax);
   }
 
   #bar(label: string, figure: DepositFigure): PdfBar {

@@ -6,6 +6,7 @@ import type { Route } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { votedNotice } from '../council-note/vote.page.tsx';
 import { draftDeadline } from './deadline.queries.ts';
 import { draftingWords } from './messages.ts';
 import { DossierTabs, opensPage } from './tabs.component.tsx';
@@ -30,6 +31,7 @@ async function framed({ path }: Route, visit: Visit): Promise<Visit> {
     <div class="dossier-bar no-print">
       <DossierTabs visit={visit} candidature={candidature} />
       {await deadlineLine(visit, candidature)}
+      {await votedNotice(visit, candidature)}
     </div>
   );
   const record = { bar, opens: (crumb: string): boolean => opensPage(visit, crumb) };

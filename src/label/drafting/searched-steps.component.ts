@@ -13,6 +13,7 @@ const steps = [
   ['/responsables', w.owners, 'attribuer responsable owner'],
   ['/lettres', w.letters, 'demander signataire signatory'],
   ['/engagements', w.commitments, 'promesse pledge'],
+  ['/notes', w.councilNote, 'explicative synthèse projet délibération vote élus draft resolution'],
   ['/deliberations', w.vote, 'vote conseil métropole élu'],
   ['/verification', w.sending, 'candidature dépôt manque limite missing deadline'],
 ] as const;

@@ -28,6 +28,7 @@ import {
   type Profile,
   type Rehearsal,
 } from './candidature.example.ts';
+import { addRehearsalNote } from './council-note.example.ts';
 
 const said = z.object({ fr: z.string().min(1), en: z.string().min(1) });
 const step = z.object({
@@ -119,6 +120,7 @@ interface ExampleFile {
   readonly waiver: PastWaiver;
   readonly past: Pick<Candidature, 'slug' | 'title' | 'about'> & { readonly steps: readonly PastStep[] };
   readonly rehearsal: Rehearsal;
+  readonly councilNote: { readonly council: string; readonly project: string };
   readonly experts: readonly Profile[];
 }
 
@@ -170,6 +172,7 @@ async function addCallsAndCandidatures(ctx: Ctx, file: ExampleFile): Promise<num
       rows += await addPastExample(tx, at, { ...past, ...owner, departments: [] }, past.steps);
       rows += await addKnownLabels(tx, editionId, at);
       rows += await addRehearsal(tx, at, rehearsal, { ...owner, sourceId, lead, office });
+      await addRehearsalNote(tx, file.councilNote);
       for (const { slug } of [past, rehearsal])
         await storePastWaiver(
           tx,

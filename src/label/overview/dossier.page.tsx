@@ -7,7 +7,7 @@ import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { hiddenFromDemo, listOrganisations, type TeamMember, teamOf } from '#people/public.ts';
+import { hiddenFromDemo, type TeamMember, teamOf } from '#people/public.ts';
 import { callWords } from '../calls/messages.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
@@ -24,6 +24,8 @@ import { DownloadLinks } from '../core/download-links.component.tsx';
 import { taskNames, taskTones } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { questionnaireWords } from '../core/questionnaire.messages.ts';
+import { noteWords } from '../council-note/messages.ts';
+import { notePath } from '../council-note/rules.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
 import { visibleTeamwork } from '../dossier/writing/access.page.ts';
@@ -40,8 +42,7 @@ import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { TeamVisits } from '../site-visits/plan.component.tsx';
 import { siteVisitsOf } from '../site-visits/queries.ts';
-import { requestedCouncils } from '../team/council-request.queries.ts';
-import { councilRequestWords, teamWords } from '../team/messages.ts';
+import { teamWords } from '../team/messages.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { CouncilSupport } from './candidature.page.tsx';
 
@@ -166,7 +167,7 @@ export const showDossier: Screen = async (visit) => {
             <div class="stack">{await taskList(visit, candidature, draft)}</div>
             <aside class="aside">
               {await whatIsMissing(visit, candidature, missing.length)}
-              {await councilLinks(visit, candidature)}
+              {councilLinks(visit, candidature)}
               <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
               {await importLinks(visit, candidature)}
               <Team visit={visit} team={team} />
@@ -247,7 +248,7 @@ async function showExternalDossier(
         </div>
         <aside class="aside">
           {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
-          {await councilLinks(visit, candidature)}
+          {councilLinks(visit, candidature)}
           <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
           {await officeSteps(visit, candidature)}
         </aside>
@@ -279,21 +280,13 @@ async function whatIsMissing(visit: Visit, candidature: Candidature, count: numb
   );
 }
 
-async function councilLinks(visit: Visit, { id, slug, state }: Candidature): Promise<VNode> {
-  const { ctx, lang } = visit;
-  const requested = await requestedCouncils(ctx, id);
-  const mayOffer = (await listOrganisations(ctx)).some(
-    (one) => one.kind === 'council' && !requested.includes(one.id),
-  );
+function councilLinks(visit: Visit, { slug }: Candidature): VNode {
+  const { lang } = visit;
   return (
     <>
-      {mayOffer && state === 'draft' && may(visit.viewer, labelPermissions, 'candidature.lend') && (
-        <p>
-          <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
-            {councilRequestWords.title[lang]}
-          </a>
-        </p>
-      )}
+      <p>
+        <a href={visit.href(notePath(slug))}>{noteWords.title[lang]}</a>
+      </p>
       <p>
         <a href={visit.href(`/candidatures/${slug}/dossier/deliberations`)}>{outsideVoteWords.title[lang]}</a>
       </p>

@@ -21,6 +21,8 @@ export async function agendaCandidatures(
         isKnownTo(publicEyes),
         sql<boolean>`candidature.id in (select candidature_id from label.council_request
           where organisation_id = ${viewer.acting?.organisationId ?? null}::uuid)`,
+        sql<boolean>`candidature.id in (select candidature_id from label.council_note
+          where council_id = ${viewer.acting?.organisationId ?? null}::uuid)`,
         ...teams.map((one) => where('candidature.organisation_id', '=', one.organisationId)),
       ]),
     )

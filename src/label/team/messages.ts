@@ -155,8 +155,8 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
 export const councilRequestWords = {
   title: { fr: 'Proposer la candidature à une assemblée', en: 'Send the application to a council' },
   lead: {
-    fr: 'Le secrétariat de l’assemblée pourra inscrire la candidature à un ordre du jour avant son dépôt. Il n’en verra que le titre.',
-    en: 'The council’s clerk can then put the application on an agenda before you submit it. The clerk will only see its title.',
+    fr: 'Le secrétariat de l’assemblée pourra inscrire la candidature à un ordre du jour avant son dépôt. Pour lui donner plus que le titre, utilisez « Note pour le conseil ».',
+    en: 'The council’s clerk can then put the application on an agenda before you submit it. To give the clerk more than its title, use “Note for the council”.',
   },
   becomesPublic: {
     fr: 'Ce titre sera public s’il figure à l’ordre du jour d’une séance publique.',

@@ -9,6 +9,8 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { itemTitle } from '../council-note/documents.component.ts';
+import { notesWithVotes } from '../council-note/queries.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { pieceLimits } from '../model/completeness.rules.ts';
 import { changeOutsideVote, saveOutsideVote } from './outside-vote.actions.ts';
@@ -21,20 +23,30 @@ interface Votes {
   readonly votes: readonly OutsideVote[];
   /** The one that the address names. */
   readonly vote: OutsideVote | null;
+  /** The councils that have a note, and have not voted. */
+  readonly awaited: readonly string[];
 }
 
 async function loadVotes(visit: Visit): Promise<Votes> {
   const candidature = await managedCandidature(visit);
   const votes = await outsideVotes(visit.ctx, 'subject', `label/candidature/${candidature.id}`);
   const { id } = visit.params;
-  return { candidature, votes, vote: id === undefined ? null : found(votes.find((one) => one.id === id)) };
+  const awaited = (await notesWithVotes(visit.ctx, candidature))
+    .filter(({ note, isOwnVote }) => !note.sent && !isOwnVote)
+    .map(({ note }) => note.council);
+  return {
+    candidature,
+    votes,
+    awaited,
+    vote: id === undefined ? null : found(votes.find((one) => one.id === id)),
+  };
 }
 
 /** /candidatures/:slug/dossier/deliberations records a vote; followed by an id, it corrects one. */
 export const outsideVoteForm: ActScreens = actScreens({
   load: loadVotes,
   page: (visit, thing) => {
-    const { candidature, vote } = thing;
+    const { candidature, vote, awaited } = thing;
     const { lang } = visit;
     const w = inLang(outsideVoteWords, lang);
     const crumbs = dossierFrame(lang, candidature).crumbs;
@@ -48,6 +60,10 @@ export const outsideVoteForm: ActScreens = actScreens({
       crumbs: vote ? [...crumbs, { path: listPath(candidature.slug), label: w.recorded }] : crumbs,
       before: !vote && <Recorded visit={visit} thing={thing} />,
       saved: vote ? Object.fromEntries(saved) : undefined,
+      values:
+        !vote && awaited.length === 1
+          ? { assembly: awaited[0], object: itemTitle(candidature).fr }
+          : undefined,
       questions: [
         ...outsideVoteQuestions(lang),
         {

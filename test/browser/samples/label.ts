@@ -1,3 +1,7 @@
+import { exampleId } from '#kit/base/ids.ts';
+
+const councilNote = `/candidatures/digital-grenoble-repetition/dossier/notes/${exampleId('council-note')}`;
+
 export const labelSamples: Readonly<Record<string, string | null>> = {
   '/programme.pdf': null,
   '/programme.csv': null,
@@ -9,6 +13,13 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
     '/candidatures/digital-grenoble-repetition/dossier/deliberations',
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
+  '/candidatures/:slug/dossier/notes': '/candidatures/digital-grenoble-repetition/dossier/notes',
+  '/candidatures/:slug/dossier/notes/:id': councilNote,
+  '/candidatures/:slug/dossier/notes/:id/modifier': `${councilNote}/modifier`,
+  '/candidatures/:slug/dossier/notes/:id/note.pdf': null,
+  '/candidatures/:slug/dossier/notes/:id/note.docx': null,
+  '/candidatures/:slug/dossier/notes/:id/deliberation.pdf': null,
+  '/candidatures/:slug/dossier/notes/:id/deliberation.docx': null,
   '/candidatures/:slug/dossier/assemblee': '/candidatures/digital-grenoble-repetition/dossier/assemblee',
   '/candidatures/:slug/dossier/lecture': '/candidatures/digital-grenoble-repetition/dossier/lecture',
   '/candidatures/:slug/dossier/responsables':

@@ -1,0 +1,47 @@
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import type { DraftFault } from '../agenda/form.rules.ts';
+import { changeDraft } from '../agenda/sitting.actions.ts';
+import { lockRegister } from '../deliberations/numbering.queries.ts';
+import type { ConvocationTables } from '../model/convocation.tables.ts';
+import { noteOf } from '../model/draft.rules.ts';
+import { storeText } from '../publication/text.actions.ts';
+import type { SentPapers } from './rules.ts';
+
+/** Makes them the note and the text of the item with their subject, which is added if the agenda lacks it. Answers its id. */
+export function takePapers(
+  ctx: Ctx,
+  viewer: Viewer,
+  given: { readonly slug: string; readonly papers: SentPapers; readonly once: string },
+): Promise<Result<string, DraftFault>> {
+  const { subject, title, note, text } = given.papers;
+  const change = { ...given, event: 'papers.taken', data: (item: string) => ({ item }) };
+  return changeDraft<string>(ctx, viewer, change, async (tx, draft, at) => {
+    const db = tx.withTables<ConvocationTables>();
+    const item = draft.items.find((one) => one.subject === subject);
+    const id = item?.id ?? newId(at);
+    if (!item)
+      await db
+        .insertInto('council.draft_item')
+        .values({
+          id,
+          sitting_id: draft.id,
+          rank: draft.items.length + 1,
+          title_fr: title.fr,
+          title_en: title.en,
+          object: title.fr,
+          subject,
+          rapporteur: null,
+          matter_code: null,
+          carried_from: null,
+        })
+        .execute();
+    const version = ((item && noteOf(item))?.version ?? 0) + 1;
+    await db.insertInto('council.item_note').values({ item_id: id, version, text: note, at }).execute();
+    await lockRegister(tx, draft.assembly.id);
+    await storeText(tx, id, text, at);
+    return ok(id);
+  });
+}

@@ -1,0 +1,41 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import { externalCall } from '../candidatures/external.queries.ts';
+import type { Candidature } from '../candidatures/queries.ts';
+import { championsId } from '../dossier/embeds/champions.queries.ts';
+import { findBlock } from '../dossier/embeds/resolve.queries.ts';
+import { readFiling } from '../filing/queries.ts';
+import { lettersInForce } from '../letters/queries.ts';
+import { type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
+import type { AnswerBlock } from '../model/rich-answer.rules.ts';
+
+/** What a note takes from the dossier and the directory each time that it is read. */
+export interface NoteFacts {
+  readonly candidature: Candidature;
+  readonly organiser: string | null;
+  readonly draft: Frozen;
+  readonly directory: AnswerBlock | null;
+  readonly champions: AnswerBlock | null;
+  readonly letters: number;
+  /** A note is published with the agenda, so it names only those who agreed to be named. */
+  readonly supporters: readonly string[];
+  readonly at: Date;
+}
+
+export async function readDraftContent(ctx: Ctx, candidature: Candidature): Promise<Frozen> {
+  return frozenPart((await readFiling(ctx, candidature)).toFreeze);
+}
+
+export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
+  const letters = await lettersInForce(ctx, candidature.id);
+  const named = letters.filter((one) => one.publication === 'published').map((one) => one.structureName);
+  return {
+    candidature,
+    organiser: candidature.isExternal ? (await externalCall(ctx, candidature.id)).organiser : null,
+    draft: await readDraftContent(ctx, candidature),
+    directory: await findBlock(ctx, candidature, [], 'figures'),
+    champions: await findBlock(ctx, candidature, [], championsId),
+    letters: letters.length,
+    supporters: [...new Set(named)].sort((a, b) => a.localeCompare(b, 'fr')),
+    at: ctx.now(),
+  };
+}

@@ -1,0 +1,130 @@
+export const noteWords = {
+  title: { fr: 'Préparer le vote du conseil', en: 'Prepare the council’s vote' },
+  lead: {
+    fr: 'Obtenez une note explicative et un projet de délibération, avec les chiffres et les soutiens du dossier.',
+    en: 'Get an explanatory note and a draft resolution, in French, with the application’s figures and supporters.',
+  },
+  law: {
+    fr: 'Dans une intercommunalité ou une commune de 3 500 habitants et plus, cette note est jointe à la convocation, cinq jours francs avant la séance (L2121-12 et L5211-1 CGCT).',
+    en: 'In a group of communes, or a commune of 3,500 people or more, this note goes with the meeting notice, five clear days ahead (L2121-12 and L5211-1 CGCT).',
+  },
+  another: { fr: 'Préparer une note pour une autre assemblée', en: 'Prepare a note for another council' },
+  titleOnly: { fr: 'Proposer la candidature sans note', en: 'Send the application without a note' },
+  council: { fr: 'Collectivité qui vote', en: 'Local authority that votes' },
+  councilHint: {
+    fr: 'Métropole, commune, département ou région. Ses engagements porteront ce nom.',
+    en: 'The commitments will be recorded under this name.',
+  },
+  project: { fr: 'Le projet en bref', en: 'The project in brief' },
+  projectHint: {
+    fr: 'Proposé d’après le début de vos réponses. Relisez-le : les élus le liront, et il pourra être publié.',
+    en: 'Suggested from the start of your answers. Check it: councillors will read it, and it may be published.',
+  },
+  pledge: { fr: 'Engagement demandé', en: 'Requested commitment' },
+  pledgeHint: {
+    fr: 'Laissez vide pour un soutien de principe.',
+    en: 'Leave blank to ask for support in principle.',
+  },
+  morePledges: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
+  wording: { fr: 'Ce que fera la collectivité', en: 'What the authority will do' },
+  kind: { fr: 'Nature', en: 'Type' },
+  amount: { fr: 'Montant total, en euros', en: 'Total amount, in euros' },
+  due: { fr: 'Échéance', en: 'Due date' },
+  create: { fr: 'Créer la note et la délibération', en: 'Create the note and the resolution' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  edit: { fr: 'Modifier', en: 'Edit' },
+  editTitle: { fr: 'Modifier la note', en: 'Edit the note' },
+  remove: { fr: 'Supprimer cette note', en: 'Delete this note' },
+  removeHint: {
+    fr: 'Ce qui est déjà inscrit à un ordre du jour ou dans les engagements du dossier y reste.',
+    en: 'Anything already on an agenda or among the application’s commitments stays there.',
+  },
+  noteFor: {
+    fr: (council: string) => `Note pour ${council}`,
+    en: (council: string) => `Note for ${council}`,
+  },
+  note: { fr: 'Note explicative', en: 'Explanatory note' },
+  deliberation: { fr: 'Projet de délibération', en: 'Draft resolution' },
+  download: { fr: 'Télécharger', en: 'Download' },
+  unnamed: {
+    fr: 'La note ne nomme que les soutiens qui ont accepté d’être cités en public.',
+    en: 'The note names only the supporters who agreed to be named in public.',
+  },
+  sending: { fr: 'Envoi au conseil', en: 'Sending to the council' },
+  recipient: { fr: 'Assemblée', en: 'Council' },
+  send: { fr: 'Envoyer au secrétariat', en: 'Send to the clerk' },
+  sendAgain: { fr: 'Envoyer la nouvelle version', en: 'Send the new version' },
+  sendHint: {
+    fr: 'Le secrétariat trouvera ces deux textes dans son espace, sans le reste du dossier. Ils deviennent publics avec la séance.',
+    en: 'The clerk will find these two texts in their workspace, without the rest of the application. They become public with the meeting.',
+  },
+  leadSends: {
+    fr: 'La personne responsable du territoire peut envoyer ces textes au secrétariat depuis cette page.',
+    en: 'The territory’s lead can send these texts to the clerk from this page.',
+  },
+  sendYourself: {
+    fr: 'Transmettez les deux fichiers au secrétariat de l’assemblée.',
+    en: 'Send both files to the council’s clerk.',
+  },
+  sent: {
+    fr: (council: string, day: string) => `Dans l’espace du secrétariat depuis le ${day} : ${council}.`,
+    en: (council: string, day: string) => `In the clerk’s workspace since ${day}: ${council}.`,
+  },
+  convened: {
+    fr: (day: string) => `À l’ordre du jour du ${day}. La note jointe à la convocation ne peut plus changer.`,
+    en: (day: string) =>
+      `On the agenda for ${day}. The note that went with the meeting notice can no longer change.`,
+  },
+  changed: { fr: 'La note a changé depuis cet envoi.', en: 'The note has changed since it was sent.' },
+  cancel: { fr: 'Annuler l’envoi', en: 'Cancel the sending' },
+  afterVote: { fr: 'Après le vote', en: 'After the vote' },
+  recordVote: { fr: 'Enregistrer la délibération signée', en: 'Record the signed resolution' },
+  voted: { fr: 'Engagements votés', en: 'Commitments that were voted' },
+  votedHint: {
+    fr: 'Comparez avec la délibération. Si un montant a changé en séance, modifiez d’abord la note.',
+    en: 'Compare with the resolution. If an amount changed at the meeting, edit the note first.',
+  },
+  otherName: {
+    fr: 'Ce vote est enregistré sous un autre nom d’assemblée. Ne cochez rien s’il ne répond pas à cette note.',
+    en: 'This vote is recorded under another council’s name. Tick nothing if it is not about this note.',
+  },
+  replaces: {
+    fr: 'Met à jour l’engagement du dossier qui a le même texte.',
+    en: 'Updates the application’s commitment that has the same wording.',
+  },
+  settle: { fr: 'Ajouter aux engagements du dossier', en: 'Add to the application’s commitments' },
+  votedReason: { fr: 'Vote du conseil', en: 'Council’s vote' },
+  toSettle: {
+    fr: (council: string) => `Confirmer les engagements votés : ${council}`,
+    en: (council: string) => `Confirm the commitments that were voted: ${council}`,
+  },
+  toTake: {
+    fr: (title: string) => `Textes reçus pour l’ordre du jour : ${title}`,
+    en: (title: string) => `Texts received for the agenda: ${title}`,
+  },
+} as const;
+
+export const pledgeKindNames = {
+  cash: { fr: 'Financement', en: 'Funding' },
+  in_kind: { fr: 'Apport en nature (locaux, personnel)', en: 'In kind (premises, staff)' },
+  result: { fr: 'Action sans montant', en: 'Action without an amount' },
+} as const;
+
+export const noteRefusals = {
+  NOTE_EXISTS: {
+    fr: 'Ce dossier a déjà une note pour cette collectivité. Modifiez-la.',
+    en: 'This application already has a note for this authority. Edit that one.',
+  },
+  COUNCIL_HAS_NOTE: {
+    fr: 'Cette assemblée a déjà reçu une autre note de ce dossier. Annulez d’abord cet envoi.',
+    en: 'This council already has another note from this application. Cancel that sending first.',
+  },
+  NOTE_CHANGED: {
+    fr: 'La note a changé depuis l’ouverture de cette page. Relisez-la, puis envoyez-la.',
+    en: 'The note has changed since you opened this page. Read it again, then send it.',
+  },
+  PLEDGE_TWICE: {
+    fr: 'Le même engagement est saisi deux fois.',
+    en: 'The same commitment is entered twice.',
+  },
+} as const;
