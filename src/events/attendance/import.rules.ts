@@ -9,7 +9,7 @@ import { nameKey } from '#kit/imports/person-names.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
-import { nameKey as organisationKey } from '#register/public.ts';
+import { isSameOrganisation, nameKey as organisationKey } from '#register/public.ts';
 import {
   type ImportedRegistration,
   isActive,
@@ -160,9 +160,7 @@ function groupsOf(
       if (known || (email !== null && person.email !== null))
         return known !== undefined || email === person.email;
       const differs =
-        organisation &&
-        person.organisation &&
-        organisationKey(organisation) !== organisationKey(person.organisation);
+        organisation && person.organisation && !isSameOrganisation(organisation, person.organisation);
       return !differs || ask(words.namesakes(person.name ?? '')) === 'same';
     };
     const group = namesakes.find(isSame);

@@ -1,16 +1,15 @@
 // An application's company as the directory has it today.
 import { isDeepStrictEqual } from 'node:util';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { nameKey, type PresentCompany, presentCompanies } from '#register/public.ts';
+import { isSameOrganisation, type PresentCompany, presentCompanies } from '#register/public.ts';
 import type { Application, CompanyToday } from '../model/application.rules.ts';
 import { sirenOf } from '../model/beneficiary.rules.ts';
 
 /** Several profiles may share a SIREN: the name then decides. */
 function amongBearers(bearers: readonly PresentCompany[], filedName: string): PresentCompany | undefined {
   if (bearers.length < 2) return bearers[0];
-  const key = nameKey(filedName);
   return bearers.find(({ name, otherNames, formerNames }) =>
-    [name, ...otherNames, ...formerNames].some((one) => nameKey(one) === key),
+    [name, ...otherNames, ...formerNames].some((one) => isSameOrganisation(one, filedName)),
   );
 }
 

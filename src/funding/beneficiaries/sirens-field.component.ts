@@ -1,11 +1,10 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { parseSiren, parseSiret } from '#kit/base/siren.ts';
+import { sirenIn } from '#kit/base/siren.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label, RuleFault } from '#kit/fields/form-field.ts';
 
 /** Numbers are separated by commas, semicolons or lines, or by spaces if they have none inside. A SIRET gives its SIREN. */
 function readSirens(text: string): Result<readonly string[], RuleFault> {
-  const sirenIn = (part: string): string | null => parseSiren(part) ?? parseSiret(part)?.slice(0, 9) ?? null;
   const parts = text
     .split(/[,;\n]/)
     .flatMap((part) => (/\d{9}\s+\d{9}/.test(part) ? part.split(/\s+/) : part.trim()))

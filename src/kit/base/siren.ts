@@ -54,6 +54,11 @@ export function parseSiret(text: string): string | null {
   return isSiret(digits) ? digits : null;
 }
 
+/** The SIREN that a text gives, itself or as a SIRET. */
+export function sirenIn(text: string): string | null {
+  return parseSiren(text) ?? parseSiret(text)?.slice(0, 9) ?? null;
+}
+
 function withoutSpaces(text: string): string {
   return text.replace(/[\s\u00a0\u202f]/g, '');
 }

@@ -3,7 +3,7 @@ import { decimalText } from '../base/decimal.ts';
 import { readAmount } from '../base/money.ts';
 import { numberIn, parseNumber } from '../base/parse-number.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
-import { parseSiren, parseSiret } from '../base/siren.ts';
+import { parseSiret, sirenIn } from '../base/siren.ts';
 import { tidyValue } from '../base/text.ts';
 import { readLink } from '../base/web-address.ts';
 import { parseDate, parseDayNumber } from '../dates/parse-date.ts';
@@ -83,7 +83,7 @@ export function basicParser({ type, min, max }: Pick<FieldOptions, 'type' | 'min
     case 'day':
       return parser(readDay, 'DAY_INVALID');
     case 'siren':
-      return parser((text) => parseSiren(text) ?? parseSiret(text)?.slice(0, 9) ?? null, 'SIREN_INVALID');
+      return parser(sirenIn, 'SIREN_INVALID');
     case 'siret':
       return parser(parseSiret, 'SIRET_INVALID');
     default:

@@ -13,6 +13,7 @@ import {
   everyActor,
   findActor,
   formerNames,
+  isSameOrganisation,
   listActors,
   slugInLink,
   survivorOf,
@@ -39,8 +40,6 @@ export async function listTerritories(ctx: Pick<Ctx, 'db'>): Promise<NamedTerrit
     .map(({ id, slug, name }) => ({ id, slug, name, main: id === main?.id }));
 }
 
-const alike = new Intl.Collator('fr', { sensitivity: 'base', ignorePunctuation: true });
-
 /** Who stands for a profile today: itself, the one it was merged into, or nobody once withdrawn. */
 export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
   return (await findActor(ctx, (await survivorOf(ctx, slug)) ?? slug))?.actor ?? null;
@@ -56,7 +55,7 @@ async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
     found.map((one) => one.slug),
   );
   return found.filter(({ slug, name, otherNames }) =>
-    [name, ...otherNames, ...(former.get(slug) ?? [])].some((one) => alike.compare(one, q) === 0),
+    [name, ...otherNames, ...(former.get(slug) ?? [])].some((one) => isSameOrganisation(one, q)),
   );
 }
 

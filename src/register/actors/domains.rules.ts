@@ -38,15 +38,9 @@ export function readSite(website: string): Site | null {
   return { domain, label: label.replaceAll('-', ''), host, page };
 }
 
-/** How websites are compared: by host, with the path for a page inside a site. Null for a shared site, such as LinkedIn. */
+/** How websites and e-mail domains are compared: by host, with the path for a page inside a site. Null for a shared site, such as LinkedIn. */
 export function websiteKey(website: string): string | null {
   return readSite(website)?.page ?? null;
-}
-
-/** The website of an address's organisation, as `websiteKey` gives it. Null for a mailbox provider. */
-export function emailWebsiteKey(email: string): string | null {
-  const [, domain] = email.split('@');
-  return domain ? websiteKey(domain) : null;
 }
 
 /** Its domain, host and page, each once. */

@@ -1,11 +1,11 @@
 import { present } from '#kit/base/result.ts';
-import { parseSiren, parseSiret } from '#kit/base/siren.ts';
+import { sirenIn } from '#kit/base/siren.ts';
 import { plainText } from '#kit/base/text.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
 import { identityReasons, type MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import { emailWebsiteKey, websiteKey } from './domains.rules.ts';
+import { websiteKey } from './domains.rules.ts';
 import {
   compareIdentities,
   compareNames,
@@ -272,7 +272,7 @@ export class ActorIndex {
     if (sites.length > 0 || !email) return { by: 'website', actors: sites };
     const ids = contacts.get(email.trim().toLowerCase()) ?? [];
     const owners = ids.flatMap((id) => this.#all(this.#byId, id).slice(-1)).filter(isListed);
-    return { by: 'email', actors: owners.length > 0 ? owners : at(emailWebsiteKey(email)) };
+    return { by: 'email', actors: owners.length > 0 ? owners : at(websiteKey(email)) };
   }
 
   /** For a list that may create the actor. */
@@ -434,10 +434,6 @@ function websiteKeys({ websites = [] }: KnownActor): string[] {
   return websites.flatMap((website) => websiteKey(website) ?? []);
 }
 
-function sirenIn(text: string): string | null {
-  return /^[\d\s.]{9,}$/.test(text) ? (parseSiren(text) ?? parseSiret(text)?.slice(0, 9) ?? null) : null;
-}
-
 /** A name that is really a link, a SIREN or an address counts as such. « Algolab.io » may be both a name and a website. */
 function soughtOf({ name, siren, website, email, communeCode, country }: ActorClues): Sought {
   const text = name?.trim() ?? '';
@@ -445,7 +441,7 @@ function soughtOf({ name, siren, website, email, communeCode, country }: ActorCl
   return {
     slug: slugInLink(text) ?? '',
     name: isAddress ? '' : text,
-    siren: parseSiren(siren ?? '') ?? parseSiret(siren ?? '')?.slice(0, 9) ?? sirenIn(text),
+    siren: sirenIn(siren ?? '') ?? sirenIn(text),
     website: website || (isAddress ? null : text),
     email: isAddress ? text : email,
     communeCode: communeCode ?? null,

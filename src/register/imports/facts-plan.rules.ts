@@ -1,7 +1,7 @@
 import { splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, decimalMarkOf } from '#kit/base/decimal.ts';
 import { withPauses } from '#kit/base/sequence.ts';
-import { parseSiren, parseSiret } from '#kit/base/siren.ts';
+import { sirenIn } from '#kit/base/siren.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { type DateOrder, dateOrderOf, parseDate } from '#kit/dates/parse-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
@@ -161,10 +161,6 @@ function candidatesOf({ index, contacts, towns }: Directory, cell: Cell, place?:
   return rowCompany((some) => index.find(some, contacts), { name, ...clues }, place, towns);
 }
 
-function sirenOf(cell: Cell): string | null {
-  return parseSiren(cell('siren')) ?? parseSiret(cell('siren'))?.slice(0, 9) ?? null;
-}
-
 export interface RowIdentity {
   /** Rows with one key are about one company. */
   readonly key: string | null;
@@ -187,7 +183,7 @@ export function rowIdentity(
   const refused =
     found && companies[question] === anotherCompany ? found.candidates.slice(0, candidatesOffered) : [];
   const isApart = refused.length > 0 && found?.otherTown !== undefined;
-  return { key: sirenOf(cell) ?? (isApart ? question : null), isApart, refused };
+  return { key: sirenIn(cell('siren')) ?? (isApart ? question : null), isApart, refused };
 }
 
 function findCompany(
@@ -196,7 +192,7 @@ function findCompany(
   cell: Cell,
   place?: RowLocation,
 ): KnownActor | RowFaultCode {
-  const siren = sirenOf(cell);
+  const siren = sirenIn(cell('siren'));
   if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
     return 'COMPANY_MISSING';
   const found = candidatesOf(register, cell, place);

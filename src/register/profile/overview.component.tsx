@@ -16,6 +16,7 @@ import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { type Purchase, purchaseText } from '../need-data/purchase.rules.ts';
 import { ownPageWords } from '../own-page/messages.ts';
+import { hostOf } from '../own-page/rules.ts';
 import { RecordMenu } from '../panel/menu.component.tsx';
 import type { TeamRecord } from '../panel/record.component.ts';
 import { ShortlistToggle } from '../shortlist-links/links.component.tsx';
@@ -153,15 +154,11 @@ function ContactLinks({
       <ShortlistToggle visit={visit} slug={slug} name={actor.name} />
       {website !== null && websiteStanding(website) === 'linked' && (
         <a class="button" data-kind="secondary" href={website} rel="external" referrerpolicy="origin">
-          {siteName(website)}
+          {hostOf(website)}
         </a>
       )}
     </p>
   );
-}
-
-function siteName(website: string): string {
-  return (URL.canParse(website) && new URL(website).hostname.replace(/^www\./, '')) || website;
 }
 
 function Details({ visit, actor, stage }: Pick<OverviewProps, 'visit' | 'actor' | 'stage'>): VNode {
@@ -175,7 +172,7 @@ function Details({ visit, actor, stage }: Pick<OverviewProps, 'visit' | 'actor' 
         {activeFrom !== null && <li>{w.since(activeFrom.slice(0, 4))}</li>}
         {stage !== null && <li>{roundKinds[stage][visit.lang]}</li>}
         {activeUntil !== null && <li>{w.until(activeUntil.slice(0, 4))}</li>}
-        {website !== null && websiteStanding(website) === 'unchecked' && <li>{siteName(website)}</li>}
+        {website !== null && websiteStanding(website) === 'unchecked' && <li>{hostOf(website)}</li>}
         <li>
           {/* The browser, unlike Turbo, opens the folded section that holds the target. */}
           <a href="#facts" data-turbo="false">

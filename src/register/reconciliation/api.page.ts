@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { sirenIn } from '#kit/base/siren.ts';
 import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { json } from '#kit/http/answers.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
@@ -7,7 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { foldName } from '#sirene/public.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { reconciliationTypes, type ServiceName } from '../model/entity-types.rules.ts';
-import { namedTypes, rankCandidates, readAskedRow, sirenIn } from './candidates.rules.ts';
+import { namedTypes, rankCandidates, readAskedRow } from './candidates.rules.ts';
 import { reconciliationManifest } from './manifest.rules.ts';
 import { reconciliationWords } from './messages.ts';
 import { batchSize, extendMax, extendQueryShape, queryBatchShape, valuesMax } from './protocol.rules.ts';

@@ -1,5 +1,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import { type Candidate, isAccepted, isSiren, isSiret, type NameQuery } from '#sirene/public.ts';
+import { sirenIn } from '#kit/base/siren.ts';
+import { type Candidate, isAccepted, type NameQuery } from '#sirene/public.ts';
 import { reconciliationTypes, type ServiceName } from '../model/entity-types.rules.ts';
 import type { ReconciliationCandidate, ReconciliationQuery } from './protocol.rules.ts';
 import { type AskedProperty, askedProperties, type FeatureName } from './vocabulary.rules.ts';
@@ -54,13 +55,6 @@ function textOf(value: Value): string {
   if (typeof value === 'number') return String(value);
   if (typeof value !== 'object' || Array.isArray(value)) return '';
   return (value.name ?? value.id).slice(0, textMax).trim();
-}
-
-/** The SIREN that a cell gives, itself or as a SIRET; a damaged number gives none. */
-export function sirenIn(text: string): string | null {
-  const digits = text.replace(/[\s\u00a0\u202f]/g, '');
-  if (isSiren(digits)) return digits;
-  return isSiret(digits) ? digits.slice(0, 9) : null;
 }
 
 function slugIn(text: string): string | null {

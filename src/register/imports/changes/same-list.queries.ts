@@ -1,9 +1,7 @@
 // A list's earlier edition: who was renamed or moved since, and who left.
 import { type RawBuilder, sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
-import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { likeness } from '#kit/imports/propose.ts';
-import { frenchTerritories, matchName, unitIndexBuilder } from '#sirene/public.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
@@ -118,9 +116,6 @@ export async function rowsRemarked(
   return rows;
 }
 
-/** Above this many new rows, a file is a first load, and near names are not looked for. */
-const nearNamesMax = 2_000;
-
 export interface EarlierFindings {
   /** By line, the slug that the same row was given before. */
   readonly repeated: ReadonlyMap<number, string>;
@@ -130,7 +125,7 @@ export interface EarlierFindings {
 
 /**
  * Settles the doubts that a list's earlier editions can. An organisation that the previous one had, and that no row names, was
- * renamed or has moved if it is a row's only candidate. If a new row merely has a name close to its own, the team is asked.
+ * renamed or has moved if it is a row's only candidate.
  */
 export async function findInEarlierEditions(
   ctx: Reader,
@@ -159,7 +154,6 @@ export async function findInEarlierEditions(
     }
   };
   take(true);
-  const added: ReadRow[] = [];
   for await (const batch of withPauses(inRowBatches(rows, ({ row }) => row.cells))) {
     for (const [line, slug] of await importedBefore(ctx, editions, columns, batch)) {
       repeated.set(line, slug);
@@ -168,16 +162,11 @@ export async function findInEarlierEditions(
     for (const { row, remarks, creates } of batch) {
       if (creates !== 'new' || repeated.has(row.line) || renamed.has(row.line)) continue;
       const doubt = doubtOf(remarks);
-      if (!doubt && newCount <= nearNamesMax) added.push({ ...row, cells: [], values: [] });
       const actor = actorOf(doubt?.slug);
       if (!doubt || !actor) continue;
       if (isRenamedOrMoved(row, doubt)) renamed.set(row.line, { ...doubt, code: 'FOUND_AGAIN' });
       absent.delete(actor.slug);
     }
-  }
-  for await (const [line, actor] of nearNames(added, [...absent.keys()], actorOf)) {
-    renamed.set(line, matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_EDITION' }));
-    absent.delete(actor.slug);
   }
   take(false);
   return { repeated, renamed };
@@ -217,26 +206,4 @@ async function previousActors(
     if (lacking.length < rows.length) return new Set(lacking.map(({ id }) => id));
   }
   return new Set();
-}
-
-/** Each line with the actor whose name is nearest, unless both have a SIREN or a website: those did not agree. */
-async function* nearNames(
-  rows: readonly ReadRow[],
-  slugs: readonly string[],
-  actorOf: (slug: string | undefined) => KnownActor | undefined,
-): AsyncGenerator<readonly [number, KnownActor], void, undefined> {
-  if (rows.length === 0 || slugs.length === 0) return;
-  const nowhere = { commune: '', postcode: '', department: '', region: '', website: '' };
-  const builder = unitIndexBuilder();
-  for await (const slug of withPauses(slugs)) {
-    const { name = '', names = [] } = actorOf(slug) ?? {};
-    builder.add({ siren: slug, legalName: name, acronym: '', tradeNames: names, ...nowhere });
-  }
-  const index = await runStepsWithPauses(builder.builtInSteps());
-  for await (const { line, name, siren, website } of withPauses(rows)) {
-    const [nearest] = matchName(index, frenchTerritories(), { ...nowhere, name, kind: '' }).candidates;
-    const actor = nearest && actorOf(slugs[nearest.unit]);
-    if (actor && !(siren && actor.sirens.length > 0) && !(website && actor.websites?.length))
-      yield [line, actor];
-  }
 }
