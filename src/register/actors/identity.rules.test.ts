@@ -56,6 +56,13 @@ const verdicts = [
   ['Orvalys;;Sète', 'Orvalys Labs;;Agde', 'different NOTHING_SHARED'],
   ['Orvalys Santé', 'Orvalys Énergie', 'different NOTHING_SHARED'],
   ['Orvalys;;Sète', 'Orvalis;;Sète', 'different NOTHING_SHARED'],
+  ['GeodAlsics;;Sète', 'Geodaisics;a.example;Sète', 'ask SPELLING'],
+  ['Talvenorique;;Sète', 'Alvenorique;;Sète', 'ask SPELLING'],
+  ['Talvenor;;Sète', 'Talvennor SAS;;Sète', 'ask SPELLING'],
+  ['GeodAlsics;;Sète', 'Geodaisics;;Agde', 'different NOTHING_SHARED'],
+  ['GeodAlsics', 'Geodaisics', 'different NOTHING_SHARED'],
+  ['Talvenor B;;Sète', 'Talvenor C;;Sète', 'different NOTHING_SHARED'],
+  ['Talvenor 2030;;Sète', 'Talvenor 2031;;Sète', 'different NOTHING_SHARED'],
 ] as const;
 
 test('SIREN decides, then website, then name, in either order; an index finds each pair', () => {

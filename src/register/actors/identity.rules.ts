@@ -1,6 +1,7 @@
 // Are two records one organisation? The one rule of every module: SIREN, then website, then name.
 
 import { recentResults } from '#kit/base/recent-results.ts';
+import { letterDistance } from '#sirene/public.ts';
 import type { IdentityReason } from '../model/identity.rules.ts';
 import { addressesOf, readSite, type Site } from './domains.rules.ts';
 import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
@@ -77,7 +78,7 @@ export type IdentityVerdict =
 /** A SIREN that more profiles have says nothing: a university has dozens of institutions. */
 const sirenBearersMax = 6;
 
-/** The verdict does not depend on the order of the two. Similar spelling counts for nothing, and a town never decides alone. */
+/** The verdict does not depend on the order of the two. Neither similar spelling nor a town counts alone. */
 export function compareIdentities(a: Identity, b: Identity, context: IdentityContext): IdentityVerdict {
   const names = compareNames(a, b);
   const siren = a.sirens.find((one) => b.sirens.includes(one));
@@ -101,7 +102,29 @@ export function compareIdentities(a: Identity, b: Identity, context: IdentityCon
   if (names === 'other name') return { is: 'ask', reason: 'OTHER_NAME' };
   if (isDomainOf(a, b, context) || isDomainOf(b, a, context)) return { is: 'ask', reason: 'NAME_IS_DOMAIN' };
   if (names === 'core' && !isElsewhere) return { is: 'ask', reason: 'CORE_NAME' };
-  return { is: 'different', reason: 'NOTHING_SHARED' };
+  return isMisspelt(a, b) ? { is: 'ask', reason: 'SPELLING' } : { is: 'different', reason: 'NOTHING_SHARED' };
+}
+
+/** A long name's beginning and end, with its town: one wrong letter leaves one of the two whole. */
+function spellingKeys({ name, town }: Pick<Identity, 'name' | 'town'>): string[] {
+  if (town === null || !/^\D{8,}$/.test(name)) return [];
+  // The other spelling may be a letter shorter.
+  const sizes = new Set([Math.max(8, name.length - 1), name.length].map((n) => 2 * Math.floor(n / 4)));
+  return [...sizes].flatMap((n) => [`part ${town} ${name.slice(0, n)}-`, `part ${town} -${name.slice(-n)}`]);
+}
+
+/** A short word is no typing error: « Clinique A » is not « Clinique B ». */
+function isMisspelt(a: Identity, b: Identity): boolean {
+  const shortWords = ({ spellings: [name = ''] }: Identity): string | undefined =>
+    name
+      .toLowerCase()
+      .match(/(?<!\p{L})\p{L}{1,2}(?!\p{L})/gu)
+      ?.join();
+  return (
+    letterDistance(a.name, b.name, 1) === 1 &&
+    overlap(spellingKeys(a), spellingKeys(b)) &&
+    shortWords(a) === shortWords(b)
+  );
 }
 
 const noDirectory: IdentityContext = { isShared: () => false, sirenBearers: () => 1 };
@@ -194,6 +217,7 @@ function isDomainOf(named: Identity, other: Identity, { isShared }: IdentityCont
 /** An index finds every record that the rule may pair with this one under the `soughtKeys` of these keys. */
 export function identityKeys({ names, otherNames, cores, sirens, sites, town }: Identity): string[] {
   const keys = sirens.map((siren) => `siren ${siren}`);
+  keys.push(...spellingKeys({ name: names[0] ?? '', town }));
   // With its town, a name that very many have still finds a few.
   for (const name of names) keys.push(`name ${name}`, `town ${town} ${name}`);
   for (const name of otherNames) addOnce(keys, `name ${name}`);

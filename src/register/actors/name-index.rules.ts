@@ -46,6 +46,8 @@ export interface ActorClues {
   readonly email?: string | null | undefined;
   readonly communeCode?: string | null | undefined;
   readonly country?: string | null | undefined;
+  /** The caller can ask, so a variant of the name is a candidate too. */
+  readonly withDoubts?: boolean;
 }
 
 export interface FoundActor {
@@ -93,6 +95,8 @@ type Compared = IdentityVerdict & { readonly actor: KnownActor; readonly isNames
 
 /** A key that more actors have is not looked up, so that a row is never compared with the whole directory. */
 const comparedMax = 50;
+/** The same for a part of a name, which seldom finds anything. */
+const partBearersMax = 8;
 /** Of names, SIREN and websites together, for one actor. */
 const learntMax = 40;
 
@@ -245,7 +249,7 @@ export class ActorIndex {
     if (met.as === 'refused') return among(met.among ?? [], false);
     if (met.as === 'known' && (isListed(met.actor) || sought.slug !== '')) return among([met.actor]);
     // A name typed alone that only holds another is a new organisation: forms would otherwise refuse it.
-    const doubts = clues.website ? (met.doubts ?? []).map(({ actor }) => actor) : [];
+    const doubts = clues.website || clues.withDoubts ? (met.doubts ?? []).map(({ actor }) => actor) : [];
     const doubtful = [...this.#bearers(sought.siren), ...this.#namesakes(sought.name)].filter(isListed);
     if (doubtful.length > 0) return among([...new Set([...doubtful, ...doubts])], false);
     const bySlug = this.#all(this.#bySlug, sought.name).at(-1);
@@ -309,7 +313,8 @@ export class ActorIndex {
     for (const own of keys)
       for (const key of soughtKeys(own)) {
         const count = this.#byKey.count(key);
-        if (count > 0 && count <= comparedMax) for (const one of this.#byKey.get(key)) positions.add(one);
+        const max = key.startsWith('part') ? partBearersMax : comparedMax;
+        if (count > 0 && count <= max) for (const one of this.#byKey.get(key)) positions.add(one);
       }
     const context: IdentityContext = {
       isShared: (address) => list.sites.isShared(address) || this.#isShared(address),

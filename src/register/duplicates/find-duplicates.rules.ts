@@ -48,8 +48,8 @@ function nameReason(a: ComparedSide, b: ComparedSide, { reason }: IdentityVerdic
   const names = [a.actor.name, b.actor.name] as const;
   const agreement = compareNames(a.identity, b.identity);
   if (reason === 'NAME_IS_DOMAIN') return { code: reason };
+  if (agreement === 'core' || reason === 'SPELLING') return { code: 'CORE_NAME', names };
   if (agreement === 'unrelated') return { code: 'NAMES_APART', names };
-  if (agreement === 'core') return { code: 'CORE_NAME', names };
   const shared = a.identity.names.find((key) => b.identity.names.includes(key));
   const spelling = ({ actor }: ComparedSide): string =>
     actor.names.find((name) => nameKey(name) === shared) ?? actor.name;

@@ -9,6 +9,7 @@ export const identityReasons = [
   'OTHER_NAME',
   'NAME_IS_DOMAIN',
   'CORE_NAME',
+  'SPELLING',
   'SHARED_SIREN',
   'OTHER_SIREN',
 ] as const;

@@ -27,7 +27,9 @@ export function rowCompany(
   towns: TownContext | undefined,
 ): RowCompany {
   const found = find(clues);
-  if (!place || !towns || found.candidates.length === 0) return found;
+  if (towns && found.candidates.length === 0)
+    return find({ ...clues, communeCode: place?.communeCode, country: place?.country, withDoubts: true });
+  if (!place || !towns) return found;
   const placed = find({ ...clues, communeCode: place.communeCode, country: place.country });
   const { actor } = found;
   if (!actor) return placed.actor ? placed : found;

@@ -53,6 +53,7 @@ export const matchReasonNames: Readonly<Record<MatchReason, Said>> = {
     en: 'one’s website has the other’s name',
   },
   CORE_NAME: { fr: 'variante du même nom', en: 'variant of the same name' },
+  SPELLING: { fr: 'même commune, nom à une lettre près', en: 'same town, name differs by one letter' },
   SHARED_SIREN: { fr: 'même SIREN, autre nom', en: 'same SIREN, different name' },
   OTHER_SIREN: { fr: 'autre SIREN', en: 'different SIREN' },
   CONTACT: { fr: 'même contact', en: 'same contact' },
