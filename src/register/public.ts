@@ -5,6 +5,7 @@ export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
+export { askWhichName, nameSettler } from './actors/doubtful-names.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
 export { readSiren } from './actors/identifier.rules.ts';

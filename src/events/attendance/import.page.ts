@@ -8,6 +8,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { readErasedPeople } from '#people/public.ts';
+import { actorFinder, askWhichName } from '#register/public.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
@@ -50,8 +51,15 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   },
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => attendeesTarget,
-  plan: async ({ ctx }, { place }, file) =>
-    planImport(await readRegistrations(ctx, place.event.id), file, await readErasedPeople(ctx)),
+  plan: async ({ ctx }, { place }, file) => {
+    const find = await actorFinder(ctx);
+    return planImport(
+      await readRegistrations(ctx, place.event.id),
+      file,
+      await readErasedPeople(ctx),
+      (name) => askWhichName(file.ask, name, find({ name, withDoubts: true })),
+    );
+  },
   preview: (visit, rows, { event }) => {
     const freed = rows.filter((row) => row.state === 'cancelled').length;
     const mails = toWaitingList(visit, event, freed);

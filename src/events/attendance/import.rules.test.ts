@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { exportList } from '#kit/lists/export.ts';
+import { ActorIndex, askWhichName } from '#register/public.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import { listOf } from '../registrations/list.page.tsx';
 import type { ImportedRegistration, Registration } from '../registrations/rules.ts';
@@ -228,4 +229,25 @@ test('importing the list’s own export changes nothing, in either language and 
     },
   );
   await fc.assert(property, { numRuns: 25, seed: 1 });
+});
+
+test('an organisation that may be a listed one is asked about', async () => {
+  const names = { id: '1', slug: 'tarvelo', name: 'Tarvelo', names: [], aliases: [] };
+  const index = new ActorIndex([{ ...names, state: 'listed', sirens: [], communeCode: null }]);
+  const answered = (answers: Answers): Promise<TriedFile<ImportedRegistration>> =>
+    tryFile(
+      attendeesTarget,
+      'Nom;Entreprise\nLise Orvanne;Groupe Tarvelo\nMalo Brécourt;TARVELO SAS',
+      (file) =>
+        planImport([], file, undefined, (name) =>
+          askWhichName(file.ask, name, index.find({ name, withDoubts: true })),
+        ),
+      answers,
+    );
+  assert.deepEqual((await answered({})).open, ['organisation']);
+  const { items } = await answered({ organisation: 'tarvelo' });
+  assert.deepEqual(
+    items.map((one) => one.organisation),
+    ['Tarvelo', 'TARVELO SAS'],
+  );
 });

@@ -228,6 +228,7 @@ export function planImport(
   held: readonly Held[],
   file: ImportFile,
   isErased: IsErased = () => false,
+  settleName: (organisation: string) => string = (name) => name,
 ): ImportPlan<ImportedRegistration> {
   const { lang, ask } = file;
   const rows: PreviewRow[] = [];
@@ -250,7 +251,8 @@ export function planImport(
     // An address has one registration: whoever shares it is added without it.
     const email = addresses.has(person.email) ? null : person.email;
     if (!isKept) addresses.add(email);
-    const base = isKept ? known : { ...person, name, email, id: `${newPrefix}${rank}`, lang };
+    const organisation = isKept ? null : person.organisation && settleName(person.organisation);
+    const base = isKept ? known : { name, email, organisation, id: `${newPrefix}${rank}`, lang };
     const row = { ...base, ...decision, imported: decision };
     note(isKept ? 'updated' : 'added', describe(row, lang));
     return row;

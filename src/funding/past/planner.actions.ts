@@ -7,6 +7,7 @@ import { type Objection, worded } from '#kit/http/objection.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
+import { nameSettler } from '#register/public.ts';
 import { instrumentNames } from '../core/messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import { type Award, isImported } from '../model/application.rules.ts';
@@ -114,7 +115,7 @@ class Planner {
     for (const [cells, row] of read)
       if (typeof row === 'string')
         this.#skip(cells, row === 'NOT_EUROS' ? { code: row, text: this.#currency(cells) } : row);
-    const rows = this.#identified([...read.values()].filter((row) => typeof row !== 'string'));
+    const rows = this.#identified(this.#named([...read.values()].filter((row) => typeof row !== 'string')));
     // Recorded awards go first to the rows that state them exactly, wherever those are in the file.
     const others = rows.filter((row) => row.cents > 0n && !this.#recognise(row));
     for (const row of others) this.#place(row);
@@ -159,6 +160,15 @@ class Planner {
       if (this.#repeats.has(row.line)) return [leftOut];
       return row.outcome === 'skipped' ? [row] : [row, leftOut];
     });
+  }
+
+  /** Asks about a name that may be another beneficiary's, unless this very row was imported before. */
+  #named(rows: readonly AwardRow[]): AwardRow[] {
+    const named = (one: AwardRow | KnownAward) => ({ name: one.beneficiary, siren: sirenOf(one) });
+    const settle = nameSettler(this.#file.ask, [...this.#byId.values()].map(named));
+    return rows.map((row) =>
+      this.#candidates(row).length > 0 ? row : { ...row, beneficiary: settle(named(row)) },
+    );
   }
 
   /** A row without a SIREN gets that of the only beneficiary of its name, in the books or in the file. */

@@ -359,3 +359,15 @@ test('awards in Pacific francs are converted, and running totals are asked about
   assert.deepEqual(await resultOf(titled, { total: 'yes' }), []);
   assert.deepEqual(await resultOf(titled, { asksAmounts: '' }), [granted]);
 });
+
+test('a doubtful beneficiary is asked about, unless the SIRENs or an earlier form decide', async () => {
+  const file = list('', 'Tarvelo;Essai;5000;14/03/2024', 'Groupe Tarvelo;Four;9000;14/03/2025');
+  const units = async (answers: Answers): Promise<number> =>
+    new Set((await tried(file, answers)).items.map((one) => one.registration)).size;
+  assert.deepEqual((await tried(file)).open, ['organisation']);
+  assert.equal(await units({ organisation: 'tarvelo' }), 1);
+  assert.equal(await units({ organisation: '+' }), 2);
+  assert.deepEqual((await tried(file, { asksChanges: '' })).open, []);
+  const rows = ['Tarvelo;Essai;5000;14/03/2024;901979211', 'Groupe Tarvelo;Four;9000;14/03/2025;200040715'];
+  assert.deepEqual((await tried(list(';SIREN', ...rows))).open, []);
+});

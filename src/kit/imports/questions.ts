@@ -25,6 +25,8 @@ export interface ImportQuestion {
   readonly released?: string;
   /** For a question that came with `asksAmountsField`: the answer of a form without that field. */
   readonly unasked?: string | undefined;
+  /** For a question that came with `asksChangesField`: the answer of a form without that field. */
+  readonly withoutChanges?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
   readonly remembered?: boolean;
 }
@@ -49,7 +51,7 @@ export const asksField = 'asks';
 export const asksAmountsField = 'asksAmounts';
 /** Sent by the forms that ask who refuses mail. */
 export const asksRefusalsField = 'asksRefusals';
-/** Sent by the forms that ask which list a file replaces, and about contradicting towns, closed companies and schools. */
+/** Sent by the forms that ask which list a file replaces, and about doubtful names, contradicting towns, closed companies and schools. */
 export const asksChangesField = 'asksChanges';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
@@ -105,6 +107,7 @@ export class Questions {
       this.#made[name],
       question.remembered ? this.#earlier[name] : undefined,
       this.#form?.text(asksAmountsField) === '' ? question.unasked : undefined,
+      this.#form?.text(asksChangesField) === '' ? question.withoutChanges : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))

@@ -20,7 +20,13 @@ import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
 import { importRefusals, uploadWords } from './messages.ts';
-import { asksAmountsField, asksField, asksRefusalsField, isFromProgram } from './questions.ts';
+import {
+  asksAmountsField,
+  asksChangesField,
+  asksField,
+  asksRefusalsField,
+  isFromProgram,
+} from './questions.ts';
 import { openFaults, type Review } from './review.ts';
 import type { ImportResult, ImportSpec } from './spec.ts';
 import { readTableBytes, readTableUpload } from './upload.ts';
@@ -122,7 +128,12 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
             : []),
           ...(shown.questions ?? []),
         ],
-        hidden: { [asksField]: 'yes', [asksAmountsField]: 'yes', [asksRefusalsField]: 'yes' },
+        hidden: {
+          [asksField]: 'yes',
+          [asksAmountsField]: 'yes',
+          [asksRefusalsField]: 'yes',
+          [asksChangesField]: 'yes',
+        },
         button: w.next,
         data: { turbo: 'false' },
       };

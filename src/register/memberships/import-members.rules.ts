@@ -1,5 +1,6 @@
 // Which member a row of a list is about.
 import type { Said } from '#kit/base/i18n.ts';
+import { sirenIn } from '#kit/base/siren.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { personWords } from '#kit/imports/messages.ts';
 import { type IsErased, type Person, personFault, personOf } from '#kit/imports/person-columns.ts';
@@ -7,6 +8,8 @@ import { askWhichPerson, PersonIndex } from '#kit/imports/person-index.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
+import { nameSettler } from '../actors/doubtful-names.rules.ts';
+import type { ActorClues } from '../actors/name-index.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { type Member, MemberIndex, type Membership } from './rules.ts';
 
@@ -17,7 +20,7 @@ interface Profile {
 }
 
 /** The register's finder. Without `actor`, the candidates are in doubt. */
-export type FindActor = (clues: Record<'name' | 'siren' | 'website' | 'email', string>) => {
+export type FindActor = (clues: ActorClues) => {
   readonly actor: Profile | null;
   readonly candidates: readonly Profile[];
 };
@@ -28,7 +31,7 @@ export interface FoundMember extends Member {
 }
 
 function askProfile(
-  { name, siren }: { name: string; siren: string },
+  { name, siren, isVariant }: { name: string; siren: string; isVariant: boolean },
   candidates: readonly Profile[],
   ask: Ask,
 ): Profile | 'none' | 'skip' {
@@ -44,7 +47,8 @@ function askProfile(
       { value: 'none', label: questions.noProfile },
       { value: 'skip', label: questions.leaveOut },
     ],
-    released: candidates.length > 1 && siren === '' ? 'skip' : 'none',
+    released: candidates.length > 1 && siren === '' && !isVariant ? 'skip' : 'none',
+    withoutChanges: isVariant ? 'none' : undefined,
   });
   return shown.find(({ id }) => id === answer) ?? (answer === 'none' ? 'none' : 'skip');
 }
@@ -57,6 +61,20 @@ function erasureCheck(
   const isSame = (row: Membership, { name, email }: Person): boolean =>
     email === null ? nameKey(row.name ?? '') === nameKey(name ?? '') : row.email === email;
   return (person, year) => isErased(person) && !all.some((row) => row.year <= year && isSame(row, person));
+}
+
+function chosenProfile(
+  clues: Record<'name' | 'siren' | 'website' | 'email', string>,
+  findActor: FindActor,
+  ask: Ask | null,
+): Profile | 'none' | 'skip' {
+  const { name, email, siren } = clues;
+  const found = findActor(clues);
+  if (found.actor || !ask) return found.actor ?? 'none';
+  const isVariant = found.candidates.length === 0;
+  const { candidates } = isVariant ? findActor({ ...clues, withDoubts: true }) : found;
+  if (candidates.length === 0) return 'none';
+  return askProfile({ name: name || email || siren, siren, isVariant }, candidates, ask);
 }
 
 function organisationUnderName(row: ImportRow, findActor: FindActor): string | null {
@@ -88,6 +106,10 @@ export function memberReader(
     return known ? { ...member, name: member.name ?? known.name, holder: known.holder } : member;
   };
 
+  const unlisted = all.flatMap(({ organisation: name, actorId }) =>
+    name && !actorId ? { name, siren: null } : [],
+  );
+  const settleName = nameSettler(ask, unlisted);
   const staysErased = erasureCheck(all, isErased);
   return (row, year) => {
     const listed = personOf(row);
@@ -109,21 +131,20 @@ export function memberReader(
     const isRecorded = (member: Member): boolean =>
       index.find(member).some((one) => one.year === year && one.actorId === null);
     if (person.organisation === null && row.cell('siren') === '' && isRecorded(alone)) return alone;
+    // An earlier import may have taken the company's name for a person's.
+    const mistaken = { ...alone, name, organisation: null };
+    if (person.organisation !== null && isRecorded(mistaken)) return mistaken;
     if (!isNamed && people.same(person).length > 0) return asPerson(alone, year);
     // A person who joins as such is not their employer, whatever their address.
     const email = person.organisation !== null || !isNamed ? (person.email ?? '') : '';
     const website = name === '' && isNamed ? '' : row.cell('website');
     const siren = row.cell('siren');
-    const { actor, candidates } = findActor({ name, siren, website, email });
     const isBare = name !== '' && isRecorded(asOrganisation);
-    const chosen =
-      actor ??
-      (candidates.length === 0 || isBare
-        ? 'none'
-        : askProfile({ name: name || email || siren, siren }, candidates, ask));
+    const chosen = chosenProfile({ name, siren, website, email }, findActor, isBare ? null : ask);
     if (chosen === 'skip') return remarks.ambiguous;
     if (chosen !== 'none') return { ...asOrganisation, organisation: chosen.name, actorId: chosen.id };
     if (!isNamed) return personWords.noName;
-    return person.organisation !== null || isBare ? asOrganisation : asPerson(alone, year);
+    if (person.organisation === null && !isBare) return asPerson(alone, year);
+    return { ...asOrganisation, organisation: settleName({ name, siren: sirenIn(siren) }) };
   };
 }

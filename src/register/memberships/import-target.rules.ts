@@ -155,6 +155,35 @@ function withFee(
   });
 }
 
+const contactHeading =
+  /^(?:(?:nom|prenom|et|du|de|l|la|main|primary|personne|a) )*(?:contact(?:er)?|interlocut(?:eur|rice)|dirigeante?|gerante?|representante?|correspondante?|ceo)(?: (?:principale?|name|person|nom))?$/;
+
+/** Beside a column of contacts, « Nom » or « Adhérent » is the company. A person too may have a « Référent ». */
+function withContact(
+  fields: (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const words = headings.map(headingWords);
+  const hasCompany = fields.includes('organisation');
+  const names = words.flatMap((_, index) =>
+    [null, 'name'].includes(fields[index] ?? null) && mostly('name', samplesOf(rows, index)) ? index : [],
+  );
+  const headed = (pattern: RegExp): number | undefined => names.find((at) => pattern.test(words[at] ?? ''));
+  const contact = headed(contactHeading);
+  if (hasCompany) {
+    const person = contact ?? headed(/^(?:nom (?:du )?)?(?:referente?|responsable)$/);
+    return person === undefined || fields.includes('name') ? fields : fields.with(person, 'name');
+  }
+  const company = headed(/^(?:nom|name|(?:nom (?:de l |du )?)?(?:adherent|membre)|member(?: name)?)$/);
+  const hasOwnFirstName = fields.some((one, at) => one === 'firstName' && !words[at]?.includes('contact'));
+  if (contact === undefined || company === undefined || hasOwnFirstName) return fields;
+  return fields
+    .map((one) => (one === 'name' ? null : one))
+    .with(company, 'organisation')
+    .with(contact, 'name');
+}
+
 export const membersTarget: ImportTarget = {
   name: 'memberships',
   label: { fr: 'Des adhésions', en: 'Memberships' },
@@ -284,6 +313,7 @@ export const membersTarget: ImportTarget = {
     const withOneCategory = fields.map((field, index) =>
       field === 'category' && index > category ? null : field,
     );
-    return reviewPersonColumns(withFee(withOneCategory, headings, rows), headings, rows);
+    const reviewed = reviewPersonColumns(withFee(withOneCategory, headings, rows), headings, rows);
+    return withContact(reviewed, headings, rows);
   },
 };

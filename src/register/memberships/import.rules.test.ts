@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { exportList } from '#kit/lists/export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
+import { ActorIndex } from '../actors/name-index.rules.ts';
 import { type ImportedMembership, planImport, type Recorded } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
 import { duesGains } from './import-totals.rules.ts';
@@ -401,4 +402,44 @@ test('a payment keeps its day, its method and its reference', async () => {
   assert.equal(await details(french, {}, held('2026-04-03')), '');
   assert.equal(await details(french, {}, held(null)), '2026-04-03,Chèque,0012');
   assert.equal(await details(french, {}, held('2026-04-05')), 'payment-differs');
+});
+
+test('a company keeps its contact’s name, and its dues count once', async () => {
+  const headings = [
+    'Nom;Contact',
+    'Adhérent;Nom du contact',
+    'Entreprise;Référent',
+    'Société;Dirigeant',
+    'Member;Contact name',
+  ];
+  const file = (heading: string): string => `${heading};Cotisation;Payé\nTarvelo;Lise Orvanne;50;oui`;
+  for (const heading of headings) {
+    const { items, open } = await tried(file(heading));
+    assert.deepEqual(
+      [open, items[0]?.organisation, items[0]?.name],
+      [[], 'Tarvelo', 'Lise Orvanne'],
+      heading,
+    );
+  }
+  const { items } = await tried('Nom;Cotisation;Payé\nTarvelo;50;oui');
+  const all = items.map((one) => ({ ...one, id: '1' }));
+  assert.equal(written(await tried(file('Nom;Contact'), {}, { all })), '');
+});
+
+test('a name that may be a profile’s or another member’s is asked about', async () => {
+  const names = { id: '1', slug: 'tarvelo', name: 'Tarvelo', names: [], aliases: [] };
+  const index = new ActorIndex([{ ...names, state: 'listed', sirens: [], communeCode: null }]);
+  const listed: Partial<Recorded> = { findActor: (clues) => index.find(clues) };
+  const file = 'Entreprise;Année;Cotisation;Payé\nTarvelo;2025;50;oui\nGroupe Tarvelo;2026;50;oui';
+  for (const [question, answer, recorded] of [
+    ['profile', '1', listed],
+    ['organisation', 'tarvelo', {}],
+  ] as const) {
+    assert.deepEqual((await tried(file, {}, recorded)).open, [question]);
+    assert.deepEqual((await tried(file, { asksChanges: '' }, recorded)).open, []);
+    assert.equal(
+      written(await tried(file, { [question]: answer }, recorded)),
+      'Tarvelo 2025 50 paid; Tarvelo 2026 50 paid',
+    );
+  }
 });
