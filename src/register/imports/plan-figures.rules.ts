@@ -83,9 +83,10 @@ export function withFigures(
       if (!read.ok) remarks.push({ code: remarkOf(read.refusals), text: said });
       if (!read.ok || read.value.is === 'blank') continue;
       const key = keyOf(actor, figure);
-      const above = history.givenTo(actor).figures;
+      const { figures: above, stated } = history.givenTo(actor);
       const before = [...(stored.get(key) ?? []), ...above.filter((one) => keyOf(actor, one) === key)];
       const content = read.value;
+      if (history.earlier?.size) stated.figures.push({ ...figure, content });
       if (before.some((one) => one.sourceKey === sourceKey && sameFigure(one.content, content))) continue;
       const rival = before.some((one) => !sameFigure(one.content, content));
       const [shown, ...competing] = figuresOfYear(current.get(actor), figure.year, indicator, indicators);
@@ -98,11 +99,8 @@ export function withFigures(
         figure.yearAt === undefined && history.earlier?.has(id) === true;
       const follows = shown !== undefined && isEarlier(shown);
       if (follows && !rival && !confidential && shown.mark === source.mark) continue;
-      const code = shown
-        ? effectOn(shown, added, source, indicator)
-        : rival
-          ? 'FIGURE_BESIDE'
-          : 'FIGURE_ADDED';
+      const unshown = rival ? 'FIGURE_BESIDE' : 'FIGURE_ADDED';
+      const code = shown ? effectOn(shown, added, source, indicator) : unshown;
       const subject = yearKey(actor, indicator.type ?? indicator.code, figure.year);
       const wasRemoved =
         code !== 'FIGURE_CONFIRMS' &&

@@ -336,6 +336,7 @@ export interface StoredOfActors {
   readonly sites: ReadonlyMap<string, readonly StandingSite[]>;
   /** The ids of the values that the list's earlier versions gave. */
   readonly earlier?: ReadonlySet<string>;
+  isLastRow?(actor: string, line: number): boolean;
 }
 
 /** What each matched row would change, field by field, in the order of the list: a second line finds what the first brought. */
@@ -362,9 +363,12 @@ export function planRows(
     const keepsKind = row.isSizeUnknown && creates === 'no' && isKnownCompany(standing, given.values);
     const said = valuesOf(row, creates, terms).filter(({ field }) => !(keepsKind && field === 'kind'));
     const values = withBetterKept(said, standing, origin.sourceKey, given.values);
+    const isLast = stored.isLastRow?.(actor, line) ?? true;
+    if (creates !== 'new')
+      for (const [index, cell] of cells.entries()) if (cell.trim()) given.stated.filled.add(index);
     const { changes, remarks: corrected } = correctedValues(
       standing,
-      { values, cells, columns: terms.columns, earlier },
+      { values, columns: terms.columns, earlier, stated: given.stated, isLast },
       (some, among) => changesOf(some, among, given.values, origin),
     );
     const links = planLinks(found, [...(stored.links.get(actor) ?? []), ...given.links]);

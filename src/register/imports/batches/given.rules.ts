@@ -16,9 +16,18 @@ export interface StandingFigure {
   readonly sourceKey: string;
 }
 
+/** What an organisation's rows state, new or not. Its last row withdraws the rest of what the list gave before. */
+export interface Stated {
+  readonly values: Pick<FieldValue, 'field' | 'content'>[];
+  readonly figures: Pick<StandingFigure, 'code' | 'year' | 'content'>[];
+  /** The indexes of the columns that are not blank. */
+  readonly filled: Set<number>;
+}
+
 /** Each step of the plan adds to its own member. */
 export interface Given {
   readonly values: FieldValue[];
+  readonly stated: Stated;
   readonly links: StandingLink[];
   readonly sites: StandingSite[];
   readonly figures: StandingFigure[];
@@ -50,6 +59,7 @@ export class GivenByRows {
       ? deserialize(this.#file.read(place.position, place.length))
       : {
           values: [],
+          stated: { values: [], figures: [], filled: new Set() },
           links: [],
           sites: [],
           figures: [],

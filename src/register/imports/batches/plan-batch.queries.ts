@@ -59,6 +59,7 @@ interface Planning extends PlannedImport {
   readonly readRaised: ActorReader;
   readonly givenTo: GivenTo;
   isRepeated(actor: string): boolean;
+  isLastRow(actor: string, line: number): boolean;
 }
 
 /** The planned rows, in the order of the file. */
@@ -86,6 +87,7 @@ export async function* plannedBatches(
     ),
     givenTo: given.to,
     isRepeated: (actor) => repeated.has(actor),
+    isLastRow: (actor, line) => (repeated.get(actor)?.last ?? line) === line,
   };
   for (const batch of inRowBatches(rows, ({ row }) => row.exportEdits?.cells ?? row.cells)) {
     await setImmediate();
@@ -101,25 +103,23 @@ async function planBatch(
   planning: Planning,
   matched: readonly MatchedRow[],
 ): Promise<readonly PlannedRow[]> {
-  const { one, terms, ticked, givenTo } = planning;
+  const { one, terms, ticked, givenTo, isLastRow } = planning;
   const { columns } = terms;
   const ids = storedIds(matched);
   const standing = await standingValues(ctx.db, ids);
   const links = await standingLinks(ctx.db, storedIds(matched.filter((met) => met.links.length > 0)));
   const sites = await standingSites(ctx.db, storedIds(matched.filter((met) => met.row.site !== null)));
-  // A row cannot tell what the other rows about its organisation still give.
-  const single = ids.filter((id) => !planning.isRepeated(id));
-  const earlier = await earlierValueIds(ctx.db, columns, single);
+  const earlier = await earlierValueIds(ctx.db, columns, ids);
   let rows: readonly PlannedRow[] = planRows(
     matched,
     terms,
-    { values: standing, links, sites, earlier },
+    { values: standing, links, sites, earlier, isLastRow },
     givenTo,
   );
   await setImmediate();
-  const figures = await earlierFigures(ctx.db, columns, single);
+  const figures = await earlierFigures(ctx.db, columns, ids);
   rows = await addFigures(ctx, planning, rows, ids, new Set(figures.map(({ id }) => id)));
-  rows = withOutdatedFigures(rows, columns, figures);
+  rows = withOutdatedFigures(rows, columns, figures, planning);
   rows = await addOwnValues(ctx, planning, rows, matched);
   rows = await withContacts(ctx, rows, columns, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));

@@ -7,6 +7,7 @@ import { keptConfidential } from '../../figure-data/figures.queries.ts';
 import { type ContentColumns, contentOf, sameFigure } from '../../model/figure.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { Given, GivenTo } from '../batches/given.rules.ts';
 import type { Departures } from '../changes/same-list.queries.ts';
 import { replacedOf } from '../plan-figures.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -34,22 +35,33 @@ function figureRemarks(
   row: PlannedRow,
   { figure, index, heading }: MappedColumn,
   all: readonly EarlierFigure[],
+  given: Given,
 ): RowRemark[] {
   const earlier = all.filter(({ code, period }) => code === figure?.code && period === figure.year);
   const last = earlier.at(-1);
   if (!last) return [];
-  const given = row.figures?.find(
-    ({ indicator, period }) => indicator.id === last.indicatorId && period === last.period,
+  const [stated = [], added = []] = [given.stated.figures, given.figures].map((some) =>
+    some.filter(({ code, year }) => code === last.code && year === last.period).map((one) => one.content),
   );
-  if (!given && cleanCell(row.cells[index] ?? '').text !== '') return [];
+  // A cell that was unreadable, or that did not replace a typed figure, withdraws nothing.
+  const cell = row.cells[index] ?? '';
+  const isFilled = cell.trim() ? cleanCell(cell).text !== '' : given.stated.filled.has(index);
+  const standing = [...added, ...earlier.map(contentOf)];
+  if (isFilled && !stated.some((one) => standing.some((other) => sameFigure(one, other)))) return [];
   const ids = earlier
-    .filter((one) => !given || !sameFigure(given.content, contentOf(one)))
+    .filter((one) => !stated.some((other) => sameFigure(other, contentOf(one))))
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   const isReported = row.remarks.some(
     ({ code, text }) => (code === 'FIGURE_ADDED' || code === 'FIGURE_BESIDE') && text?.startsWith(heading),
   );
-  if (isReported) return [{ code: 'SUPERSEDED', text: heading, superseded: { table: 'figure', ids } }];
+  const isStatedElsewhere =
+    stated.length > 0 &&
+    !row.figures?.some(
+      ({ indicator, period }) => indicator.id === last.indicatorId && period === last.period,
+    );
+  if (isReported || isStatedElsewhere)
+    return [{ code: 'SUPERSEDED', text: heading, superseded: { table: 'figure', ids } }];
   const superseded = { table: 'figure', ids, column: index } as const;
   return [{ code: 'SUPERSEDED', text: heading, replaced: replacedOf(contentOf(last)), superseded }];
 }
@@ -78,12 +90,15 @@ export function withOutdatedFigures(
   planned: readonly PlannedRow[],
   columns: readonly MappedColumn[],
   earlier: readonly EarlierFigure[],
+  list: { readonly givenTo: GivenTo; isLastRow(actor: string, line: number): boolean },
 ): readonly PlannedRow[] {
   if (earlier.length === 0) return planned;
   const byActor = Map.groupBy(earlier, ({ actor }) => actor);
   return planned.map((row) => {
+    const { actor, line } = row;
+    if (actor === null || !list.isLastRow(actor, line)) return row;
     const remarks = columns.flatMap((column) =>
-      figureRemarks(row, column, byActor.get(row.actor ?? '') ?? []),
+      figureRemarks(row, column, byActor.get(actor) ?? [], list.givenTo(actor)),
     );
     return remarks.length > 0 ? { ...row, remarks: [...row.remarks, ...remarks] } : row;
   });

@@ -9,6 +9,7 @@ import {
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { Difference } from '../../model/import-plan.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { Stated } from '../batches/given.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 
 /** Fields that the same cells may fill. A company that moves abroad loses its commune. */
@@ -26,21 +27,24 @@ function groupOf(field: string, columns: readonly MappedColumn[]): readonly stri
 
 export interface NextVersion {
   readonly values: readonly GivenValue[];
-  readonly cells: readonly string[];
+  readonly stated: Stated;
+  /** No row below is about this organisation. */
+  readonly isLast: boolean;
   readonly columns: readonly MappedColumn[];
   /** The ids of the values that the earlier versions gave. */
   readonly earlier: ReadonlySet<string>;
 }
 
 /** A cell that is blank or says something else corrects; a missing column or an unreadable cell does not. Names stay, as former ones. */
-function isOutdated({ field, content }: FieldValue, { values, cells, columns }: NextVersion): boolean {
+function isOutdated({ field, content }: FieldValue, { stated, columns }: NextVersion): boolean {
+  const { values, filled } = stated;
   if (field === 'name' || values.some((one) => one.field === field && sameContent(one.content, content)))
     return false;
   const group = groupOf(field, columns);
   const own = columns.filter((one) =>
     group.includes(one.placeRole === 'fallback' ? 'address' : (one.field ?? '')),
   );
-  const isBlank = field !== 'kind' && own.every(({ index }) => !cells[index]?.trim());
+  const isBlank = field !== 'kind' && own.every(({ index }) => !filled.has(index));
   return own.length > 0 && (isBlank || values.some((one) => group.includes(one.field)));
 }
 
@@ -62,6 +66,8 @@ export function correctedValues(
   const values = next.values.filter(
     ({ field, content }) => !denied.some((one) => one.field === field && sameContent(one.content, content)),
   );
+  next.stated.values.push(...next.values);
+  if (!next.isLast) return { changes: changesOf(values, stored), remarks: [] };
   const outdated = own.filter((one) => stored.choices.get(one.field) !== one.id && isOutdated(one, next));
   const rest = { ...stored, values: stored.values.filter((one) => !outdated.includes(one)) };
   const fields = [...new Set(outdated.map(({ field }) => field))];
@@ -71,7 +77,9 @@ export function correctedValues(
     const [before = after] = shownOf(stored, field);
     return { ...change, before, kind: sameContent(before, after) ? 'confirms' : 'shown' };
   });
+  const above = next.stated.values.filter((one) => !next.values.includes(one));
   const gone = fields
+    .filter((field) => addsUp(field) || !above.some((one) => one.field === field))
     .filter((field) => !changes.some((one) => one.field === field && one.kind === 'shown'))
     .flatMap((field) =>
       shownOf(stored, field)
