@@ -85,6 +85,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'logos',
     'contacts',
     'companies',
+    'separation',
     'memberships',
     'editing',
     'settings',

@@ -10,13 +10,12 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type CompanyGrant, endRolesIn, grantCompanyRoles } from '#people/writes.ts';
+import { endRolesIn } from '#people/writes.ts';
 import { tellManagers } from '../companies/access.writes.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import { readPeople } from '../companies/people.queries.ts';
 import { lockCompany, removeContact } from '../companies/people.writes.ts';
 import { endAddresses, type FormerAddress } from '../contacts/access.writes.ts';
-import { takeFromBin } from '../contacts/history.actions.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { AccessAnswers, MergeNewcomer } from '../duplicates/access.rules.ts';
 import type { SettleAccess } from '../duplicates/actions.ts';
@@ -70,35 +69,6 @@ export function settleMergeAccess({ ctx, site }: Visit, answers: AccessAnswers):
       await tellManagers(tx, guests, { name: company.territory.name, site, at });
     }
   };
-}
-
-/** Once this profile's merge is undone: those whom it removed get their own company back, if they are still its contacts. */
-export async function restoreMergeAccess(
-  tx: Tx,
-  absorbedId: string,
-  granting: { readonly at: Date; readonly grantedBy: string },
-): Promise<void> {
-  const merges = sql`select id from register.merge where absorbed_id = ${absorbedId}`;
-  const binned = await sql<{
-    id: string;
-  }>`select id from register.contact as c where deletion_id in (${merges})
-    and not exists (select from register.contact where actor_id = c.actor_id and email = c.email and deleted_at is null)`.execute(
-    tx,
-  );
-  await takeFromBin(
-    tx,
-    binned.rows.map((row) => row.id),
-  );
-  const { rows } = await sql<CompanyGrant>`
-    with undone as (delete from register.merge_access where merge_id in (${merges}) returning mandate_id, state)
-    select a.id as "companyId", a.name as "companyName", p.name, p.email, m.role
-    from undone join people.mandate as m on m.id = undone.mandate_id
-    join people.person as p on p.id = m.person_id join register.actor as a on a.id = m.organisation_id
-    where undone.state = 'ended' and a.survivor_id is null
-      and exists (select from register.contact where actor_id = a.id and email = p.email and deleted_at is null)`.execute(
-    tx,
-  );
-  if (rows.length > 0) await grantCompanyRoles(tx, rows, granting);
 }
 
 /** `answers` are by mandate. */

@@ -15,11 +15,11 @@ import { mergeText } from '../duplicates/history.component.tsx';
 import { mergeActWords, mergeRefusals } from '../duplicates/merge.messages.ts';
 import { type MergeBlocker, mergeBlockers, mergeHistory } from '../duplicates/merges.queries.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
+import { separateCompanies } from '../separation/actions.ts';
+import { readSeparation, type Separation } from '../separation/queries.ts';
+import type { MergedPerson, Placement, Side } from '../separation/rules.ts';
 import { importWords } from '../sources/messages.ts';
-import { separateCompanies } from './separation.actions.ts';
 import { separationWords } from './separation.messages.ts';
-import { readSeparation, type Separation } from './separation.queries.ts';
-import type { MergedPerson, Placement, Side } from './separation.rules.ts';
 
 interface Asked extends Partial<Pick<Separation, 'companies'>> {
   readonly slug: string;

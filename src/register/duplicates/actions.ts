@@ -178,7 +178,7 @@ function standingRefusals(survivor: ProfileNow, absorbed: ProfileNow): MergeRefu
 export type UnmergeRefusal = Repeated | 'NOT_MERGED' | 'DECISIONS_REST_ON_IT';
 
 /** Calls `undo` between reading the companies' people and placing them. */
-type PlacePeople = (
+export type PlacePeople = (
   tx: Tx,
   profiles: { readonly absorbedId: string; readonly shownId: string },
   undo: () => Promise<unknown>,
@@ -206,22 +206,8 @@ export async function unmergeActors(
       await holdValues(tx);
       const absorbed = (await profilesNow({ ...ctx, db: tx }, [given.slug])).get(given.slug);
       if (absorbed === undefined) throw new Stop('NOT_FOUND');
-      const standing = await standingMerge(tx, absorbed.id);
-      if (standing === null) return refuse('NOT_MERGED');
-      if ((await mergeBlockers(tx, absorbed.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
-      const undo = (): Promise<unknown> =>
-        tx
-          .withTables<MergeTables>()
-          .insertInto('register.merge_undo')
-          .values({ merge_id: standing.id, at, mandate_id: acting.id })
-          .execute();
       const writer = { db: tx, territory: ctx.territory, acting, at };
-      await separateStrictly(writer, { survivor: standing.shown, absorbed: absorbed.id }, () =>
-        placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, undo),
-      );
-      await showValues(tx, [absorbed.id, standing.shown]);
-      await undoInboxDecision(tx, { absorbed: given.slug }, { at, mandateId: acting.id });
-      return ok({ survivor: standing.survivor, absorbed: absorbed.id });
+      return undoMerge(writer, { id: absorbed.id, slug: given.slug }, placePeople);
     },
     constraints: {
       merge_undone_once: 'NOT_MERGED',
@@ -229,6 +215,30 @@ export async function unmergeActors(
     },
   });
   return done.ok ? ok(null) : done;
+}
+
+/** The same in a transaction that holds the values' lock. */
+export async function undoMerge(
+  writer: Parameters<typeof separateStrictly>[0],
+  absorbed: { readonly id: string; readonly slug: string },
+  placePeople: PlacePeople,
+): Promise<Result<{ survivor: string; absorbed: string }, UnmergeRefusal>> {
+  const { db: tx, acting, at } = writer;
+  const standing = await standingMerge(tx, absorbed.id);
+  if (standing === null) return refuse('NOT_MERGED');
+  if ((await mergeBlockers(tx, absorbed.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
+  const undo = (): Promise<unknown> =>
+    tx
+      .withTables<MergeTables>()
+      .insertInto('register.merge_undo')
+      .values({ merge_id: standing.id, at, mandate_id: acting.id })
+      .execute();
+  await separateStrictly(writer, { survivor: standing.shown, absorbed: absorbed.id }, () =>
+    placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, undo),
+  );
+  await showValues(tx, [absorbed.id, standing.shown]);
+  await undoInboxDecision(tx, { absorbed: absorbed.slug }, { at, mandateId: acting.id });
+  return ok({ survivor: standing.survivor, absorbed: absorbed.id });
 }
 
 /** The merge that this profile stands under, and the profile that shows it, at the end of the chain. */

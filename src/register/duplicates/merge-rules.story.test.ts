@@ -199,17 +199,9 @@ story(
   },
 );
 
-story('the import that a merge rests on is not undone before the merge', async (world) => {
+story('an import is undone with the merge that rests on it', async (world) => {
   const { lead, first } = await withDouble(world);
   await mergeProfiles(lead, ['minalogic', 'minalogic-partenaires'], 'Minalogic');
-  const page = await lead.get(first.path);
-  assert.match(
-    page.text,
-    /Annulez-les d’abord\..*Minalogic Partenaires : cette organisation a été fusionnée avec une autre depuis/,
-  );
-  const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-force' });
-  assert.match(forced.text, /Cet import ne peut pas être annulé/);
-  await separateProfile(lead, 'minalogic-partenaires');
   assert.match((await lead.submit(await lead.get(first.path), 'Annuler tout l’import')).text, /Annulé le/);
 });
 

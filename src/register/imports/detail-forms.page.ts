@@ -197,7 +197,7 @@ export const undoForm = declareForm({
     path: `${importsPath}/${id}/annulation`,
     hidden: progressField,
     folded: importStepsWords.undoTitle[lang],
-    intro: importStepsWords.undoLead[lang](judged?.counts.created ?? 0),
+    intro: `${importStepsWords.undoLead[lang](judged?.counts.created ?? 0)} ${importStepsWords.undoMerges[lang]}`,
     button: { label: importStepsWords.undo[lang], kind: 'danger' },
   }),
   act: async (visit, one, { once }) => {

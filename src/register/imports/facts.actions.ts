@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { withPauses } from '#kit/base/sequence.ts';
@@ -36,6 +37,7 @@ import { factsTable } from './facts-table.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { findImport, holdImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
+import { undoLaterMerges } from './undo/merges.actions.ts';
 import { markUndone, takeBack } from './undo.actions.ts';
 import { restoreFacts, supersede } from './versions/actions.ts';
 
@@ -227,15 +229,20 @@ export async function undoFactsImport(
   const at = ctx.now();
   reportProgress(ctx, 'undoing');
   const { layout, territoryId } = found(await findFactsImport(ctx, id));
+  let separations: JournalEvent[] = [];
   return runAction<null, UndoRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: null,
-    events: { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
+    events: () => [
+      ...separations,
+      { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
+    ],
     work: async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
+      const writer = await openWriter(tx, { ctx, viewer });
+      separations = await undoLaterMerges(ctx, writer, id);
       if (await undoBlockers(tx, id, { withFacts: true }))
         return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
-      const writer = await openWriter(tx, { ctx, viewer });
       await markLocalSites(writer, layout, null);
       if (layout.profileColumns) {
         const held = found(await holdImport(tx, territoryId, id));

@@ -350,7 +350,11 @@ export const previewForm: ActScreens = actScreens({
         title: w.applied,
         lead: w.appliedLead(formatNumber(draft.standing, visit.lang)),
         folded: steps.undoTitle,
-        intro: draft.blockers ? <LaterWork visit={visit} blockers={draft.blockers} /> : w.undoLead,
+        intro: draft.blockers ? (
+          <LaterWork visit={visit} blockers={draft.blockers} />
+        ) : (
+          `${w.undoLead} ${steps.undoMerges}`
+        ),
         button: { label: steps.undo, kind: 'danger' as const },
       },
       undone: { title: w.undone, closed: w.undoneLead },

@@ -120,6 +120,10 @@ export const importStepsWords = {
         ? 'The imported values will be removed. The organisations stay in the directory, and the history is kept.'
         : `This removes the imported values and the ${counted(created, 'en', 'new organisation')} from the directory. The history is kept.`,
   },
+  undoMerges: {
+    fr: 'Si des organisations qu’il a créées ou complétées ont été fusionnées depuis, elles sont d’abord séparées.',
+    en: 'If organisations that it created or added to have since been merged, they are separated first.',
+  },
   undo: storedImportWords.undo,
   appliedNotice: { fr: (day: string) => `Importé le ${day}.`, en: (day: string) => `Imported on ${day}.` },
   undoneNotice: {

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -25,6 +26,7 @@ import { undoImportedContacts } from './changes/contacts.actions.ts';
 import { undoOwn } from './own.actions.ts';
 import { holdImport, type ImportNow, linksOfImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
+import { undoLaterMerges } from './undo/merges.actions.ts';
 import { discardFile } from './upload.actions.ts';
 import { restoreValues } from './versions/actions.ts';
 
@@ -48,21 +50,27 @@ export async function undoImport(
 ): Promise<Result<Undone, UndoRefusal>> {
   const acting = found(viewer.acting);
   const at = ctx.now();
+  let separations: JournalEvent[] = [];
   return runAction<Undone, UndoRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
     once: given.once,
     isLong: true,
-    events: (undone) => ({
-      event: 'import.undone',
-      subject: `register/import/${given.id}`,
-      data: { ...undone },
-    }),
+    events: (undone) => [
+      ...separations,
+      {
+        event: 'import.undone',
+        subject: `register/import/${given.id}`,
+        data: { ...undone },
+      },
+    ],
     work: async (tx) => {
       const held = found(await holdImport(tx, acting.organisationId, given.id));
       if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       reportProgress(ctx, 'undoing');
+      const writer = await openWriter(tx, { ctx, viewer });
+      separations = await undoLaterMerges(ctx, writer, held.id);
       if (await undoBlockers(tx, held.id)) return refuse('DECISIONS_REST_ON_IT');
-      const undone = await takeBack(ctx, await openWriter(tx, { ctx, viewer }), held, { acting, at });
+      const undone = await takeBack(ctx, writer, held, { acting, at });
       await markUndone(tx, held.id, acting.id, at);
       return ok(undone);
     },

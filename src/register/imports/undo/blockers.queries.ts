@@ -1,6 +1,8 @@
 // The later work that must be undone before an import of organisations can be.
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
+import { among } from '#kit/db/parameters.ts';
+import { mergeBlockers } from '../../duplicates/merges.queries.ts';
 import { localJobsCode } from '../../figures/measured-figures.rules.ts';
 import { versionsField } from '../versions/replaced.rules.ts';
 
@@ -29,9 +31,22 @@ export interface UndoBlockers {
 
 const actorsMax = 30;
 
+/** The profiles that were absorbed since an import, where it had added to either side. The last merge comes first. */
+export async function laterMerges(db: ReadDb, importId: string): Promise<{ id: string; slug: string }[]> {
+  const { rows } = await sql<{ id: string; slug: string }>`select a.id, a.slug from register.import as i
+    join register.merge as m on m.at >= i.applied_at
+      and not exists (select from register.merge_undo as u where u.merge_id = m.id)
+    join register.actor as a on a.id = m.absorbed_id
+    where i.id = ${importId}::uuid and exists (select from register.field_value as v
+      where v.import_id = i.id and v.actor_id in (m.absorbed_id, m.survivor_id)) order by m.rank desc`.execute(
+    db,
+  );
+  return rows;
+}
+
 /**
  * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
- * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched;
+ * an actor it created; a link of such an actor; a later merge that cannot be undone with it; a legal unit that a person matched;
  * a later version of its list.
  * A town that it lacked, or a number of local jobs, does not: the import's own task asks for them.
  * A unit that was matched automatically is undone with the import.
@@ -42,6 +57,9 @@ export async function undoBlockers(
   importId: string,
   { withFacts = false }: { readonly withFacts?: boolean } = {},
 ): Promise<UndoBlockers | null> {
+  const inseparable: string[] = [];
+  for (const { id } of await laterMerges(db, importId))
+    if ((await mergeBlockers(db, id)).length > 0) inseparable.push(id);
   // Values, figures and links are not joined to `created`: just after an import, PostgreSQL expects few rows on both sides, and would
   // compare each with each.
   const { rows } = await sql<UndoBlockers>`
@@ -57,7 +75,7 @@ export async function undoBlockers(
     select distinct 'LATER_IMPORT', a.slug, a.name, v.import_id
       from register.standing_value as v join register.actor as a on a.id = v.actor_id
       where v.actor_id = any(array(select actor_id from created)) and v.import_id is distinct from ${importId}::uuid
-        and (v.import_id is not null or (a.archive_reason is null and (v.field <> 'commune' or (select true
+        and v.bearer_id = v.actor_id and (v.import_id is not null or (a.archive_reason is null and (v.field <> 'commune' or (select true
           from (select field, import_id from register.field_value where actor_id = v.actor_id offset 0) as own
           where own.field = 'commune' and own.import_id = ${importId}::uuid limit 1))))
         and not exists (select from register.unit_decision as d where d.value_id = v.id)
@@ -66,7 +84,8 @@ export async function undoBlockers(
       from register.standing_figure as f join register.actor as a on a.id = f.actor_id
       where f.import_id is distinct from ${importId}::uuid and (f.import_id is not null or (a.archive_reason is null
         and f.indicator_id not in (select id from register.indicator where code = ${localJobsCode}))) and (select true
-        from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
+        from (select import_id, outcome from register.import_row
+          where actor_id = (select actor_id from register.actor_figure where id = f.id) offset 0) as r
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, i.id
@@ -77,16 +96,11 @@ export async function undoBlockers(
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all
     select 'RELATION_ADDED', slug, name, null from register.actor where id = any(array(
-      select unnest(array[from_id, to_id]) from register.standing_relation where import_id is distinct from ${importId}::uuid
+      select unnest(array[from_id, to_id]) from register.relation
+      where id = any(array(select id from register.standing_relation where import_id is distinct from ${importId}::uuid))
       intersect select actor_id from created))
     union all
-    select distinct 'MERGED', a.slug, a.name, null::uuid
-      from register.import as i
-      join register.merge as m on m.at >= i.applied_at
-        and not exists (select from register.merge_undo as u where u.merge_id = m.id)
-      join register.actor as a on a.id = m.absorbed_id
-      where i.id = ${importId}::uuid and exists (select from register.field_value as v
-        where v.import_id = i.id and v.actor_id in (m.absorbed_id, m.survivor_id))
+    select 'MERGED', slug, name, null::uuid from register.actor where ${among('id', inseparable)}
     union all
     select distinct 'UNIT_LINKED', a.slug, a.name, null::uuid
       from created join register.unit_link as l on l.actor_id = created.actor_id and l.method in ('candidate', 'typed', 'online')

@@ -10,6 +10,7 @@ import {
   previewed,
   undo,
 } from '../../../../test/harness/list-versions.ts';
+import { mergeProfiles } from '../../../../test/harness/merge-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
@@ -163,4 +164,49 @@ onPeople('a next version keeps the answers, and stores only the figures that cha
   assert.deepEqual(refused.refusals(importRefusals), { _form: 'DECISIONS_REST_ON_IT' });
   await imported(lead, `${file(41)}\nSilvaperle;PME;Meylan;7`);
   assert.deepEqual(await headline(lead), [3, 61, 0]);
+});
+
+onPeople('a next version corrects an organisation that has several rows', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = (...ends: string[]): string =>
+    ['Nom;Type;Ville;Secteur;Site;Effectif 2025', ...ends.map((end) => `Orvandis;PME;Meylan;${end}`)].join(
+      '\n',
+    );
+  const shown = async (): Promise<unknown[]> => {
+    const { text } = await world.visitor().get('/acteurs/orvandis');
+    const words = ['Robotique', 'Santé', 'Cybersécurité', 'orvandis.example'].filter((one) =>
+      text.includes(one),
+    );
+    return [
+      ...words,
+      ...(await storedRows(world, 'register.standing_figure')).map((one) => Number(one['number'])),
+    ];
+  };
+  await imported(lead, file('Santé;orvandis.example;50', 'Robotique;;'));
+  await imported(lead, file('Santé;orvandis.example;40', 'Cybersécurité;;'));
+  const second = ['Santé', 'Cybersécurité', 'orvandis.example', 40];
+  assert.deepEqual(await shown(), second);
+  const third = await imported(lead, file('Santé;;', 'Robotique;;'));
+  assert.deepEqual(await shown(), ['Robotique', 'Santé']);
+  await undo(lead, third);
+  assert.deepEqual(await shown(), second);
+});
+
+onPeople('a misspelt name is flagged, and merging it either way blocks no undo', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await imported(lead, 'Nom;Type;Ville;Effectif 2025\nTalvenoris;PME;Meylan;20');
+  const files = {
+    talvenorls: 'Société;Type;Commune\nTalvenorls;PME;Meylan',
+    talvenorys: 'Entreprise;Ville;Date;Montant;Tour\nTalvenorys;Meylan;2025;1 M€;Seed',
+  };
+  for (const [slug, file] of Object.entries(files)) {
+    const done = await imported(lead, file, { company: '+', newCompanies: 'public' });
+    const isList = slug === 'talvenorls';
+    if (isList) assert.match((await lead.get('/acteurs/doublons')).text, /Talvenorls/);
+    else await storedRow(world, 'register.pair_decision', { verdict: 'apart' });
+    await mergeProfiles(lead, ['talvenoris', slug], isList ? 'Talvenorls' : 'Talvenoris');
+    await undo(lead, done);
+    assert.deepEqual(await headline(lead), [1, 20, 0]);
+    await storedRow(world, 'register.actor', { slug: 'talvenoris', state: 'listed' });
+  }
 });

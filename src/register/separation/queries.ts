@@ -8,7 +8,7 @@ import {
   profileSides,
   type Side,
   type StandingMerge,
-} from './separation.rules.ts';
+} from './rules.ts';
 
 export interface Separation {
   readonly companies: Readonly<

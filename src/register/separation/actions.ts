@@ -8,15 +8,16 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { grantCompanyRoles, type Revocation, revokeLinksWhere } from '#people/writes.ts';
+import { found } from '#kit/http/stop.ts';
+import { type CompanyGrant, grantCompanyRoles, type Revocation, revokeLinksWhere } from '#people/writes.ts';
 import { linkApplicant, unlinkApplicant } from '../companies/applicants.writes.ts';
 import { clearMemberAddress, lockCompany } from '../companies/people.writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
+import { takeFromBin } from '../contacts/history.actions.ts';
 import { needLinkKind, surveyLinkKind } from '../core/link-kinds.rules.ts';
-import { type UnmergeRefusal, unmergeActors } from '../duplicates/actions.ts';
-import { restoreMergeAccess } from './merge.actions.ts';
-import { readSeparation, type Separation } from './separation.queries.ts';
-import { type MergedPerson, type Placement, type Side, sides, sidesOf } from './separation.rules.ts';
+import { type PlacePeople, type UnmergeRefusal, unmergeActors } from '../duplicates/actions.ts';
+import { readSeparation, type Separation } from './queries.ts';
+import { type MergedPerson, type Placement, type Side, sides, sidesOf } from './rules.ts';
 
 interface GivenSeparation {
   /** Of the profile that was merged. */
@@ -36,8 +37,17 @@ export function separateCompanies(
   viewer: Viewer,
   given: GivenSeparation,
 ): Promise<Result<null, UnmergeRefusal>> {
+  const grantedBy = found(viewer.acting).id;
+  return unmergeActors(ctx, viewer, given, placePeople(ctx, grantedBy, given.placements));
+}
+
+export function placePeople(
+  ctx: Ctx,
+  grantedBy: string,
+  placements?: GivenSeparation['placements'],
+): PlacePeople {
   const at = ctx.now();
-  return unmergeActors(ctx, viewer, given, async (tx, { absorbedId, shownId }, undo) => {
+  return async (tx, { absorbedId, shownId }, undo) => {
     await lockCompany(tx, { id: shownId, ids: [] });
     const separation = present(await readSeparation(tx, absorbedId, at), 'the merge stands');
     await undo();
@@ -46,17 +56,46 @@ export function separateCompanies(
       ...separation,
       tx,
       at,
-      grantedBy: present(viewer.acting, 'an editor has a mandate').id,
+      grantedBy,
     };
     for (const person of separation.people) {
-      const own = sidesOf((person.isAsked && given.placements?.get(person.id)) || person.before);
+      const own = sidesOf((person.isAsked && placements?.get(person.id)) || person.before);
       await placeContacts(placing, person, own);
       await placeAccess(placing, person, own);
     }
     await restoreMergeAccess(tx, absorbedId, placing);
     await placeSurveyInvitations(placing);
     await placeApplicants(placing);
-  });
+  };
+}
+
+/** Once this profile's merge is undone: those whom it removed get their own company back, if they are still its contacts. */
+async function restoreMergeAccess(
+  tx: Tx,
+  absorbedId: string,
+  granting: { readonly at: Date; readonly grantedBy: string },
+): Promise<void> {
+  const merges = sql`select id from register.merge where absorbed_id = ${absorbedId}`;
+  const binned = await sql<{
+    id: string;
+  }>`select id from register.contact as c where deletion_id in (${merges})
+    and not exists (select from register.contact where actor_id = c.actor_id and email = c.email and deleted_at is null)`.execute(
+    tx,
+  );
+  await takeFromBin(
+    tx,
+    binned.rows.map((row) => row.id),
+  );
+  const { rows } = await sql<CompanyGrant>`
+    with undone as (delete from register.merge_access where merge_id in (${merges}) returning mandate_id, state)
+    select a.id as "companyId", a.name as "companyName", p.name, p.email, m.role
+    from undone join people.mandate as m on m.id = undone.mandate_id
+    join people.person as p on p.id = m.person_id join register.actor as a on a.id = m.organisation_id
+    where undone.state = 'ended' and a.survivor_id is null
+      and exists (select from register.contact where actor_id = a.id and email = p.email and deleted_at is null)`.execute(
+    tx,
+  );
+  if (rows.length > 0) await grantCompanyRoles(tx, rows, granting);
 }
 
 async function placeContacts(

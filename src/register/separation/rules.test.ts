@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mergedPeople, profileSides } from './separation.rules.ts';
+import { mergedPeople, profileSides } from './rules.ts';
 
 test('the people of a company that was merged later are asked about only if they came after that', () => {
   const undone = { absorbedId: 'a', survivorId: 'b', rank: 2 };
