@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
-import type { KnownActor } from '../../actors/name-index.rules.ts';
+import { ActorIndex, type KnownActor } from '../../actors/name-index.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
@@ -14,7 +14,7 @@ import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
 import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
-import { renamedRows } from '../versions/renamed.queries.ts';
+import { absentMax, renamedRows } from '../versions/renamed.queries.ts';
 import { replacedImports } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
@@ -154,17 +154,24 @@ export async function findInEarlierEditions(
     }
   };
   take(true);
+  // Being in one list supports a similar spelling, as being in one town does.
+  const inList = { communeCode: 'list' };
+  const left = [...absent.keys()].slice(0, absentMax).flatMap((slug) => actorOf(slug) ?? []);
+  const index = new ActorIndex(left.map((actor) => ({ ...actor, ...inList })));
   for await (const batch of withPauses(inRowBatches(rows, ({ row }) => row.cells))) {
     for (const [line, slug] of await importedBefore(ctx, editions, columns, batch)) {
       repeated.set(line, slug);
       absent.delete(slug);
     }
     for (const { row, remarks, creates } of batch) {
+      if (absent.size === 0) break;
       if (creates !== 'new' || repeated.has(row.line) || renamed.has(row.line)) continue;
       const doubt = doubtOf(remarks);
-      const actor = actorOf(doubt?.slug);
-      if (!doubt || !actor) continue;
-      if (isRenamedOrMoved(row, doubt)) renamed.set(row.line, { ...doubt, code: 'FOUND_AGAIN' });
+      const [near] = doubt ? [doubt] : index.find({ ...row, ...inList, withDoubts: true }).candidates;
+      const actor = actorOf(near?.slug);
+      if (!actor || (!doubt && row.siren && actor.sirens.length > 0)) continue;
+      if (!doubt) renamed.set(row.line, matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_EDITION' }));
+      else if (isRenamedOrMoved(row, doubt)) renamed.set(row.line, { ...doubt, code: 'FOUND_AGAIN' });
       absent.delete(actor.slug);
     }
   }

@@ -15,7 +15,7 @@ export interface RenamedRow {
 }
 
 /** Beyond so many departures, the file is another list. */
-const absentMax = 2_000;
+export const absentMax = 2_000;
 
 /** A plain number may be the row's rank, so it counts only under the heading of an identifier. */
 function identifies({ field, heading }: MappedColumn, cell: string): boolean {
