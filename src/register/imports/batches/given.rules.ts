@@ -6,6 +6,7 @@ import type { FieldValue } from '../../model/actor-fields.rules.ts';
 import type { FigureContent } from '../../model/figure.rules.ts';
 import type { StandingLink } from '../../model/import-plan.rules.ts';
 import type { StandingSite } from '../../model/site.rules.ts';
+import type { GivenValue } from '../read-row.rules.ts';
 
 /** What stands of an actor, an indicator and a year, and who said it. */
 export interface StandingFigure {
@@ -18,7 +19,7 @@ export interface StandingFigure {
 
 /** What an organisation's rows state, new or not. Its last row withdraws the rest of what the list gave before. */
 export interface Stated {
-  readonly values: Pick<FieldValue, 'field' | 'content'>[];
+  readonly values: GivenValue[];
   readonly figures: Pick<StandingFigure, 'code' | 'year' | 'content'>[];
   /** The indexes of the columns that are not blank. */
   readonly filled: Set<number>;

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { questionName } from '#kit/imports/questions.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { criteriaFields, writeRules } from '../../../../test/harness/champions-steps.ts';
@@ -56,6 +57,8 @@ onPeople('later lists, imported as proposed, give the right companies and funds'
     assert.deepEqual([file, count, euros / 1e6], [file, companies, millions]);
   }
   await storedRow(world, 'register.standing_figure', { amount_cents: 12_100_000_000n });
+  const { body } = await world.visitor().get('/acteurs.csv?local=yes&sort=raised');
+  assert.match(body, /^.*\s+.*Glycoboucle.*\s+.*Rachibot.*\s+.*Kelvaray.*\s+.*Datrix.*\s+.*Quartelle/i);
   await storedRow(world, 'register.actor', { slug: 'talmera', website: null });
   const schools = await storedRows(world, 'register.actor', { kind: 'academic' });
   assert.deepEqual(
@@ -209,4 +212,13 @@ onPeople('a misspelt name is flagged, and merging it either way blocks no undo',
     assert.deepEqual(await headline(lead), [1, 20, 0]);
     await storedRow(world, 'register.actor', { slug: 'talvenoris', state: 'listed' });
   }
+});
+
+onPeople('a column of revenue is turnover once its year is given', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const columns = await lead.get(`${(await preview(lead, 'funding-column')).path}/colonnes`);
+  const year = { [questionName('year', 4, 'revenue')]: '2025' };
+  const checked = await checkColumns(lead, columns, year);
+  await applied(lead, checked.path.includes('/colonnes') ? await checkColumns(lead, checked, {}) : checked);
+  await storedRow(world, 'register.actor_figure', { amount_cents: 500_000_000, period: '2025' });
 });
