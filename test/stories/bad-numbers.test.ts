@@ -5,12 +5,19 @@ import type { HTMLElement } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { checksAmbiguityField } from '#kit/forms/questions.tsx';
+import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
+import { findScope } from '#people/public.ts';
+import type { GridAnswer } from '#register/table/grid.rules.ts';
+import { headcountYear } from '#register/table/headcount.rules.ts';
+import { readTableFields } from '#register/table/rows.queries.ts';
+import { saveForm } from '../harness/actor-steps.ts';
 import { usualAddress } from '../harness/addresses.ts';
 import { exampleMandate, readersOf } from '../harness/readers.ts';
 import { SeenForm } from '../harness/seen-form.ts';
+import { storedRow } from '../harness/stored.ts';
+import { rowsOf } from '../harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../harness/visitor.ts';
-import { story } from '../harness/world.ts';
+import { onPeople, story } from '../harness/world.ts';
 
 /** Beyond a bigint, beyond an integer once multiplied by a page size, beyond an integer, then the other kinds. */
 const numbers = ['9'.repeat(23), '999999999', '2147483648', '-1', '1.01', 'abc'];
@@ -171,3 +178,48 @@ story('every number and date field refuses a text that reads two ways', async (w
   ])
     assert.ok(refused.has(one), one);
 });
+
+onPeople(
+  'every number and date column asks too: typed, pasted, for a selection, in a filter',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await saveForm(lead, '/acteurs/nouveau', { name: 'Gamay', kind: 'startup' });
+    for (const type of ['number', 'date'])
+      await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: `Suivi ${type}`, type });
+    const [{ id, key: rank }] = await rowsOf(lead);
+    const { territory_id } = await storedRow(world, 'register.actor');
+    const territory = await findScope(world.ctx, 'territory', String(territory_id));
+    const fields = (await readTableFields({ ...world.ctx, territory })).filter((one) => one.editable);
+    const cases = ambiguousTexts.slice(0, 2).flatMap((texts) =>
+      fields.flatMap(({ key, type, own }) => {
+        const text = (type === 'number' || type === 'date') && texts[type];
+        return text ? { key, own, text, table: addressIn(texts.lang, '/territoire/acteurs') } : [];
+      }),
+    );
+    assert.equal(cases.filter((one) => one.own).length, 3);
+    for (const { key, own, text, table } of cases) {
+      const send = async (isTyped: boolean, asks = ''): Promise<GridAnswer> => {
+        const rows = JSON.stringify([{ id, cells: [{ column: key, text, isTyped }] }]);
+        return JSON.parse((await lead.post(`${table}/cellules.json`, { rows, asks })).body);
+      };
+      assert.ok((await send(true)).rows[0].faults[key], `${key} ${text}`);
+      // A pasted headcount is whole, so it has thousands.
+      if (headcountYear(key) === null) assert.equal((await send(false, 'yes')).questions?.length, 1, key);
+      if (!own) continue;
+      const forms = {
+        value: `/selection/valeur?selection=lignes&ligne=${rank}&champ=${key}`,
+        [`${key}-min`]: `?filtre=${key}`,
+      };
+      for (const [name, path] of Object.entries(forms)) {
+        const page = await lead.get(table + path);
+        const form = page.root.querySelector(`[name=${name}]`)?.closest('form') ?? assert.fail(path);
+        const answer = await lead.send(new SeenForm(form, form.querySelector('button'), page), {
+          [name]: text,
+        });
+        assert.ok(answer.root.querySelector(`[name=${name}][aria-invalid=true]`), `${name} ${text}`);
+      }
+      assert.deepEqual((await send(false)).rows[0].faults, {}, 'a program’s cell is read as before');
+      assert.match((await lead.get(`${table}/lignes.json?${key}-min=${text}`)).body, /Gamay/);
+    }
+  },
+);

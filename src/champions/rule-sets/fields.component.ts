@@ -69,7 +69,7 @@ function criterionField(fields: readonly Field[]): FormField<Criterion> {
       fact: ask.text(w.fact).askedAs(ask.choice(w.fact, { ...metricNames, ...Object.fromEntries(tested) })),
       period: periodField(w.period, w.periodHint),
       op: ask.choice(w.operator, operatorNames),
-      value: ask.text(w.threshold, { hint: w.thresholdHint, max: 5000 }).ifBlank(''),
+      value: ask.text(w.threshold, { hint: w.thresholdHint, max: 5000, hasDecimals: true }).ifBlank(''),
       ...ask.section(w.more, details, folded),
     })
     .resolve(

@@ -1,11 +1,12 @@
 // Turns an action's refusals, or a version conflict, into the sentences that a form shows.
+
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
+import { isAmbiguousDate } from '../fields/ambiguity.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
 import type { Conflict } from './form-version.ts';
 import { conversionWords, formWords, valueRefusals } from './messages.ts';
 import type { Question } from './questions.tsx';
-import { isAmbiguousDate } from './typed-answers.ts';
 
 /** A refusal whose sentence the page has written itself. */
 export interface WordedRefusal {

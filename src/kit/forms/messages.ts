@@ -1,4 +1,5 @@
 import type { Said } from '../base/i18n.ts';
+import { ambiguityWords } from '../fields/ambiguity.ts';
 export const formWords = {
   optional: { fr: '(facultatif)', en: '(optional)' },
   choose: { fr: 'Choisissez', en: 'Choose' },
@@ -186,10 +187,7 @@ export const valueRefusals = {
     fr: 'Saisissez un nombre, par exemple 1 234,5.',
     en: 'Enter a number, for example 1,234.5.',
   },
-  NUMBER_AMBIGUOUS: {
-    fr: 'Ce nombre peut se lire de deux façons. Écrivez par exemple 1234 ou 1,2340.',
-    en: 'This number is ambiguous. Enter it as 1234 or 1.2340, for example.',
-  },
+  NUMBER_AMBIGUOUS: ambiguityWords.number,
   TOO_SMALL: { fr: 'Saisissez {text} ou plus.', en: 'Enter {text} or more.' },
   TOO_LARGE: { fr: 'Saisissez {text} ou moins.', en: 'Enter {text} or less.' },
   DATE_INVALID: fieldRefusals.DAY_INVALID,

@@ -1,5 +1,6 @@
 import { type ComponentChildren, h, type VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
+import { checksAmbiguityField } from '../fields/ambiguity.ts';
 import type { FormState } from '../http/form.ts';
 import { BoxList, FileField, TickField } from './boxes.tsx';
 import { type Condition, numberOf, numbersMet } from './conditions.ts';
@@ -70,9 +71,6 @@ export type Question = {
       readonly draw: (drawing: Drawing) => VNode;
     }
 );
-
-/** Sent beside a `date` and a number with decimals. A program that does not send it has them read as in earlier releases. */
-export const checksAmbiguityField = '_checksAmbiguity';
 
 /** What a `custom` question is drawn with. */
 export interface Drawing {

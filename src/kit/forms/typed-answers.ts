@@ -1,10 +1,10 @@
 import type { Lang } from '../base/i18n.ts';
-import { mayBeThousands } from '../base/parse-number.ts';
-import { parseDate, standardDate } from '../dates/parse-date.ts';
+import { standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
+import { ambiguityIn, checksAmbiguityField, isAmbiguousDate } from '../fields/ambiguity.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { versionField } from './form-version.ts';
-import { checksAmbiguityField, type Question } from './questions.tsx';
+import type { Question } from './questions.tsx';
 
 /**
  * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY) and hours as HH:MM, however they were typed.
@@ -21,11 +21,6 @@ export function withStandardDates(form: Form, fields: readonly Question[], lang:
 function standardText(kind: Question['kind'] | undefined, text: string, lang: Lang): string | null {
   if (kind === 'hour') return parseHour(text);
   return kind === 'day' || kind === 'date' ? standardDate(text, lang) : null;
-}
-
-export function isAmbiguousDate(text: string): boolean {
-  const date = parseDate(text, 'mixed');
-  return !date.ok && date.refusals.includes('DATE_AMBIGUOUS');
 }
 
 /** One text for each field, as a form is drawn from; the boxes ticked in a `ticks` question are on separate lines. */
@@ -54,8 +49,10 @@ export function ambiguousAnswers(
   return fields.flatMap(({ name, kind, hasDecimals }) => {
     if (kind === 'date' && !isDraft && isAmbiguousDate(form.text(name)))
       return { field: name, code: 'DATE_INVALID' };
-    const isAmbiguous =
-      hasDecimals && form.text(name) !== shown[name] && mayBeThousands(form.text(name), lang);
-    return isAmbiguous ? { field: name, code: 'NUMBER_AMBIGUOUS' } : [];
+    const text = form.text(name);
+    if (!hasDecimals || text === shown[name]) return [];
+    // A threshold's box takes a number or a date.
+    if (!isDraft && ambiguityIn('date', text, lang)) return { field: name, code: 'DATE_INVALID' };
+    return ambiguityIn('number', text, lang) ? { field: name, code: 'NUMBER_AMBIGUOUS' } : [];
   });
 }

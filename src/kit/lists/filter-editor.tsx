@@ -1,10 +1,13 @@
 // The form of one chip. It is an address, `?filtre=<column>`, so that no page prints every choice of every column.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
+import { checksAmbiguityField } from '../fields/ambiguity.ts';
 import { Icon } from '../ui/menu.tsx';
 import { TurboFrame } from '../ui/turbo-frame.tsx';
 import { ChoiceTag } from './cells.tsx';
 import {
+  ambiguityOf,
   type Condition,
   type Filter,
   filtersOf,
@@ -167,9 +170,10 @@ function RangeFields<Row>({ lang, condition, type }: FieldProps<Row> & { type: R
           );
         })}
       </div>
+      <input type="hidden" name={checksAmbiguityField} value={condition.filter.id} />
       {isUnreadable(condition) && (
         <p id="list-range-error" class="field-error" role="alert">
-          {boundFaults[type][lang]}
+          {(ambiguityOf(condition) ?? boundFaults[type])[lang]}
         </p>
       )}
     </>

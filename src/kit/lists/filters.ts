@@ -1,12 +1,14 @@
 // What a list can be filtered by, and the condition that an address puts on each.
+
 import { decimalText } from '../base/decimal.ts';
-import type { Lang } from '../base/i18n.ts';
+import type { Lang, Said } from '../base/i18n.ts';
 import { hundredthsText, readAmount } from '../base/money.ts';
 import { parseNumber } from '../base/parse-number.ts';
 import { foldedText } from '../base/text.ts';
 import { lastDay } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import { earliestDay } from '../dates/partial-date.ts';
+import { ambiguityIn, checksAmbiguityField } from '../fields/ambiguity.ts';
 import { type ChoiceFilter, type DataColumn, dataColumns, type List, type NumberRange } from './list.ts';
 
 export type RangeType = 'number' | 'money' | 'date';
@@ -21,6 +23,8 @@ export interface Bound {
   readonly typed: string;
   /** Null when what was typed is unreadable. */
   readonly value: number | bigint | string | null;
+  /** Set if it is unreadable because it reads two ways. */
+  readonly ambiguity?: Said;
 }
 
 /** One chip: all that the address asks of one filter. */
@@ -95,8 +99,13 @@ export function readCondition<Row>(
   if (filter.type === 'choice') condition = readChoices(filter, parameters, condition);
   else if (filter.type === 'text') condition = { ...condition, contains: text('contient') };
   else {
-    const bound = (side: 'min' | 'max'): Bound | null =>
-      text(side) === '' ? null : boundOf(filter.type, side, text(side), lang);
+    const bound = (side: 'min' | 'max'): Bound | null => {
+      const typed = text(side);
+      const isChecked = lang && parameters.getAll(checksAmbiguityField).includes(filter.id);
+      const ambiguity = isChecked && ambiguityIn(filter.type, typed, lang);
+      if (ambiguity) return { typed, value: null, ambiguity };
+      return typed === '' ? null : boundOf(filter.type, side, typed, lang);
+    };
     condition = { ...condition, min: bound('min'), max: bound('max') };
   }
   return conditionParameters(condition).length > 0 ? condition : null;
@@ -148,6 +157,10 @@ export function isUnreadable<Row>({ min, max }: Condition<Row>): boolean {
   return min?.value === null || max?.value === null;
 }
 
+export function ambiguityOf<Row>({ min, max }: Condition<Row>): Said | undefined {
+  return min?.ambiguity ?? max?.ambiguity;
+}
+
 export function conditionParameters<Row>(condition: Condition<Row>): [string, string][] {
   const { filter, oneOf, noneOf, contains, min, max, empty } = condition;
   const all: [string, string][] = [
@@ -157,6 +170,7 @@ export function conditionParameters<Row>(condition: Condition<Row>): [string, st
     [`${filter.id}-min`, min?.typed ?? ''],
     [`${filter.id}-max`, max?.typed ?? ''],
     [`${filter.id}-vide`, empty === null ? '' : empty ? 'oui' : 'non'],
+    [checksAmbiguityField, ambiguityOf(condition) ? filter.id : ''],
   ];
   return all.filter(([, value]) => value !== '');
 }

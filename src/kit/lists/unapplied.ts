@@ -1,6 +1,8 @@
 // The filters of an address that a list cannot apply. Ignoring one would show rows that its reader meant to leave out.
-import { inLang, type Lang } from '../base/i18n.ts';
-import { type Condition, conditionParameters, type Filter, isUnreadable } from './filters.ts';
+
+import { inLang, type Lang, type Said } from '../base/i18n.ts';
+import { checksAmbiguityField } from '../fields/ambiguity.ts';
+import { ambiguityOf, type Condition, conditionParameters, type Filter, isUnreadable } from './filters.ts';
 import type { List } from './list.ts';
 import { boundFaults, unappliedWords } from './messages.ts';
 
@@ -16,6 +18,7 @@ export interface UnappliedFilter {
   readonly parameters: readonly [string, string][];
   /** False where the rest of the filter still gives the right rows, as the other choices of « one of » do. */
   readonly blocksRows: boolean;
+  readonly ambiguity?: Said | undefined;
 }
 
 interface Asked {
@@ -38,6 +41,7 @@ const listParameters = [
   'fiche',
   'filtre',
   'onglet',
+  checksAmbiguityField,
 ];
 
 const operatorsByType = {
@@ -179,9 +183,10 @@ function conditionFaults<Row>(condition: Condition<Row>): UnappliedFilter[] {
   const { id, label } = filter;
   if (filter.type === 'text') return [];
   const parameters = conditionParameters(condition);
+  const ambiguity = ambiguityOf(condition);
   if (filter.type !== 'choice')
     return isUnreadable(condition)
-      ? [{ reason: filter.type, id, label, text: '', parameters, blocksRows: true }]
+      ? [{ reason: filter.type, id, label, text: '', parameters, blocksRows: true, ambiguity }]
       : [];
   return filter.choices
     .filter((choice) => choice.isAbsent)
@@ -205,8 +210,8 @@ export function isBlocked<Row>(query: Filtered<Row>): boolean {
   return filterFaults(query).some((one) => one.blocksRows);
 }
 
-export function faultText({ reason, label, text }: UnappliedFilter, lang: Lang): string {
+export function faultText({ reason, label, text, ambiguity }: UnappliedFilter, lang: Lang): string {
   if (reason === 'number' || reason === 'money' || reason === 'date')
-    return `${label} — ${boundFaults[reason][lang]}`;
+    return `${label} — ${(ambiguity ?? boundFaults[reason])[lang]}`;
   return inLang(unappliedWords, lang)[reason](label.slice(0, 100), text.slice(0, 100));
 }

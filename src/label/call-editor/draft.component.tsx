@@ -1,8 +1,8 @@
 import type { ListedCall } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { isAmbiguousDate } from '#kit/fields/ambiguity.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import { formWords } from '#kit/forms/messages.ts';
-import { isAmbiguousDate } from '#kit/forms/typed-answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';

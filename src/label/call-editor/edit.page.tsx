@@ -2,6 +2,7 @@ import { DifferenceTable } from '#intake/parts.tsx';
 import type { Difference } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
 import { autosaveConflict, autosaveDone, isAutosave } from '#kit/forms/autosave.ts';
 import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
 import { unansweredField, wholeTexts } from '#kit/forms/last-save.ts';
@@ -169,6 +170,7 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
           action={visit.href(`/appels/brouillons/${slug}/${at}`)}
           {...{ [shown.isStale ? 'data-unsaved' : 'data-autosave']: '' }}
         >
+          <input type="hidden" name={checksAmbiguityField} value="yes" />
           <input type="hidden" name="version" value={String(draft.version)} />
           <AutosaveStatus
             lang={lang}

@@ -87,8 +87,8 @@ export const callWords = {
     en: (value: string) => `With the other value (${value}), the result would be the opposite.`,
   },
   badNumber: {
-    fr: (name: string) => `« ${name} » : saisissez un nombre, par exemple 2,5.`,
-    en: (name: string) => `“${name}”: enter a number, for example 2.5.`,
+    fr: (name: string) => `« ${name} » : saisissez un nombre, par exemple 2,5 ou 1200.`,
+    en: (name: string) => `“${name}”: enter a number, for example 2.5 or 1200.`,
   },
   noVariant: {
     fr: 'Ce label n’existe pas dans cet appel.',

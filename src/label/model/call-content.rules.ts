@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { ambiguityIn } from '#kit/fields/ambiguity.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 
 /** How well something is established: S read in the source, P press, I deduced, ? not established. */
@@ -285,9 +286,10 @@ function wholeCriterion(kept: CallCriterion): CallCriterion {
   return { ...kept, weight, threshold, guidance };
 }
 
-/** A typed value of a measure; NaN if it is unreadable. */
-export function measureIn(text: string, measure: Measure, lang?: Lang): number {
+/** A typed value of a measure; NaN if it is unreadable or, with `isChecked`, reads two ways. */
+export function measureIn(text: string, measure: Measure, lang?: Lang, isChecked = false): number {
   const { unit } = measures[measure];
+  if (isChecked && lang && unit !== 'share' && ambiguityIn('number', text, lang)) return Number.NaN;
   const kind = unit === 'share' || lang !== 'en' ? 'percent' : 'number';
   return numberIn(text, unit === 'count' ? unit : kind, lang, 4);
 }

@@ -4,6 +4,7 @@ import type { Repeated } from '#journal/action.ts';
 import { type Lang, languages, type Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { withoutInvisibleMarks } from '#kit/base/text.ts';
+import { ambiguityIn } from '#kit/fields/ambiguity.ts';
 import { type CellValue, type Notation, sameValue, valueList } from '#kit/fields/field.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import { takenAddresses } from '../contacts/cells.actions.ts';
@@ -192,13 +193,15 @@ function parserOf(rows: Batch['rows'], lang: Lang, ask: Ask | undefined): Parse 
 function wantedValue(
   field: Field,
   before: CellValue,
-  { text, mode }: BatchCell,
+  { text, mode, isTyped }: BatchCell,
   lang: Lang,
   parse: Parse,
 ): Result<CellValue, string> {
   // A value left as it was is not checked, so an odd imported one blocks nothing.
   if (!mode && before !== null && text === field.show(before, lang) && parse.keeps(field, text))
     return ok(before);
+  const ambiguity = isTyped && ambiguityIn(field.type, text, lang);
+  if (ambiguity) return refuse(ambiguity[lang]);
   const read = parse(field, text);
   if (!read.ok) return refuse(...read.refusals.map((one) => one.message[lang]));
   // Only an empty text clears a value: not « ? », « NC » or a formula's error, which `parse` reads as blank.

@@ -52,7 +52,7 @@ export function columnDefinition(column: GridColumn, context: CellContext): ColD
     // Called at once, unlike the grid's events: an undo typed next comes after this edit.
     valueSetter: ({ data, newValue }) => {
       sheet.addChoices(latest(), newValue ?? '');
-      sheet.save([{ row: data, column: id, text: newValue ?? '' }]);
+      sheet.save([{ row: data, column: id, text: newValue ?? '', isTyped: true }]);
       return false;
     },
     cellRenderer: ({ data, eGridCell }: ICellRendererParams<SheetRow>) => {

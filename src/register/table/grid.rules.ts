@@ -98,6 +98,8 @@ export interface TypedCell {
   readonly text: string;
   /** What the cell showed. If it shows something else now, it is refused. Without it, the cell is overwritten. */
   readonly seen?: string | undefined;
+  /** Somebody typed it, so it is refused if it reads two ways. A copy of another cell is not. */
+  readonly isTyped?: boolean | undefined;
 }
 
 export interface TypedRow {

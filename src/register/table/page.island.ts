@@ -18,6 +18,7 @@ const passing = [
   'modifiees',
   'confidentiels',
   'enregistre',
+  'successeur',
   'supprime',
 ];
 

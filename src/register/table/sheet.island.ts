@@ -23,6 +23,7 @@ export interface Paste {
 export interface Entry {
   readonly text: string;
   readonly paste?: Paste | undefined;
+  readonly isTyped?: boolean | undefined;
   /** Why it was not saved; null while it is being sent. */
   fault: string | null;
 }
@@ -42,6 +43,7 @@ export interface Edit {
   readonly column: string;
   readonly text: string;
   readonly paste?: Paste | undefined;
+  readonly isTyped?: boolean | undefined;
 }
 
 export interface SheetListener {
@@ -226,11 +228,11 @@ export class Sheet {
 
   #saveBatch(edits: readonly Edit[], paste: Paste | undefined): void {
     const sent = new Map<SheetRow, Map<string, Entry>>();
-    for (const { row, column, text } of edits) {
+    for (const { row, column, text, isTyped } of edits) {
       if (text === '' && row.saved === null) row.entries.delete(column);
       // A pasted date that looks unchanged may still be another day, and tells how to read the others.
       else if (row.entries.has(column) || text !== textAt(row, column) || (paste && /\d[/.,-]\d/.test(text)))
-        row.entries.set(column, { text, paste, fault: null });
+        row.entries.set(column, { text, paste, isTyped, fault: null });
       const entry = row.entries.get(column);
       if (entry) sent.set(row, (sent.get(row) ?? new Map()).set(column, entry));
     }
@@ -285,7 +287,12 @@ export class Sheet {
     const rows = [...sent].map(
       ([{ saved }, entries]): TypedRow => ({
         id: saved?.id ?? null,
-        cells: [...entries].map(([column, { text }]) => ({ column, text, seen: saved?.cells[column] })),
+        cells: [...entries].map(([column, { text, isTyped }]) => ({
+          column,
+          text,
+          isTyped,
+          seen: saved?.cells[column],
+        })),
       }),
     );
     const origin =
@@ -301,8 +308,8 @@ export class Sheet {
         else entry.fault = null;
       for (const [column, fault] of Object.entries(faults))
         row.entries.set(column, {
+          ...row.entries.get(column),
           text: textAt(row, column),
-          paste: row.entries.get(column)?.paste,
           fault: this.#choiceRefusal ?? fault,
         });
     }

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
 import { json } from '#kit/http/answers.ts';
 import type { FormState } from '#kit/http/form.ts';
@@ -95,6 +96,7 @@ function Declaration({ visit, call, wanted, state, variant }: Props) {
   return (
     <form method="get" action={visit.href(`/appels/${call.slug}/gouvernance`)} class="stack no-print">
       <h2>{w.declare}</h2>
+      <input type="hidden" name={checksAmbiguityField} value="yes" />
       <ErrorSummary lang={lang} state={state} sentences={sentences} />
       <SelectField
         name="pour"

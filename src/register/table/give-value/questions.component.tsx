@@ -64,7 +64,8 @@ function valueQuestion(field: Field, lang: Lang): Question {
     return { ...base, kind: 'radio', hint: editWords.visibilityHint[lang], choices };
   const hint = field.required ? '' : tableWords.emptyClears[lang];
   if (choices.length > 0) return { ...base, kind: 'choice', hint, choices };
-  return { ...base, kind: field.long ? 'long' : 'text', hint };
+  if (field.type === 'date') return { ...base, kind: 'date', hint };
+  return { ...base, kind: field.long ? 'long' : 'text', hint, hasDecimals: field.type === 'number' };
 }
 
 export function valueQuestions(field: Field, lang: Lang): Question[] {

@@ -1,0 +1,29 @@
+// The typed numbers and dates that forms, cells and filters ask about.
+import type { Lang, Said } from '../base/i18n.ts';
+import { mayBeThousands } from '../base/parse-number.ts';
+import { parseDate } from '../dates/parse-date.ts';
+
+/** Sent beside a `date` and a number with decimals. A program that does not send it has them read as in earlier releases. */
+export const checksAmbiguityField = '_checksAmbiguity';
+
+export function isAmbiguousDate(text: string): boolean {
+  const date = parseDate(text, 'mixed');
+  return !date.ok && date.refusals.includes('DATE_AMBIGUOUS');
+}
+
+export const ambiguityWords = {
+  number: {
+    fr: 'Ce nombre peut se lire de deux façons. Écrivez par exemple 1234 ou 1,2340.',
+    en: 'This number is ambiguous. Enter it as 1234 or 1.2340, for example.',
+  },
+  date: {
+    fr: 'Cette date peut se lire de deux façons. Écrivez par exemple 3 avril 2026.',
+    en: 'This date is ambiguous. Enter it as 3 April 2026, for example.',
+  },
+} as const;
+
+/** What to say of a text that reads two ways in a field of this type; null for any other. In French, the day comes first. */
+export function ambiguityIn(type: string, text: string, lang: Lang): Said | null {
+  if (type === 'date') return lang === 'en' && isAmbiguousDate(text) ? ambiguityWords.date : null;
+  return type === 'number' && mayBeThousands(text, lang) ? ambiguityWords.number : null;
+}
