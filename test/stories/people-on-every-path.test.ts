@@ -193,3 +193,15 @@ onPeople('an erasure covers a corrected address, and its owner may come back', a
   await entries['form'](office, maud);
   assert.equal(await statusOf(office, maud.email), 'allowed');
 });
+
+onPeople('a successor can be registered, and the predecessor’s erasure finds her', async (world) => {
+  const office = await openOffice(world);
+  const { api, company, eventId } = office;
+  await api.done('POST', '/contacts', { actorId: company.id, ...maud });
+  await giveHistory(office, maud);
+  await changes['address cell, then name cell'](office, maud, yann);
+  await api.done('POST', '/registrations', { eventId, ...yann });
+  await eraseAddress(world, maud.email);
+  const names = (await storedRows(world, 'events.registration')).flatMap((row) => row['name'] ?? []);
+  assert.deepEqual(names, [yann.name]);
+});

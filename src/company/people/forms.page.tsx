@@ -70,12 +70,18 @@ function personFields(_: Visit, { list: { editor }, person }: OnePerson): FormFi
   const off = { autocomplete: 'off' };
   const [details, roles] = [mayEditDetails(editor, person), manages(editor)];
   const address = ask.email(w.email, { ...off, hint: person?.role ? w.emailHint : undefined });
+  const phone = ask.text(w.phone, {
+    ...off,
+    max: 200,
+    width: 'medium',
+    hint: held.phone ? w.phoneHint : undefined,
+  });
   return ask
     .group({
       name: asked('name', details, ask.text(w.name, { ...off, max: 200 }).ifBlank(null)),
       email: asked('email', mayChangeAddress(editor, person), address.ifBlank(null)),
       jobTitle: asked('jobTitle', details, ask.text(w.jobTitle, { ...off, max: 200 }).optional()),
-      phone: asked('phone', details, ask.text(w.phone, { ...off, max: 200, width: 'medium' }).optional()),
+      phone: asked('phone', details, phone.optional()),
       access: asked('access', roles, ask.choice(w.access, accessChoices, { kind: 'radio' })),
       main: asked('main', roles, ask.tick(w.main, { hint: w.mainHint })),
       billing: asked('billing', roles, ask.tick(w.billing, { hint: w.billingHint })),

@@ -30,6 +30,10 @@ export const peopleWords = {
     fr: 'Cette personne change elle-même son adresse, dans « Mon compte ».',
     en: 'This person changes their own address, under “My account”.',
   },
+  phoneHint: {
+    fr: 'Si vous saisissez le nom de quelqu’un d’autre, ce numéro est retiré.',
+    en: 'If you enter somebody else’s name, this number is removed.',
+  },
   phone: { fr: 'Téléphone', en: 'Phone' },
   access: { fr: 'Accès à l’espace de l’entreprise', en: 'Access to the company’s pages' },
   main: { fr: 'Contact principal', en: 'Main contact' },

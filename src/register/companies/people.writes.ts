@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Revocation } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { firstNameAfter } from '../contacts/fields.rules.ts';
+import { consentUnder, inheritsPhone } from '../contacts/successor.actions.ts';
 import type { ListedCompany } from './company.rules.ts';
 import type { CompanyPerson, ListedContact } from './people.rules.ts';
 
@@ -34,18 +35,18 @@ export async function contactIdOf(
 
 /** A new main or billing contact replaces the former one. A taken address violates `contact_address_once`. */
 export async function updateContact(tx: Tx, { ids }: Profiles, contact: ListedContact): Promise<void> {
-  const { id, name, jobTitle, email, phone, main, billing } = contact;
+  const { id, name, jobTitle, email, main, billing } = contact;
   await sql`update register.contact set main = main and not ${main}, billing = billing and not ${billing}
     where actor_id = any(${ids}::uuid[]) and id <> ${id} and (main and ${main} or billing and ${billing})`.execute(
     tx,
   );
-  const { rows } = await sql<{ name: string | null; firstName: string | null }>`
-    select name, first_name as "firstName" from register.contact where id = ${id}`.execute(tx);
+  const { rows } = await sql<{ name: string | null; phone: string | null; firstName: string | null }>`
+    select name, phone, first_name as "firstName" from register.contact where id = ${id}`.execute(tx);
+  const phone = inheritsPhone(rows[0], contact) ? null : contact.phone;
   const firstName = rows[0] ? firstNameAfter(rows[0], name) : null;
   await sql`update register.contact set name = ${name}, job_title = ${jobTitle}, email = ${email}, phone = ${phone},
-    main = ${main}, billing = ${billing}, edited = true, first_name = ${firstName} where id = ${id}`.execute(
-    tx,
-  );
+    main = ${main}, billing = ${billing}, edited = true, first_name = ${firstName}, founder_name = ${consentUnder(name)}
+    where id = ${id}`.execute(tx);
 }
 
 /** The company's memberships no longer name this address, so mail about them goes to its contacts. */

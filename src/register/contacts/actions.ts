@@ -25,6 +25,7 @@ import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields, firstNameAfter } from './fields.rules.ts';
 import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
 import { type Contact, type Note, readContacts } from './queries.ts';
+import { consentUnder, inheritsPhone } from './successor.actions.ts';
 
 const deletedDays = 30;
 
@@ -61,13 +62,14 @@ export async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = tr
   const columns = { ...columnsOf(contactFields, row), edited };
   await (isNew
     ? insertRow(tx, 'register.contact', { id, actor_id: actorId, ...columns })
-    : updateRow(tx, 'register.contact', id, columns));
+    : updateRow(tx, 'register.contact', id, { ...columns, founder_name: consentUnder(row.name) }));
 }
 
 export interface SavedRecord {
   readonly id: string;
   /** Its line in the history; null when nothing changed. */
   readonly changeId: string | null;
+  readonly isPhoneCleared?: boolean;
 }
 
 /** Adds a contact to an actor, or edits the one with this id. A form sends the predecessor's phone number back, so it is cleared. */
@@ -80,6 +82,7 @@ export async function saveContact(
 ): Promise<Result<SavedRecord, ContactRefusal>> {
   const id = editedId ?? newId(ctx.now());
   let changeId: string | null = null;
+  let isPhoneCleared = false;
   const done = await change<ContactRefusal>(ctx, 'contact.saved', once, async (tx) => {
     const held = await readContacts({ db: tx, territory: ctx.territory }, [actorId]);
     const before = editedId === null ? null : found(held.find((one) => one.id === id));
@@ -91,11 +94,10 @@ export async function saveContact(
     const replaced = held
       .filter((one) => changed.value.main && one.main && one.id !== id)
       .map((one) => one.id);
-    const { name, phone } = changed.value;
-    const isInherited =
-      origin === 'form' && before?.phone === phone && compareNames(before.name, name) === 'other';
+    isPhoneCleared = origin === 'form' && inheritsPhone(before, changed.value);
+    const phone = isPhoneCleared ? null : changed.value.phone;
     changeId = await withHistory(tx, ctx, { kind: 'contact', id, actorId, replaced }, () =>
-      writeContact(tx, { ...changed.value, phone: isInherited ? null : phone, id, actorId }, before === null),
+      writeContact(tx, { ...changed.value, phone, id, actorId }, before === null),
     );
     await recordAddresses(tx, [{ id, before }], { at: ctx.now(), data: ctx.data });
     if (before?.email && before.email !== changed.value.email)
@@ -105,7 +107,7 @@ export async function saveContact(
       });
     return null;
   });
-  return done.ok ? ok({ id, changeId }) : done;
+  return done.ok ? ok({ id, changeId, isPhoneCleared }) : done;
 }
 
 interface WrittenNote extends Pick<Note, 'actorId' | 'notedOn' | 'body' | 'contactId' | 'mandateId'> {
@@ -224,7 +226,7 @@ export async function upsertContacts(
       held.find((other) => email !== null && other.email === email) ??
       held.find((other) => other.id === one.replaces) ??
       held.find(isNamesake);
-    const isSuccessor = origin === 'import' && compareNames(before?.name ?? null, one.name) === 'other';
+    const isSuccessor = compareNames(before?.name ?? null, one.name) === 'other';
     const kept = isSuccessor ? undefined : before;
     const row: Row = {
       id: before?.id ?? newId(writer.at),

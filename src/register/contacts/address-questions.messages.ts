@@ -26,6 +26,10 @@ export const addressQuestionWords = {
     fr: 'Le téléphone et la fonction du contact précédent ont été retirés.',
     en: 'The previous contact’s phone number and job title were removed.',
   },
+  phoneCleared: {
+    fr: 'Le téléphone du contact précédent a été retiré.',
+    en: 'The previous contact’s phone number was removed.',
+  },
   inTable: {
     fr: 'Est-ce la même personne ? Répondez depuis l’accueil : « Vérifier les changements d’adresse ».',
     en: 'Is this the same person? Answer from the home page, under “Check address changes”.',

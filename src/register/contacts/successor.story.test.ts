@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { undo as undoImport } from '../../../test/harness/list-versions.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { rowsOf, save, undo } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { remarkWords } from '../imports/rows.messages.ts';
+import { ownPageWords } from '../own-page/messages.ts';
 import { addressQuestionWords } from './address-questions.messages.ts';
 import { addressQuestionsPath, mailStatusPath } from './paths.rules.ts';
 
@@ -20,7 +23,8 @@ onPeople(
     const type = async (cells: Record<string, string>): ReturnType<typeof save> =>
       save(lead, [(await rowsOf(lead))[0], cells]);
     await confirmImport(lead, await judgeList(lead, `${head};Maud Perrin;DG;${maud.phone}`));
-    const imported = await confirmImport(lead, await judgeList(lead, `${head};Yann Kerbrat;;`));
+    const preview = await judgeList(lead, `${head};Yann Kerbrat;;`);
+    const imported = await confirmImport(lead, preview.shows(remarkWords.CONTACT_REPLACED));
     await holds(nothing);
     await undoImport(lead, imported);
     await holds(maud);
@@ -52,3 +56,39 @@ onPeople(
     await holds(nothing);
   },
 );
+
+onPeople('no form passes a founder’s phone number or consent to a successor', async (world) => {
+  const { slug, email, manager, team } = await companyWithManager(world);
+  const id = String((await storedRow(world, 'register.contact', { email }))['id']);
+  const phone = '01 99 00 12 34';
+  const successor = { name: 'Yann Kerbrat', email, phone };
+  const showAs = async (founder: string): Promise<unknown> =>
+    manager.send((await manager.get('/mon-entreprise/page')).form(ownPageWords.saveFounders), {
+      shown: true,
+      founder,
+    });
+  const edit = (await manager.get('/mon-entreprise/equipe')).root.querySelector(
+    'a[href*="personne="]:not([href*=nouvelle])',
+  );
+  const replacements = [
+    () => saveForm(manager, edit?.getAttribute('href') ?? assert.fail(), { name: successor.name }),
+    async () =>
+      (
+        await team.post(`/territoire/acteurs?fiche=${slug}`, {
+          ...successor,
+          act: 'contact',
+          actor: slug,
+          id,
+        })
+      ).shows(addressQuestionWords.phoneCleared),
+    () => showAs(successor.name),
+  ];
+  for (const replace of replacements) {
+    await showAs('Maud Perrin');
+    await saveForm(team, `/acteurs/${slug}/contacts/${id}`, { phone });
+    await storedRow(world, 'register.contact', { phone, founder_name: 'Maud Perrin' });
+    await replace();
+    const stored = await storedRow(world, 'register.contact', { name: successor.name, phone: null });
+    assert.notEqual(stored['founder_name'], 'Maud Perrin');
+  }
+});

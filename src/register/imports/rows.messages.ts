@@ -197,6 +197,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
   MAIL_REFUSED: { fr: 'adresse exclue des envois groupés', en: 'address excluded from mailings' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },
+  CONTACT_REPLACED: {
+    fr: 'autre personne à cette adresse : le téléphone et la fonction du contact précédent sont retirés',
+    en: 'another person at this address: the previous contact’s phone number and job title are removed',
+  },
   CONTACT_ERASED: {
     fr: 'contact laissé de côté : cette personne a fait effacer ses données',
     en: 'contact ignored: this person had their data erased',

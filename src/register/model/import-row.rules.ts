@@ -123,6 +123,7 @@ export type RowNoteCode =
   | 'CONTACT'
   | 'MAIL_REFUSED'
   | 'EMAIL_UNREAD'
+  | 'CONTACT_REPLACED'
   | 'CONTACT_ERASED'
   | 'OWN_VALUE'
   | 'OWN_VALUE_UNREAD'

@@ -3,6 +3,7 @@
 /** They say what was just done, and must not outlive the next action. */
 const noticeParameters = [
   'enregistre',
+  'successeur',
   'supprime',
   'modification',
   'suppression',

@@ -95,7 +95,9 @@ function afterSave(visit: Visit): string {
 function afterSaveOrDeletion(done: string | SavedRecord, visit: Visit): string {
   return sameView(
     visit,
-    typeof done === 'string' ? { supprime: done } : { enregistre: done.changeId ?? 'rien' },
+    typeof done === 'string'
+      ? { supprime: done }
+      : { enregistre: done.changeId ?? 'rien', ...(done.isPhoneCleared && { successeur: 'oui' }) },
   );
 }
 

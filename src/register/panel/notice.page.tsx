@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
 import type { BlockProps } from './block.component.tsx';
 import { undoForm } from './forms.page.ts';
 import { panelWords } from './messages.ts';
@@ -22,6 +23,7 @@ export function RecordNotice({ visit, record }: Omit<BlockProps, 'level'>): VNod
     <Notice kind="success" role="status">
       <div class="row">
         <p>{id === saved ? w.saved : w.deleted}</p>
+        {visit.url.searchParams.has('successeur') && <p>{addressQuestionWords.phoneCleared[visit.lang]}</p>}
         <undoForm.Form
           visit={visit}
           thing={{ actor: record, id, what: id === saved ? 'change' : 'deletion' }}

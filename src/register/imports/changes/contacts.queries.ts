@@ -1,7 +1,7 @@
 import { plainText } from '#kit/base/text.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
-import { readErasedPeople } from '#people/public.ts';
+import { compareNames, readErasedPeople } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
 import {
   type Contact,
@@ -21,6 +21,23 @@ type Listed = Pick<Contact, 'name' | 'email'>;
 
 function isListedAs(held: Listed, { name, email }: Listed): boolean {
   return email === null ? held.name === name : held.email === email;
+}
+
+/** Adds a row's contacts, with a warning if one replaces somebody whose details are then cleared. */
+function withRemarks(
+  row: PlannedRow,
+  remarks: readonly RowRemark[],
+  held: readonly Contact[] = [],
+): PlannedRow {
+  const clears = remarks.some(({ contact }) => {
+    const before = held.find(
+      ({ id, email }) => id === contact?.replaces || (email && email === contact?.email),
+    );
+    if (!contact || !before || compareNames(before.name, contact.name) !== 'other') return false;
+    return (before.phone && !contact.phone) || (before.jobTitle && !contact.jobTitle);
+  });
+  const warning: RowRemark[] = clears ? [{ code: 'CONTACT_REPLACED' }] : [];
+  return { ...row, remarks: [...row.remarks, ...remarks, ...warning] };
 }
 
 /** Adds to each row its contacts, unless the organisation has them already. */
@@ -103,8 +120,8 @@ export async function withContacts(
       });
     return remarks;
   };
-  return rows.map((row) => ({
-    ...row,
-    remarks: [...row.remarks, ...groups.flatMap((group) => remarksOf(row, group))],
-  }));
+  return rows.map((row) => {
+    const remarks = groups.flatMap((group) => remarksOf(row, group));
+    return withRemarks(row, remarks, held.get(row.actor ?? ''));
+  });
 }
