@@ -1,9 +1,9 @@
 // Turns an action's refusals, or a version conflict, into the sentences that a form shows.
 
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
-import { isAmbiguousDate } from '../fields/ambiguity.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
+import { isAmbiguousDate } from './ambiguity.ts';
 import type { Conflict } from './form-version.ts';
 import { conversionWords, formWords, valueRefusals } from './messages.ts';
 import type { Question } from './questions.tsx';

@@ -1,6 +1,6 @@
 import { numberIn } from '#kit/base/parse-number.ts';
-import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
+import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import type { Form } from '#kit/http/form.ts';
 import { measureIn, measureKeys } from '../model/call-content.rules.ts';
 import {

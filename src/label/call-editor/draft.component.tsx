@@ -1,7 +1,7 @@
 import type { ListedCall } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { isAmbiguousDate } from '#kit/fields/ambiguity.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
+import { isAmbiguousDate } from '#kit/forms/ambiguity.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';

@@ -2,7 +2,7 @@ import { DifferenceTable } from '#intake/parts.tsx';
 import type { Difference } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
+import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import { autosaveConflict, autosaveDone, isAutosave } from '#kit/forms/autosave.ts';
 import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
 import { unansweredField, wholeTexts } from '#kit/forms/last-save.ts';

@@ -1,7 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { ambiguityIn } from '#kit/fields/ambiguity.ts';
+import { ambiguityIn } from '#kit/forms/ambiguity.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 
 /** How well something is established: S read in the source, P press, I deduced, ? not established. */

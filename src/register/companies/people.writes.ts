@@ -8,7 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Revocation } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { firstNameAfter } from '../contacts/fields.rules.ts';
-import { consentUnder, inheritsPhone } from '../contacts/successor.actions.ts';
+import { consentUnder, inheritsPhone } from '../contacts/successor.writes.ts';
 import type { ListedCompany } from './company.rules.ts';
 import type { CompanyPerson, ListedContact } from './people.rules.ts';
 

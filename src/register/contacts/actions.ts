@@ -25,7 +25,7 @@ import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields, firstNameAfter } from './fields.rules.ts';
 import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
 import { type Contact, type Note, readContacts } from './queries.ts';
-import { consentUnder, inheritsPhone } from './successor.actions.ts';
+import { consentUnder, inheritsPhone } from './successor.writes.ts';
 
 const deletedDays = 30;
 

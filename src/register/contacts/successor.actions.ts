@@ -1,5 +1,5 @@
 // Keeps a contact's phone number and job title from passing to the person who replaces them.
-import { type RawBuilder, sql } from 'kysely';
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -43,19 +43,6 @@ export function inheritedDetails(
   );
   const phone = isReplaced || after.phone !== before.phone ? null : before.phone;
   return (phone ?? before.jobTitle) === null ? undefined : { phone, jobTitle: before.jobTitle };
-}
-
-/** Whether a form gives a successor the predecessor's phone number, only because it was filled in. */
-export function inheritsPhone(
-  before: Pick<ContactValues, 'name' | 'phone'> | null | undefined,
-  { name, phone }: Pick<ContactValues, 'name' | 'phone'>,
-): boolean {
-  return phone !== null && before?.phone === phone && compareNames(before.name, name) === 'other';
-}
-
-/** The next `founder_name` of a contact who gets this name: a consent to be shown holds for one name. */
-export function consentUnder(name: string | null): RawBuilder<string | null> {
-  return sql`case when founder_name = ${name} then founder_name end`;
 }
 
 function enters({ key, before, value }: ChangedCell, text: string | null): boolean {

@@ -57,13 +57,14 @@ onPeople(
   },
 );
 
-onPeople('no form passes a founder’s phone number or consent to a successor', async (world) => {
+onPeople('when a founder is replaced, no form passes on her phone number or consent', async (world) => {
   const { slug, email, manager, team } = await companyWithManager(world);
   const id = String((await storedRow(world, 'register.contact', { email }))['id']);
+  const { rank } = await storedRow(world, 'register.actor', { slug });
   const phone = '01 99 00 12 34';
   const successor = { name: 'Yann Kerbrat', email, phone };
   const showAs = async (founder: string): Promise<unknown> =>
-    manager.send((await manager.get('/mon-entreprise/page')).form(ownPageWords.saveFounders), {
+    manager.send((await manager.get('/mon-entreprise/page')).form(ownPageWords.save), {
       shown: true,
       founder,
     });
@@ -74,7 +75,7 @@ onPeople('no form passes a founder’s phone number or consent to a successor', 
     () => saveForm(manager, edit?.getAttribute('href') ?? assert.fail(), { name: successor.name }),
     async () =>
       (
-        await team.post(`/territoire/acteurs?fiche=${slug}`, {
+        await team.post(`/territoire/acteurs?fiche=${rank}`, {
           ...successor,
           act: 'contact',
           actor: slug,

@@ -1,5 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { checksAmbiguityField } from '#kit/fields/ambiguity.ts';
+import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
 import { json } from '#kit/http/answers.ts';
 import type { FormState } from '#kit/http/form.ts';

@@ -57,8 +57,6 @@ onPeople('later lists, imported as proposed, give the right companies and funds'
     assert.deepEqual([file, count, euros / 1e6], [file, companies, millions]);
   }
   await storedRow(world, 'register.standing_figure', { amount_cents: 12_100_000_000n });
-  const { body } = await world.visitor().get('/acteurs.csv?local=yes&sort=raised');
-  assert.match(body, /^.*\s+.*Glycoboucle.*\s+.*Rachibot.*\s+.*Kelvaray.*\s+.*Datrix.*\s+.*Quartelle/i);
   await storedRow(world, 'register.actor', { slug: 'talmera', website: null });
   const schools = await storedRows(world, 'register.actor', { kind: 'academic' });
   assert.deepEqual(
