@@ -61,6 +61,8 @@ const verdicts = [
   ['Talvenor;;Sète', 'Talvennor SAS;;Sète', 'ask SPELLING'],
   ['GeodAlsics;;Sète', 'Geodaisics;;Agde', 'different NOTHING_SHARED'],
   ['GeodAlsics', 'Geodaisics', 'different NOTHING_SHARED'],
+  ['Farnibel;;Sète', 'Farnybel;;Sète', 'ask SPELLING'],
+  ['Farnibel;;Sète', 'Farnidel;;Sète', 'different NOTHING_SHARED'],
   ['Talvenor B;;Sète', 'Talvenor C;;Sète', 'different NOTHING_SHARED'],
   ['Talvenor 2030;;Sète', 'Talvenor 2031;;Sète', 'different NOTHING_SHARED'],
 ] as const;

@@ -1,7 +1,7 @@
 // Are two records one organisation? The one rule of every module: SIREN, then website, then name.
 
 import { recentResults } from '#kit/base/recent-results.ts';
-import { letterDistance } from '#sirene/public.ts';
+import { isSlip, letterDistance } from '#sirene/public.ts';
 import type { IdentityReason } from '../model/identity.rules.ts';
 import { addressesOf, readSite, type Site } from './domains.rules.ts';
 import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
@@ -113,6 +113,14 @@ function spellingKeys({ name, town }: Pick<Identity, 'name' | 'town'>): string[]
   return [...sizes].flatMap((n) => [`part ${town} ${name.slice(0, n)}-`, `part ${town} -${name.slice(-n)}`]);
 }
 
+/** Under ten letters, a replaced one must look or sound alike: « Farnibel » and « Farnidel » are two brands. */
+function isOneErrorApart(a: string, b: string): boolean {
+  if (letterDistance(a, b, 1) !== 1) return false;
+  const folded = (name: string): string =>
+    name.replace(/[ly]/g, 'i').replace(/[kq]/g, 'c').replaceAll('z', 's');
+  return a.length >= 10 || a.length !== b.length || isSlip(a, b) || folded(a) === folded(b);
+}
+
 /** A short word is no typing error: « Clinique A » is not « Clinique B ». */
 function isMisspelt(a: Identity, b: Identity): boolean {
   const shortWords = ({ spellings: [name = ''] }: Identity): string | undefined =>
@@ -121,7 +129,7 @@ function isMisspelt(a: Identity, b: Identity): boolean {
       .match(/(?<!\p{L})\p{L}{1,2}(?!\p{L})/gu)
       ?.join();
   return (
-    letterDistance(a.name, b.name, 1) === 1 &&
+    isOneErrorApart(a.name, b.name) &&
     overlap(spellingKeys(a), spellingKeys(b)) &&
     shortWords(a) === shortWords(b)
   );
