@@ -57,6 +57,16 @@ onPeople('later lists, imported as proposed, give the right companies and funds'
     assert.deepEqual([file, count, euros / 1e6], [file, companies, millions]);
   }
   await storedRow(world, 'register.standing_figure', { amount_cents: 12_100_000_000n });
+  const track = { ...criteriaFields('raised >= 1 M€'), 'rank-fact': 'raised', places: '5' };
+  const rules = await writeRules(lead, 'Champions', track, 2026);
+  const selected = (await lead.get(`${rules.path}/publication`)).root.querySelectorAll('main tbody tr');
+  assert.deepEqual(selected.map((row) => row.querySelector('th, td')?.text).sort(), [
+    'Datrix Partout',
+    'Glycoboucle',
+    'Kelvaray',
+    'Quartelle',
+    'Rachibot',
+  ]);
   await storedRow(world, 'register.actor', { slug: 'talmera', website: null });
   const schools = await storedRows(world, 'register.actor', { kind: 'academic' });
   assert.deepEqual(
