@@ -61,6 +61,13 @@ CREATE TABLE champions.cohort_hand_decision (
 CREATE INDEX cohort_hand_decision_actor ON champions.cohort_hand_decision (actor_id);
 CREATE TRIGGER cohort_hand_decision_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON champions.cohort_hand_decision FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE champions.cohort_message (
+  cohort_id uuid NOT NULL,
+  message jsonb NOT NULL,
+  PRIMARY KEY (cohort_id),
+  FOREIGN KEY (cohort_id) REFERENCES champions.cohort(id)
+);
+
 CREATE TABLE champions.cohort_roster (
   cohort_id uuid NOT NULL,
   number integer NOT NULL,

@@ -49,6 +49,7 @@ import { teamViews } from '#register/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
+import { companyGroups } from './company-groups.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
 import { publicPages } from './public-pages.ts';
@@ -405,6 +406,7 @@ function visitWith(
     presentSiteOf,
     requestOwnSite,
     labelMention,
+    companyGroups,
     comingMissions,
     officeLabelCalls,
     styleHref: parts.assets.styleHref,

@@ -14,6 +14,7 @@ import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
+import { startRoutes } from '#champions/starts/routes.ts';
 import { companyPage } from '#company/core/frame.component.tsx';
 import { companyRoutes } from '#company/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
@@ -60,6 +61,7 @@ import { networkRoutes } from '#network/routes.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.component.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
+import { tableMissionRoutes } from '#outreach/from-table/routes.ts';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { latestMissionNames } from '#outreach/missions/latest.queries.ts';
 import { missionSection } from '#outreach/parts.tsx';
@@ -78,6 +80,7 @@ import { showWorkspace } from '#people/workspace/workspace.page.tsx';
 import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
+import { completionRoutes } from '#register/completion/routes.ts';
 import { readFirstNames } from '#register/contacts/first-names.queries.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
 import { closedAmong } from '#register/core/closure.queries.ts';
@@ -91,6 +94,7 @@ import { ownPageRoutes } from '#register/own-page/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { visitorGuidePath } from '#register/shortlist-links/rules.ts';
+import { tableSelection } from '#register/table/bulk.page.tsx';
 import { translationRoutes } from '#register/translations/routes.ts';
 import { reportRoutes } from '#reports/routes.ts';
 import { labelMeasures } from '#results/parts.tsx';
@@ -127,6 +131,9 @@ const fixedRoutes: readonly Route[] = [
   ...joiningRoutes(companyPage),
   ...introductionPageRoutes(companyPage, missionsForIntroductions),
   ...withActorChecks(championsRoutes),
+  ...startRoutes(tableSelection),
+  ...tableMissionRoutes(tableSelection),
+  ...completionRoutes,
   ...showcaseRoutes(credentialLink, networkChampionsLink),
   ...callListRoutes(callKinds),
   ...labelRoutes,

@@ -1,5 +1,6 @@
 export {
   cohortChanges,
+  cohortMessage,
   cohortsOfActor,
   cohortsOfActors,
   findCohort,
@@ -13,10 +14,14 @@ export {
   type CohortMember,
   type CohortWithMembers,
   cohortPath,
+  isTeamChoice,
   memberName,
+  newsParameter,
   type Owner,
+  picturePath,
 } from './core/cohort.rules.ts';
 
+export { championsPermissions } from './core/permissions.ts';
 export { followGoals } from './goals/queries.ts';
 export { leadingCompanies, networkCompanies } from './other-sites/queries.ts';
 export type { NetworkCompany } from './other-sites/rules.ts';

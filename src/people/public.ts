@@ -23,7 +23,7 @@ export {
   organisationKinds,
   roleFits,
 } from './core/roles.rules.ts';
-export { openingCookie } from './core/session.rules.ts';
+export { localPath, openingCookie } from './core/session.rules.ts';
 export type { FactSource } from './core/tables.ts';
 export { hasUnconfirmedAddress } from './core/unconfirmed.queries.ts';
 export {

@@ -95,6 +95,8 @@ export {
   selectableCompanies,
   youngestCompanies,
 } from './company-facts/facts.queries.ts';
+export { otherPlaces, readPresentations } from './completion/queries.ts';
+export { completionAddress, type PresentationGap, presentationGaps } from './completion/rules.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
@@ -104,6 +106,7 @@ export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
 export { publicSource, sourceName } from './core/source-name.rules.ts';
+export { championPickPath, delegatePickPath, type TableSelection } from './core/table-selection.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -190,7 +193,7 @@ export {
 } from './figures/measure.rules.ts';
 export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
-export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
+export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
 export { brochureLetterhead, withDefaultLogo } from './logos/letterhead.queries.ts';

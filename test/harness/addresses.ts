@@ -95,6 +95,7 @@ const usual: Readonly<Record<string, string>> = {
     siren: '552032534',
     holder: 'label_digital-grenoble-2014',
     cohort: 'aucune',
+    company: 'minalogic',
     registration: exampleId('none'),
     application: exampleId('none'),
     call: 'aucun',

@@ -16,7 +16,7 @@ import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
+import { type Cohort, cohortPath, isTeamChoice } from '../core/cohort.rules.ts';
 import { toolCrumb } from '../core/layout.page.tsx';
 import { cohortsPath, ruleSetPath, tabParameter } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
@@ -25,8 +25,9 @@ import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
 import { cohortJobs } from './jobs.component.ts';
-import { CallOrigin, ChangesSection, HandPick, MemberLink } from './members.component.tsx';
+import { ChangesSection, CohortOrigin, HandPick, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
+import { nextSteps } from './next-steps.component.tsx';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf, withSirens } from './queries.ts';
 import { CohortState, cohortResult } from './result.component.tsx';
 import { recompute } from './snapshot.queries.ts';
@@ -51,7 +52,7 @@ export const showCohort: Screen = async (visit) => {
       heading: { ...head.heading, lead: w.withdrawn + w.colon + cohort.withdrawn },
       body: null,
     });
-  const byRules = !cohort.callPath;
+  const byRules = !cohort.callPath && !isTeamChoice(cohort);
   const isOwn = mayWithAny(visit.viewer, championsPermissions, 'champions.select', cohort.owner.id);
   const path = cohortPath(cohort);
   const recomputation = { path: `${path}/verification`, label: w.recompute };
@@ -59,11 +60,16 @@ export const showCohort: Screen = async (visit) => {
     { path: `/attestations/cohortes/${cohort.slug}`, label: w.credentials },
     isOwn && { path: `${path}/retrait`, label: w.withdrawCohort },
   ];
-  if (!isOwn || !byRules)
+  if (!isOwn || cohort.callPath)
     return page(visit, {
       ...head,
       actions: [byRules && { ...recomputation, main: true }, ...otherActions],
-      body: await publicContent(visit, cohort, isOwn),
+      body: (
+        <>
+          {isOwn && (await nextSteps(visit, cohort))}
+          {await publicContent(visit, cohort, isOwn)}
+        </>
+      ),
     });
   const isPublicTab = visit.url.searchParams.get(tabParameter) === 'regles';
   return page(visit, {
@@ -71,9 +77,9 @@ export const showCohort: Screen = async (visit) => {
     heading: { details: <CohortState lang={lang} cohort={cohort} /> },
     crumbs: [toolCrumb(cohort.owner, lang)],
     actions: [
-      { path: `/champions?cohort=${cohort.slug}`, label: w.onSite, main: true },
+      { path: `/champions?cohort=${cohort.slug}`, label: w.onSite },
       { path: ruleSetPath({ id: cohort.ruleSetId }), label: w.openSelection },
-      recomputation,
+      byRules && recomputation,
       ...otherActions,
     ],
     tabs: [
@@ -84,6 +90,7 @@ export const showCohort: Screen = async (visit) => {
       await publicContent(visit, cohort, isOwn)
     ) : (
       <>
+        {await nextSteps(visit, cohort)}
         {await cohortResult(visit, cohort)}
         {await cohortJobs(visit, cohort, await membersOf(visit.ctx, cohort))}
       </>
@@ -98,12 +105,12 @@ async function publicContent(visit: Visit, cohort: Cohort, isOwn: boolean): Prom
   const [cited] = await findFigures(ctx, [cohort.figureId]);
   const members = await membersOf(ctx, cohort);
   const merged = cohort.selected - members.length;
-  const byRules = !cohort.callPath;
+  const byRules = !cohort.callPath && !isTeamChoice(cohort);
   return (
     <>
-      <CallOrigin lang={lang} cohort={cohort} />
+      <CohortOrigin lang={lang} cohort={cohort} />
       <dl class="facts">
-        <Fact term={byRules ? w.members : w.winners}>{formatNumber(cohort.selected, lang)}</Fact>
+        <Fact term={cohort.callPath ? w.winners : w.members}>{formatNumber(cohort.selected, lang)}</Fact>
         {byRules && (
           <>
             {cohort.handPicked > 0 && (
@@ -138,8 +145,8 @@ async function publicContent(visit: Visit, cohort: Cohort, isOwn: boolean): Prom
         rows={members}
         columns={[
           { head: w.company, cell: (one) => <MemberLink visit={visit} member={one} /> },
-          byRules && {
-            head: w.track,
+          !cohort.callPath && {
+            head: byRules ? w.track : w.reason,
             cell: ({ name, track, handPick }) =>
               handPick ? <HandPick lang={lang} name={name} {...handPick} /> : track.title[lang],
           },
@@ -148,7 +155,7 @@ async function publicContent(visit: Visit, cohort: Cohort, isOwn: boolean): Prom
       {await cohortJobs(visit, cohort, members)}
       <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
       {byRules && <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />}
-      {byRules && <Fingerprint lang={lang} sha256={cohort.hash} />}
+      {!cohort.callPath && <Fingerprint lang={lang} sha256={cohort.hash} />}
     </>
   );
 }

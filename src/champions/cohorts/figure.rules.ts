@@ -2,7 +2,7 @@
 import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { Cohort } from '../core/cohort.rules.ts';
+import { type Cohort, isTeamChoice } from '../core/cohort.rules.ts';
 
 export const championsIndicator = {
   name: { fr: 'Champions', en: 'Champions' },
@@ -23,6 +23,7 @@ export function figureTexts({
   handPicked,
   setAside,
   callPath,
+  selected,
 }: Cohort): {
   perimeter: Said;
   note: Said;
@@ -39,6 +40,17 @@ export function figureTexts({
     owner.kind === 'territory'
       ? { fr: `annuaire ${de(owner.name)}`, en: `register of ${owner.name}` }
       : { fr: 'annuaires de tous les territoires', en: 'registers of all territories' };
+  if (isTeamChoice({ selected, handPicked }))
+    return {
+      perimeter: {
+        fr: `${title.fr}, choix de l’équipe, ${scope.fr}`,
+        en: `${title.en}, picked by the team, ${scope.en}`,
+      },
+      note: {
+        fr: 'Ces entreprises ne sont pas issues d’un classement.',
+        en: 'These companies do not come from a ranking.',
+      },
+    };
   const byHand: Said =
     handPicked + setAside === 0
       ? { fr: '', en: '' }

@@ -1,70 +1,63 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
-import { Notice } from '#kit/ui/notice.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { cohortPath } from '../core/cohort.rules.ts';
 import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
-import { ruleSetPath } from '../core/paths.rules.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
-import { DecisionTable, SameSirenNotice } from '../selection/decisions.component.tsx';
 import { runFor } from '../selection/queries.ts';
 import { withVerdict } from '../selection/run.rules.ts';
-import { SharedSirenNotice } from '../selection/shared-sirens.component.tsx';
 import { publishCohort, withdrawCohort } from './actions.ts';
 import { loadCohort } from './cohort.page.tsx';
-import { likelyDuplicates } from './duplicates.queries.ts';
+import { messageField } from './message.component.ts';
 import { cohortWords } from './messages.ts';
+import { publicationReview } from './review.component.tsx';
 import { resultKey } from './snapshot.rules.ts';
 
 export const publicationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const ruleSet = await loadRuleSet(visit);
     const run = await runFor(visit, ruleSet);
-    const ids = withVerdict(run, 'in').map(({ company }) => company.id);
-    return { ruleSet, run, duplicates: await likelyDuplicates(visit.ctx, ruleSet.owner, ids) };
+    return { ruleSet, run, review: await publicationReview(visit, ruleSet, run) };
   },
-  fields: (_, { ruleSet: { version, content }, run }) =>
+  fields: ({ site }, { ruleSet: { version, content }, run }) =>
     ask
-      .group({ title: ask.said(cohortWords.title, { max: 120 }), result: ask.hidden() })
+      .group({
+        title: ask.said(cohortWords.title, { max: 120 }),
+        message: messageField.askedIf(site.mail !== 'none'),
+        result: ask.hidden(),
+      })
       .check(({ result }) => {
         if (withVerdict(run, 'in').length === 0) return 'NOBODY_SELECTED';
         return result !== resultKey(version, run) && 'RESULT_CHANGED';
       })
       .check((_, { today }) => content.asOf > today && { code: 'DATE_TO_COME', day: content.asOf }),
-  page: (visit, { ruleSet, run, duplicates }) => {
+  page: (visit, { ruleSet, run, review }) => {
     const { lang } = visit;
     const w = inLang(cohortWords, lang);
-    const [rows, undecided] = [withVerdict(run, 'in'), withVerdict(run, 'undecided').length];
+    const rows = withVerdict(run, 'in');
     const { title } = ruleSet.content;
     return {
       kicker: title[lang],
       title: w.publish,
-      lead: w.publishLead,
+      lead: w.checkLead,
       crumbs: ruleSetCrumbs(ruleSet, lang),
-      before: (
-        <>
-          <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={ruleSetPath(ruleSet)} />
-          <SameSirenNotice run={run} lang={lang} />
-          {duplicates.length > 0 && (
-            <Notice kind="warning" text={w.likelyDuplicates(duplicates.join(', '))} />
-          )}
-          <DecisionTable
-            {...{ visit, run, rows }}
-            id="page"
-            caption={w.members + w.colon + formatNumber(rows.length, lang)}
-          />
-          {undecided > 0 && <p>{`${w.undecidedLeftOut}${formatNumber(undecided, lang)}.`}</p>}
-        </>
+      before: review,
+      after: (
+        <Fold title={w.whatIsPublic} compact>
+          <p>{w.publishLead}</p>
+        </Fold>
       ),
       closed: rows.length === 0 ? refusals.NOBODY_SELECTED[lang] : null,
       values: { title },
       hidden: { result: resultKey(ruleSet.version, run) },
     };
   },
+  // The recurring task that signs the credentials sends it.
+  mails: { to: cohortWords.selectedContacts },
   act: (visit, selection, sent) => publishCohort(visit.ctx, selection, sent),
   next: cohortPath,
   refusals,

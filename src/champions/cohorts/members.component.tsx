@@ -9,7 +9,9 @@ import {
   type CohortMember,
   cohortPath,
   handTrack,
+  isTeamChoice,
   memberName,
+  unstatedReason,
 } from '../core/cohort.rules.ts';
 import { cohortWords } from './messages.ts';
 
@@ -31,7 +33,7 @@ export function MemberLink({ visit, member }: { visit: Visit; member: CohortMemb
 
 /** Says that a company was picked by hand, and unfolds to the reason. */
 export function HandPick({ lang, name, reason }: { lang: Lang; name: string; reason: string | null }): VNode {
-  if (reason === null) return <span>{handTrack.title[lang]}</span>;
+  if (reason === null || reason === unstatedReason) return <span>{handTrack.title[lang]}</span>;
   return (
     <details class="hand-pick">
       <summary>
@@ -79,8 +81,9 @@ export function ChangesSection({
   );
 }
 
-/** Says which call a cohort comes from; nothing for a selection by rules. */
-export function CallOrigin({ lang, cohort }: { lang: Lang; cohort: Cohort }): VNode | null {
+/** Says that a cohort is the team's choice, or which call it comes from; nothing for a selection by rules. */
+export function CohortOrigin({ lang, cohort }: { lang: Lang; cohort: Cohort }): VNode | null {
+  if (isTeamChoice(cohort)) return <p>{cohortWords.teamChoice[lang](cohort.owner.name)}</p>;
   if (!cohort.callPath) return null;
   return (
     <p>

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import { selectionWords } from '../selection/messages.ts';
 
 export const cohortWords = {
@@ -7,10 +8,33 @@ export const cohortWords = {
   noCohort: { fr: 'Aucune promotion n’est publiée.', en: 'No cohort has been published.' },
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
-  likelyDuplicates: {
-    fr: (names: string) => `Doublons possibles, à vérifier dans « À traiter » avant de publier : ${names}.`,
-    en: (names: string) => `Possible duplicates, to check in your inbox before publishing: ${names}.`,
+  teamChoice: {
+    fr: (owner: string) =>
+      `Ces entreprises sont le choix de l’équipe ${de(owner)}. Elles ne sont pas issues d’un classement.`,
+    en: (owner: string) => `The ${owner} team picked these companies. They do not come from a ranking.`,
   },
+  checkLead: {
+    fr: 'Vérifiez ces entreprises. Une fois publiée, leur liste ne change plus, mais leurs pages restent modifiables.',
+    en: 'Check these companies. Once published, the list cannot change, but their pages can still be edited.',
+  },
+  whatIsPublic: { fr: 'Ce qui devient public', en: 'What becomes public' },
+  editList: { fr: 'Modifier la liste', en: 'Change the list' },
+  tiedLeftOut: {
+    fr: (count: number) =>
+      `Ex æquo à la dernière place, et non retenues : ${count}. Cliquez sur un nom pour décider vous-même.`,
+    en: (count: number) =>
+      `Tied for the last place, and not selected: ${count}. Click a name to decide yourself.`,
+  },
+  message: { fr: 'Votre mot dans le courriel du badge', en: 'Your words in the badge email' },
+  selectedContacts: {
+    fr: 'chaque entreprise retenue qui a un contact',
+    en: 'each selected company that has a contact',
+  },
+  announce: { fr: 'Annoncer ces champions', en: 'Announce these champions' },
+  writeNews: { fr: 'Relire l’actualité préparée', en: 'Review the news draft' },
+  newsPublished: { fr: 'Voir l’actualité publiée', en: 'See the published news' },
+  picturesAndBadges: { fr: 'Images et badges à leur envoyer', en: 'Pictures and badges to send them' },
+  takeAbroad: { fr: 'Les ajouter à une mission', en: 'Add them to a mission' },
   publishLead: {
     fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa voie de sélection ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou indécises ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',
     en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its track or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or undecided, are not public: each company can read its own through its personal link.',

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
+import type { CompanyGroup } from '#kit/context/company-groups.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { textList } from '#kit/db/parameters.ts';
 import {
@@ -108,6 +109,19 @@ export const latestCohortTitles: FindCohorts = async (ctx, slugs) => {
   return new Map(rows.map((row) => [row.slug, row.title]));
 };
 
+/** The cohorts in force that have a member in this territory, whoever published them. */
+export async function cohortGroups(ctx: Ctx): Promise<CompanyGroup[]> {
+  if (!ctx.territory || !hasArea(ctx, 'champions')) return [];
+  const { rows } = await sql<CompanyGroup>`
+    select c.slug, c.title as name, jsonb_agg(distinct kept.rank) as ranks
+    from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id
+    join register.actor as a on a.id = m.actor_id join register.actor as kept on kept.id = coalesce(a.survivor_id, a.id)
+    where kept.territory_id = ${ctx.territory.id} and (a.survivor_id is null or register.holder(a.id) = kept.id)
+      and not exists (select from champions.cohort_withdrawal where cohort_id = c.id)
+    group by c.id order by c.published_at desc, c.slug`.execute(ctx.db);
+  return rows;
+}
+
 /** A cohort in force with the members that are still listed on this site, whoever published it. Its size is `selected`. */
 export async function findCohort(ctx: Reader, slug: string): Promise<CohortWithMembers | null> {
   const cohort = await findCohortEvenWithdrawn(ctx, slug);
@@ -121,6 +135,14 @@ export async function findCohort(ctx: Reader, slug: string): Promise<CohortWithM
 export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promise<Cohort | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   return (await cohortsWhere(ctx, sql`c.slug = ${slug}`))[0] ?? null;
+}
+
+/** The team's own words for the mail that carries a badge. Not for a public page. */
+export async function cohortMessage({ db }: Reader, { id }: Pick<Cohort, 'id'>): Promise<Said | null> {
+  const { rows } = await sql<{
+    message: Said;
+  }>`select message from champions.cohort_message where cohort_id = ${id}`.execute(db);
+  return rows[0]?.message ?? null;
 }
 
 /** With the real name and slug of an unnamed member. */

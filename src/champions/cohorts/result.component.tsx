@@ -42,7 +42,7 @@ export async function cohortResult(visit: Visit, cohort: Cohort): Promise<VNode>
   return (
     <>
       {await resultTables(visit, cohort.owner, run, (ids) => shownCompanies(visit, cohort, ids))}
-      <p class="muted">{cohortWords.frozenNote[lang]}</p>
+      {run.criteria.tracks.length > 0 && <p class="muted">{cohortWords.frozenNote[lang]}</p>}
       <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
     </>
   );

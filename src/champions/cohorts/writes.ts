@@ -145,3 +145,16 @@ export async function storeWithdrawal(
     by: `${ctx.author.kind}/${ctx.author.id}`,
   });
 }
+
+/** Replaces the words that go with the cohort's badges. Null removes them. */
+export async function storeCohortMessage(
+  tx: Tx,
+  { id }: Pick<Cohort, 'id'>,
+  message: Said | null,
+): Promise<void> {
+  const statement = message
+    ? sql`insert into champions.cohort_message (cohort_id, message) values (${id}, ${JSON.stringify(message)}::jsonb)
+        on conflict (cohort_id) do update set message = excluded.message`
+    : sql`delete from champions.cohort_message where cohort_id = ${id}`;
+  await statement.execute(tx);
+}

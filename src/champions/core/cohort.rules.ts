@@ -74,6 +74,18 @@ export const handTrack = {
   title: { fr: 'Choix de l’équipe', en: 'Picked by the team' },
 } as const;
 
+/** Stored for a pick that the team gave no reason for, since a reason cannot be blank. Pages do not repeat it. */
+export const unstatedReason = 'Choix de l’équipe';
+
+/** No rule admitted any of its members, so pages must not present rules as its method. */
+export function isTeamChoice({
+  callPath,
+  selected,
+  handPicked,
+}: Pick<Cohort, 'callPath' | 'selected' | 'handPicked'>): boolean {
+  return !callPath && selected > 0 && handPicked === selected;
+}
+
 export interface CohortWithMembers extends Cohort {
   /** By name, never by rank. Merged profiles appear once. */
   readonly members: readonly CohortMember[];
@@ -95,4 +107,17 @@ export interface CohortChanges {
 /** The public page with a cohort's rules, members and hash. */
 export function cohortPath({ slug }: Pick<Cohort, 'slug'>): string {
   return `/champions/cohortes/${slug}`;
+}
+
+/** For its owner: the members' pictures, and the mail that carries their badges. */
+export function announcementPath(cohort: Pick<Cohort, 'slug'>): string {
+  return `${cohortPath(cohort)}/annonce`;
+}
+
+/** The parameter of a cohort's page that names the news item just published about it. */
+export const newsParameter = 'actualite';
+
+/** The picture that a member shares. */
+export function picturePath(cohort: Pick<Cohort, 'slug'>, company: string): string {
+  return `${cohortPath(cohort)}/entreprises/${company}/champion.png`;
 }

@@ -26,3 +26,12 @@ export function companiesPath(ruleSet: { readonly id: string }): string {
 export function handDecisionPath(ruleSet: { readonly id: string }): string {
   return `${ruleSetPath(ruleSet)}/decision`;
 }
+
+export function publicationPath(ruleSet: { readonly id: string }): string {
+  return `${ruleSetPath(ruleSet)}/publication`;
+}
+
+/** The form that starts a selection from a ready ranking. */
+export function rankingPath(kind: Owner['kind']): string {
+  return `${toolPaths[kind]}/classement`;
+}

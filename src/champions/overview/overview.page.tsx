@@ -11,6 +11,7 @@ import { cohortsPath, editionsPath, goalsPath, ruleSetPath, toolPaths } from '..
 import { GoalSection } from '../goals/goals.component.tsx';
 import { followGoals } from '../goals/queries.ts';
 import { listRuleSets } from '../rule-sets/queries.ts';
+import { Starts } from '../starts/starts.component.tsx';
 import { overviewWords } from './messages.ts';
 
 export const workspace: WorkspaceSource = {
@@ -48,22 +49,18 @@ export const showTool: Screen = async (visit) => {
     title: w.tool,
     heading: { kicker: visit.viewer.mandates.length > 1 && owner.name, lead: w.toolLead },
     actions: [
-      { path: newPath, label: w.create, main: true },
+      { path: newPath, label: w.create },
       { path: editionsPath, label: w.fromEdition },
       isTerritory && { path: `${goalsPath}/nouveau`, label: w.addGoal },
       { path: cohortsPath, label: w.cohorts },
     ],
     body: (
       <>
+        <Starts visit={visit} owner={owner} />
         <PagedTable
           visit={visit}
           id="regles"
           caption={w.ruleSets}
-          empty={{
-            title: w.noRuleSet,
-            text: w.noRuleSetHint,
-            action: { href: visit.href(newPath), label: w.createFirst },
-          }}
           rows={await listRuleSets(ctx, owner)}
           columns={[
             {

@@ -37,14 +37,14 @@ function askedTab({ url: { searchParams } }: Visit): TabName {
   return [...searchParams.keys()].every(isOfResult) ? 'result' : 'companies';
 }
 
-/** GET /champions/selections/:id, with `?voir=entreprises` or `?voir=regles`. Without a track, it has only its rules. */
+/** GET /champions/selections/:id, with `?voir=entreprises` or `?voir=regles`. Without a track or picks, it has only its rules. */
 export const showSelection: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(cohortWords, lang);
   const ruleSet = await loadRuleSet(visit);
   const { content, owner } = ruleSet;
   const path = ruleSetPath(ruleSet);
-  const run = content.tracks.length > 0 ? await runFor(visit, ruleSet) : null;
+  const run = content.tracks.length > 0 || content.isPicked ? await runFor(visit, ruleSet) : null;
   const tab = run ? askedTab(visit) : 'rules';
   const [cohort] = (await cohortsOfOwner(ctx, owner))
     .filter((one) => one.ruleSetId === ruleSet.id && one.withdrawn === null)
@@ -64,7 +64,7 @@ export const showSelection: Screen = async (visit) => {
     actions: [
       cohort && { path: cohortPath(cohort), label: w.openCohort, main: isPublished },
       run && { path: `${path}/publication`, label: w.publish, main: true },
-      run && { path: `${path}/simulation`, label: w.whatIf },
+      content.tracks.length > 0 && { path: `${path}/simulation`, label: w.whatIf },
       { path: `${path}/voies/nouvelle`, label: w.addTrack, main: true },
       { path: `${path}/modification`, label: w.editHeading },
     ],

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Saved, saveChange } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
@@ -60,7 +61,13 @@ export function saveTrack(
   return reviseRuleSet(ctx, ruleSet, { ...sent, values: { tracks } });
 }
 
-function saveVersion(ctx: Ctx, ruleSet: RuleSet, key: string): Saved<RuleSet> {
+/** `alsoWrite` runs in the same transaction. */
+export function saveVersion(
+  ctx: Ctx,
+  ruleSet: RuleSet,
+  key: string,
+  alsoWrite?: (tx: Tx) => Promise<unknown>,
+): Saved<RuleSet> {
   const { id, owner, version, content } = ruleSet;
   const event = {
     event: 'rule_set.saved',
@@ -72,5 +79,6 @@ function saveVersion(ctx: Ctx, ruleSet: RuleSet, key: string): Saved<RuleSet> {
       await sql`insert into champions.rule_set (id, owner_id) values (${id}, ${owner.id})`.execute(tx);
     await sql`insert into champions.rule_version (rule_set_id, version, content, saved_at)
       values (${id}, ${version}, ${JSON.stringify(content)}::jsonb, ${ctx.now()})`.execute(tx);
+    await alsoWrite?.(tx);
   });
 }

@@ -11,6 +11,7 @@ import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { createRuleSet, reviseRuleSet, saveTrack } from './actions.ts';
+import { readDataYears } from './companies.queries.ts';
 import { creationFields, criteriaField, headingFields, trackFields } from './fields.component.ts';
 import { ruleWords } from './messages.ts';
 import { findEdition, findRuleSet, testableFields } from './queries.ts';
@@ -48,14 +49,17 @@ function revising<Values>(ruleSet: RuleSet, change: FormField<Values>): FormFiel
 export const creationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const id = visit.params['edition'];
-    return { owner: ownerOf(visit), edition: id === undefined ? null : found(await findEdition(id)) };
+    const owner = ownerOf(visit);
+    const years = await readDataYears(visit.ctx, owner, civilDay(visit.ctx.now()));
+    return { owner, years, edition: id === undefined ? null : found(await findEdition(id)) };
   },
   fields: (_, { owner }) => creationFields(owner),
-  page: ({ lang, ctx }, { owner, edition }) => {
+  page: ({ lang, ctx }, { owner, edition, years }) => {
     const w = inLang(ruleWords, lang);
     const today = civilDay(ctx.now());
-    const year = edition?.year ?? Number(today.slice(0, 4)) - 1;
-    const asOf = edition ? (edition.asOf ?? `${year}-12-31`) : today;
+    const year = edition?.year ?? years.accounts;
+    const yearEnd = `${year}-12-31`;
+    const asOf = edition ? (edition.asOf ?? (yearEnd < today ? yearEnd : today)) : today;
     return {
       kicker: edition?.title[lang] ?? owner.name,
       title: edition ? w.start : w.create,

@@ -65,6 +65,8 @@ export interface RuleContent extends Criteria, Reference {
   readonly title: Said;
   /** The id of the edition that it was started from. */
   readonly edition: string | null;
+  /** It was started from companies ticked in the table, so it needs no track. */
+  readonly isPicked?: true;
 }
 
 export type Heading = Pick<RuleContent, 'title' | 'asOf' | 'year'>;

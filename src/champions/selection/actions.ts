@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Saved, saveChange } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
@@ -56,15 +57,25 @@ export function decideByHand(
   ctx: Ctx,
   ruleSetId: string,
   actorIds: readonly string[],
-  { values: { decision, reason }, key }: Submitted<HandChoice>,
+  { values, key }: Submitted<HandChoice>,
 ): Saved<number> {
-  const verdict = decision === 'rules' ? null : decision;
   // The journal is public: it names neither the companies nor the decision.
   const event = { event: 'companies.decided_by_hand', subject: `champions/hand-decisions/${ruleSetId}` };
   return saveChange(ctx, 'champions.select', { key, event, value: actorIds.length }, (tx) =>
-    sql`insert into champions.hand_decision (rule_set_id, actor_id, verdict, reason, decided_at)
-      select ${ruleSetId}::uuid, unnest(${actorIds}::uuid[]), ${verdict}::text, ${reason ?? ''}::text, ${ctx.now()}::timestamptz`.execute(
-      tx,
-    ),
+    storeHandDecisions(tx, ruleSetId, actorIds, values, ctx.now()),
+  );
+}
+
+export async function storeHandDecisions(
+  tx: Tx,
+  ruleSetId: string,
+  actorIds: readonly string[],
+  { decision, reason }: HandChoice,
+  at: Date,
+): Promise<void> {
+  const verdict = decision === 'rules' ? null : decision;
+  await sql`insert into champions.hand_decision (rule_set_id, actor_id, verdict, reason, decided_at)
+    select ${ruleSetId}::uuid, unnest(${actorIds}::uuid[]), ${verdict}::text, ${reason ?? ''}::text, ${at}::timestamptz`.execute(
+    tx,
   );
 }

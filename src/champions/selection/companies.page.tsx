@@ -11,6 +11,7 @@ import { exportFormats, exportList } from '#kit/lists/export.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { stateChoices } from '#kit/lists/states.ts';
+import { unstatedReason } from '../core/cohort.rules.ts';
 import { refusals } from '../core/messages.ts';
 import { handDecisionPath, ruleSetPath, tabParameter } from '../core/paths.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
@@ -154,6 +155,7 @@ export const handDecisionForm: ActScreens = bulkFieldForm<Decision, HandChoice>(
     );
     const [first] = earlier;
     const isShared = earlier.every((one) => one?.verdict === first?.verdict && one?.reason === first?.reason);
+    const reason = ask.text(w.reason, { max: 500 });
     const choices = {
       in: { label: w.pick, hint: w.pickHint },
       out: { label: w.setAside, hint: w.setAsideHint },
@@ -169,7 +171,10 @@ export const handDecisionForm: ActScreens = bulkFieldForm<Decision, HandChoice>(
           (value) => ({ value, ...choices[value] }),
           { kind: 'radio' },
         ),
-        reason: ask.text(w.reason, { max: 500 }).when('decision', ['in', 'out']),
+        reason: (list.ruleSet.content.isPicked ? reason.or(unstatedReason) : reason).when('decision', [
+          'in',
+          'out',
+        ]),
       }),
       page: {
         kicker: list.ruleSet.content.title[visit.lang],

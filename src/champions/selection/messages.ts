@@ -1,5 +1,5 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
-import { handTrack } from '../core/cohort.rules.ts';
+import { handTrack, unstatedReason } from '../core/cohort.rules.ts';
 import type { Reason, Standing, Verdict } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { factText, knownText, valueText } from '../metrics/messages.ts';
@@ -164,7 +164,9 @@ export function distanceText(fact: FactName, distance: string | null, lang: Lang
 
 /** The main reason, with the missing facts or the distances. */
 export function reasonText(trace: Trace, lang: Lang): string {
+  if (trace.hand?.reason === unstatedReason) return handNames[trace.hand.verdict][lang];
   if (trace.hand) return handNames[trace.hand.verdict][lang] + selectionWords.colon[lang] + trace.hand.reason;
+  if (trace.reason === 'requirements_unmet' && trace.tracks.length === 0) return verdictNames.out[lang];
   const details = [...new Set(reasonDetails(trace, lang))];
   const colon = details.length > 0 ? selectionWords.colon[lang] : '';
   return `${reasons[trace.reason][lang]}${colon}${details.join(lang === 'fr' ? ' ; ' : '; ')}.`;

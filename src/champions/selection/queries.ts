@@ -4,7 +4,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { findScope, listOrganisations, ownSites } from '#people/public.ts';
+import { findScope, listOrganisations } from '#people/public.ts';
 import {
   actorFields,
   type Company,
@@ -22,6 +22,7 @@ import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { countsHere, type Measure, measurerOf } from '../metrics/measure.rules.ts';
 import { companiesOfSites } from '../other-sites/queries.ts';
 import { type NetworkCompany, withNetworkCompanies } from '../other-sites/rules.ts';
+import { companiesOf } from '../rule-sets/companies.queries.ts';
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
@@ -52,7 +53,7 @@ export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<Cu
   return currentRun(ctx, ruleSet, ruleSet.owner.kind === 'programme' ? await site.network?.siteIds(ctx) : []);
 }
 
-async function computeRun(
+export async function computeRun(
   ctx: Reader,
   { id, owner, content }: RuleSet,
   siteIds: readonly string[] = [],
@@ -145,17 +146,6 @@ async function measureFields(
 function regionOf({ communeCode }: Company): string | null {
   const department = communeCode?.slice(0, communeCode.startsWith('97') ? 3 : 2);
   return [...((department && placeOf(department)?.regions) || [])][0] ?? null;
-}
-
-/** One list for each territory whose directory is here. */
-async function companiesOf(ctx: Reader, owner: Owner): Promise<(readonly Company[])[]> {
-  const lists: (readonly Company[])[] = [];
-  const moved = owner.kind === 'programme' ? await ownSites(ctx) : null;
-  for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations(ctx)) {
-    const territory = kind === 'territory' ? await findScope(ctx, 'territory', id) : null;
-    if (territory && !moved?.get(id)) lists.push(await selectableCompanies({ ...ctx, territory }));
-  }
-  return lists;
 }
 
 function inOrder(

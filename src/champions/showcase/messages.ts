@@ -10,6 +10,11 @@ export const showcaseWords = {
     fr: 'Les entreprises technologiques à suivre, lauréates d’un appel à candidatures. Chaque chiffre a sa source et sa date.',
     en: 'The tech companies to watch, winners of a call for applications. Every figure has its source and its date.',
   },
+  pickedLead: {
+    fr: 'Les entreprises technologiques à suivre, choisies par l’équipe. Chaque chiffre a sa source et sa date.',
+    en: 'The tech companies to watch, picked by the team. Every figure has its source and its date.',
+  },
+  picked: { fr: 'choisies par l’équipe', en: 'picked by the team' },
   winners: { fr: 'lauréates de l’appel', en: 'winners of the call' },
   assessed: { fr: (day: string) => `sélection au ${day}`, en: (day: string) => `selected as of ${day}` },
   how: { fr: 'Méthode de sélection', en: 'How they are selected' },
@@ -101,8 +106,8 @@ export const showcaseWords = {
     en: 'Download the figures and their sources (CSV)',
   },
   whole: {
-    fr: 'Voir la sélection, ses règles et ses sources',
-    en: 'See the selection, its rules and its sources',
+    fr: 'Voir la sélection, sa méthode et ses sources',
+    en: 'See the selection, its method and its sources',
   },
   emptyTitle: { fr: 'Aucune promotion n’est encore publiée', en: 'No cohort has been published yet' },
   emptyWhy: {

@@ -40,7 +40,7 @@ import {
   yearTotals,
 } from '#register/public.ts';
 import { cohortsOfActor, membersOf } from '../cohorts/queries.ts';
-import { type Cohort, handTrack, winnerOf } from '../core/cohort.rules.ts';
+import { type Cohort, handTrack, unstatedReason, winnerOf } from '../core/cohort.rules.ts';
 import { showcaseWords } from './messages.ts';
 import { readChampions } from './queries.ts';
 import { type Champion, shortened, sourcesOf } from './rules.ts';
@@ -160,7 +160,10 @@ function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: She
     [w.fundingStage, stage ? factKinds[stage][lang] : null],
     ...figures,
     [w.needs, needLines.join('\n')],
-    [handTrack.title[lang], cohort?.callPath ? null : (handPick?.reason ?? null)],
+    [
+      handTrack.title[lang],
+      cohort?.callPath || handPick?.reason === unstatedReason ? null : (handPick?.reason ?? null),
+    ],
     [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
     [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
     [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { MethodLink } from '#evidence/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -21,10 +21,16 @@ import {
   publicPurchases,
   publicSource,
 } from '#register/public.ts';
-import { CallOrigin, ChangesSection } from '../cohorts/members.component.tsx';
+import { ChangesSection, CohortOrigin } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
-import { type Cohort, type CohortMember, cohortPath, unnamedCompany } from '../core/cohort.rules.ts';
+import {
+  type Cohort,
+  type CohortMember,
+  cohortPath,
+  isTeamChoice,
+  unnamedCompany,
+} from '../core/cohort.rules.ts';
 import { toolPaths } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
 import { publicRules } from '../rule-sets/queries.ts';
@@ -115,7 +121,7 @@ export async function showShowcase(
   const cards = cardsOf(view, cardLinks, changes?.entered, listed, partial);
   return page(visit, {
     title: asked === null ? w.title : cohort.title[lang],
-    description: cohort.callPath ? w.winnersLead : w.lead,
+    description: leadOf(cohort)[lang],
     body: (
       <>
         <Hero view={view} cohorts={cohorts} />
@@ -148,6 +154,11 @@ async function inDirectory({ visit: { ctx }, cohort, matching }: View): Promise<
   const slugs = matching.filter((one) => !one.archived).map((one) => one.actor.slug);
   if (cohort.owner.id === ctx.territory?.id) return new Set(slugs);
   return new Set((await namedCompanies(ctx, slugs)).map((one) => one.slug));
+}
+
+function leadOf(cohort: Cohort): Said {
+  if (isTeamChoice(cohort)) return showcaseWords.pickedLead;
+  return cohort.callPath ? showcaseWords.winnersLead : showcaseWords.lead;
 }
 
 function csvOf({ visit, cohort }: View, filters?: Filters): string {
@@ -224,7 +235,7 @@ function Hero({
       </div>
       <p class="showcase-kicker">{cohort.owner.name}</p>
       <h1>{w.title}</h1>
-      <p class="lead">{cohort.callPath ? w.winnersLead : w.lead}</p>
+      <p class="lead">{leadOf(cohort)[lang]}</p>
       <p class="showcase-cohort">
         <strong>{cohort.title[lang]}</strong>, {w.assessed(formatPartialDate(cohort.asOf, lang))}.{' '}
         <a href="#selection">{w.how}</a>
@@ -267,8 +278,8 @@ function Selection({ view: { visit, cohort }, rules }: { view: View; rules: Crit
   return (
     <section class="stack showcase-selection" data-gap="small" aria-labelledby="selection">
       <h2 id="selection">{w.how}</h2>
-      {cohort.callPath ? (
-        <CallOrigin lang={lang} cohort={cohort} />
+      {cohort.callPath || isTeamChoice(cohort) ? (
+        <CohortOrigin lang={lang} cohort={cohort} />
       ) : (
         <>
           <p>
@@ -353,7 +364,7 @@ export const showShowcaseFrame: Screen = async (visit) => {
   const cards = cardsOf(view);
   return page(visit, {
     title: cohort.title[lang],
-    description: cohort.callPath ? w.winnersLead : w.lead,
+    description: leadOf(cohort)[lang],
     frame: 'lent',
     body: (
       <>

@@ -14,7 +14,7 @@ import {
   type YearTotal,
   yearText,
 } from '#register/public.ts';
-import type { Cohort } from '../core/cohort.rules.ts';
+import { type Cohort, isTeamChoice } from '../core/cohort.rules.ts';
 import { showcaseWords } from './messages.ts';
 import type { Showcase } from './queries.ts';
 
@@ -26,7 +26,9 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>
         <span>{w.companies}</span> <strong>{formatNumber(cohort.selected, lang)}</strong>{' '}
-        <a href="#entreprises">{cohort.callPath ? w.winners : w.examined(cohort.examined)}</a>
+        <a href="#entreprises">
+          {cohort.callPath ? w.winners : isTeamChoice(cohort) ? w.picked : w.examined(cohort.examined)}
+        </a>
       </li>
       {headlineTypes.map((type) => {
         const { total, companies, year, firstYear, growth, isMinimum } = totals[type];

@@ -50,6 +50,7 @@ export const kinds: Phrases = {
   'committee.kept': ['a enregistré la composition du comité', 'saved the committee’s members'],
   'committee.member_named': ['a nommé un membre d’un comité', 'appointed a committee member'],
   'committee.naming_revoked': ['a révoqué un membre d’un comité', 'removed a committee member'],
+  'cohort.badges_sent': ['a envoyé leur badge à des champions', 'sent champions their badges'],
   'companies.decided_by_hand': ['a retenu ou écarté des entreprises', 'selected or excluded companies'],
   'company.figures_chosen': [
     'a choisi les chiffres publics d’une entreprise',

@@ -133,6 +133,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     paths: [
       '/champions',
       '/integrer/champions',
+      '/territoire/acteurs/selection/champions',
       '/api/v1/cohorts',
       '/attestations',
       '/mon-entreprise/selection',
@@ -148,6 +149,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       '/financements/modeles',
       '/evaluation',
       '/territoire/missions',
+      '/territoire/acteurs/selection/mission',
       ...missions,
     ],
     roles: ['beneficiary'],

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Area } from '../context/areas.ts';
+import type { CompanyGroups } from '../context/company-groups.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { PublicPages } from '../context/public-pages.ts';
 import type { Viewer } from '../context/viewer.ts';
@@ -153,6 +154,7 @@ export interface SiteFrame {
     visit: Visit,
     path: string,
   ) => Promise<{ readonly id: string; readonly views: readonly ListView[] } | null>;
+  readonly companyGroups?: (ctx: Ctx) => Promise<CompanyGroups>;
   readonly comingMissions?: (visit: Visit) => Promise<readonly AgendaEntry[]>;
   readonly network?: NetworkReads;
   readonly styleHref: string;

@@ -67,7 +67,7 @@ interface TextStyle {
   readonly height: number;
 }
 
-async function drawText(text: string, style: TextStyle): Promise<{ png: Buffer; height: number }> {
+export async function drawText(text: string, style: TextStyle): Promise<{ png: Buffer; height: number }> {
   const { default: sharp } = await import('sharp');
   const { weight, size, colour, width, height } = style;
   // The library reads Pango markup, and refuses a text that draws nothing.

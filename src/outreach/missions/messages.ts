@@ -171,7 +171,7 @@ export const pressWords = {
       `Showing ${shown} of the ${all} companies in this cohort, in alphabetical order. The cohort was selected by ${owner} as of ${day}.`,
   },
   cohortCall: { fr: 'Lauréats de l’appel', en: 'Winners of the call' },
-  cohortRules: { fr: 'Règles de sélection', en: 'Selection rules' },
+  cohortRules: { fr: 'Méthode de sélection', en: 'Selection method' },
   domains: { fr: 'Domaines', en: 'Sectors' },
   website: { fr: 'Site', en: 'Website' },
   profile: { fr: 'Page', en: 'Page' },

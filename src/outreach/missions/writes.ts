@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
+import type { OutreachTables } from '../core/tables.ts';
 
 /** An organisation of a register, by its slug, or else a company known by its name and SIREN. */
 export interface Traveller {
@@ -10,7 +11,7 @@ export interface Traveller {
 
 /** Whoever is already where they should be is left as they are. A profile counts with those merged into it. */
 export async function changeDelegation(
-  tx: Tx,
+  tx: Tx | Tx<OutreachTables>,
   mission: string,
   { joining, leaving }: Readonly<Record<'joining' | 'leaving', readonly Traveller[]>>,
 ): Promise<void> {

@@ -17,6 +17,7 @@ import { textIn } from '../format/credential.rules.ts';
 import { phaseNames } from '../verifier/messages.ts';
 import { checkPath, cohortHolder, filePath, holderPath, readHolder } from './addresses.rules.ts';
 import { badgeSize } from './badge.component.tsx';
+import { championPage, findChampion } from './champion.page.tsx';
 import { words } from './messages.ts';
 import { presentHolderName } from './present-name.queries.ts';
 import { checkHere, credentialsOf, type Issued } from './queries.ts';
@@ -46,25 +47,43 @@ export const showHolder: Screen = async (visit) => {
   const alone = { earlier: [], issuer: null, statusLists: [] };
   const report = shown && (await checkHere(ctx, shown.origin, { ...alone, credential: shown.credential }));
   const notice = signer ? pending && w.pending : w.noKey;
+  const proof = shown && report && (
+    <>
+      <ReportView report={report} lang={lang} />
+      <p class="row">
+        <a href={visit.href(new URL(shown.credential.credentialSubject.id).pathname)}>{w.holder}</a>
+        {shown !== all.at(-1) && <a href={visit.href(holderPath(holder))}>{w.replaced}</a>}
+      </p>
+      {all.length > 1 && <History visit={visit} all={all} />}
+      <Files visit={visit} issued={shown} />
+    </>
+  );
+  const badge = shown && (
+    <BadgeCode visit={visit} holder={holder} name={(await presentHolderName(ctx, holder)) ?? title} />
+  );
+  const info = notice && <Notice kind="info" text={notice} />;
+  // A credential that is not valid, or that was asked for by its number, shows its verdict first.
+  const champion =
+    asked === null && (!report || report.verdict === 'valid') && (await findChampion(visit, holder));
+  if (champion)
+    return championPage(champion, {
+      badge: (
+        <>
+          {info}
+          {badge}
+        </>
+      ),
+      proof,
+    });
   return page(visit, {
     title,
     crumbs: [{ path: checkPath, label: w.title }],
     heading: { kicker: shown && w.number(shown.number), text: title },
     body: (
       <>
-        {notice && <Notice kind="info" text={notice} />}
-        {report && <ReportView report={report} lang={lang} />}
-        {shown && (
-          <>
-            <p class="row">
-              <a href={visit.href(new URL(shown.credential.credentialSubject.id).pathname)}>{w.holder}</a>
-              {shown !== all.at(-1) && <a href={visit.href(holderPath(holder))}>{w.replaced}</a>}
-            </p>
-            {all.length > 1 && <History visit={visit} all={all} />}
-            <Files visit={visit} issued={shown} />
-            <BadgeCode visit={visit} holder={holder} name={(await presentHolderName(ctx, holder)) ?? title} />
-          </>
-        )}
+        {info}
+        {proof}
+        {badge}
       </>
     ),
   });

@@ -1,7 +1,9 @@
+import { championsPermissions } from '#champions/public.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody } from '#kit/http/route-line.ts';
+import { at, everybody, those } from '#kit/http/route-line.ts';
 import { statusPurposes } from '../format/credential.rules.ts';
+import { announcementForm } from './announcement.page.tsx';
 import { type PinnedIssuers, postCheck, showCheck } from './check.page.tsx';
 import { showBadge, showBundle, showCredential, showIssuer, showStatusList } from './files.page.ts';
 import { showCohortHolders, showHolder } from './holder.page.tsx';
@@ -15,6 +17,18 @@ export const credentialRoutes = (pinned: PinnedIssuers): Route[] => [
   at('GET', '/attestations', everybody(), showCheck),
   at('POST', '/attestations', everybody(), (visit) => postCheck(visit, pinned), { upload: true }),
   at('GET', '/attestations/cohortes/:slug', everybody(), showCohortHolders, { steady: true }),
+  at(
+    'GET',
+    '/champions/cohortes/:slug/annonce',
+    those(championsPermissions, 'champions.select'),
+    announcementForm.show,
+  ),
+  at(
+    'POST',
+    '/champions/cohortes/:slug/annonce',
+    those(championsPermissions, 'champions.territory'),
+    announcementForm.post,
+  ),
   ...statusPurposes.map((purpose) =>
     at(
       'GET',

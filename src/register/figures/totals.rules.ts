@@ -245,7 +245,7 @@ export function compareYears(
 }
 
 /** The years known for at least half as many actors as the best-known year. */
-function widelyKnown(totals: readonly FigureTotal[]): FigureTotal[] {
+export function widelyKnown<Total extends Pick<FigureTotal, 'known'>>(totals: readonly Total[]): Total[] {
   const best = Math.max(1, ...totals.map((one) => one.known));
   return totals.filter((one) => one.known * 2 >= best);
 }

@@ -24,6 +24,7 @@ import { notCalculated } from '#kit/tables/sheet.ts';
 import { nameKey } from '../actors/identity-names.rules.ts';
 import { headingKey, linkTypes } from '../model/import-fields.rules.ts';
 import { readLayer } from '../model/taxonomy.rules.ts';
+import { isGroupHeading } from '../table/groups/rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
@@ -128,7 +129,7 @@ async function isRead(
 /** The columns that Totem itself adds to a file: those of an export, and the reason in the file of refused rows. */
 function isTotems({ index, heading }: ColumnChoice, { columns }: Choices): boolean {
   const version = columns.find(({ field }) => field === 'version');
-  if (version) return index < version.index;
+  if (version) return index < version.index || isGroupHeading(heading);
   if (columns.some((one) => one.heading === 'kind_fr')) return true;
   const lastTwo = columns.slice(-2).map((one) => one.heading);
   if (/^(?:Ligne,Motif|Line,Reason)$/.test(lastTwo.join()) && index >= columns.length - 2) return true;

@@ -26,7 +26,7 @@ import {
 } from './queries.ts';
 import { logoLimits } from './rules.ts';
 
-const accept = '.png,.jpg,.jpeg,.webp,.gif,.svg';
+export const accept = '.png,.jpg,.jpeg,.webp,.gif,.svg';
 const queuePath = '/territoire/logos';
 
 /** GET /logos/acteurs/:hash. Cached for a day only, since a logo may be removed. */

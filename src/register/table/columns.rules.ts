@@ -22,6 +22,7 @@ import {
 } from '../memberships/cells.rules.ts';
 import { needColumns, needKindOf, needsKey } from '../need-data/cells.rules.ts';
 import { fundsRaisedField, yearlyAmountField, yearlyAmountOf } from './amounts/rules.ts';
+import { isGroupKey } from './groups/rules.ts';
 import {
   bracketsField,
   headcountField,
@@ -163,6 +164,7 @@ export function listColumn(field: Field, lang: Lang, years: TableYears): DataCol
       !field.own &&
       ![...usualKeys(years), 'website', needsKey, visibilityKey].includes(key) &&
       !shownFigureKeys(years).includes(key) &&
+      !isGroupKey(key) &&
       !isContactKey(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };

@@ -24,6 +24,7 @@ import { followUpColumns, followUpFilters, isFollowUpKey } from '../contacts/fol
 import { contactWords } from '../contacts/messages.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { abroadKeys } from '../core/country.rules.ts';
+import { championPickPath, delegatePickPath } from '../core/table-selection.rules.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -42,6 +43,7 @@ import { tablePath } from './change.rules.ts';
 import { fieldsByKey, isExportedByDefault, listChoices, listId, tableFields } from './columns.rules.ts';
 import { tableExportNames } from './export-names.rules.ts';
 import { closureOf, type GridSource, pageColumn } from './grid-data.component.tsx';
+import { groupFields, isGroupKey } from './groups/rules.ts';
 import { contactStatusColumn, withContactStatus } from './mail-status.page.ts';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
@@ -81,6 +83,11 @@ function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode
   );
 }
 
+/** In an export, they follow the columns of earlier releases. */
+function isGroupColumn(column: ActorTable['columns'][number]): boolean {
+  return column && column.type !== 'links' && isGroupKey(column.id);
+}
+
 export async function actorTable(visit: Visit): Promise<ActorTable> {
   const { ctx, lang } = visit;
   const table = await tableWith(visit, null);
@@ -88,7 +95,11 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   if (!hasAddress) return table;
   return {
     ...table,
-    columns: [...table.columns, contactStatusColumn(lang)],
+    columns: [
+      ...table.columns.filter((one) => !isGroupColumn(one)),
+      contactStatusColumn(lang),
+      ...table.columns.filter(isGroupColumn),
+    ],
     async *batches(ticked) {
       for await (const batch of table.batches?.(ticked) ?? [])
         yield await withContactStatus(ctx, batch, lang);
@@ -106,7 +117,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
   actingOf(visit);
   const w = inLang(tableWords, lang);
   const years = await readTableYears(ctx);
-  const { fields, hidden, filters } = await withFollowUps(visit, tableFields(await actorFields(ctx), years));
+  const { fields, hidden, filters } = await withFollowUps(visit, await fieldsWithGroups(visit, years));
   const hasAbroad = (await actorsAbroad(ctx)).length > 0;
   const keys = only ?? fields.map((field) => field.key);
   let order: Promise<TableOrder> | undefined;
@@ -176,6 +187,8 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
       { path: `${tablePath}/selection/chiffres`, label: selectedFigureWords.action[lang] },
       { path: `${tablePath}/selection/besoins`, label: w.setNeeds },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
+      { path: championPickPath, label: w.nameChampions },
+      { path: delegatePickPath, label: w.addToMission },
       inviteAction(tablePath, lang),
       { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
       { path: `${tablePath}/selection/invitation`, label: contactWords.inviteToPage[lang] },
@@ -193,6 +206,10 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
   const exported = exportedFields(fields, years, query);
   const address = withParameters(tablePath, queryParameters(query));
   return { ...list, rows, groups, fields, years, query, address };
+}
+
+async function fieldsWithGroups({ ctx, site }: Visit, years: TableYears): Promise<Field[]> {
+  return [...tableFields(await actorFields(ctx), years), ...groupFields(await site.companyGroups?.(ctx))];
 }
 
 /** The page shows them once an organisation is abroad. An export always has them, after its older columns. */
@@ -218,7 +235,8 @@ function exportedFields(
 ): Field[] {
   const isDefault = (key: string): boolean => abroadKeys.includes(key) || isExportedByDefault(key, years);
   return fields.filter(
-    ({ key }) => !isFollowUpKey(key) && (columns?.includes(listId(key, years)) ?? isDefault(key)),
+    ({ key }) =>
+      !isFollowUpKey(key) && !isGroupKey(key) && (columns?.includes(listId(key, years)) ?? isDefault(key)),
   );
 }
 
@@ -272,7 +290,7 @@ export async function removedFilters({
 }: Visit): Promise<Pick<List<StoredActor>, 'removableFilters' | 'formerName'>> {
   const columns = await ownColumns(ctx);
   return {
-    removableFilters: /^(col_\d+|membership|[a-z_]+_\d{4})(-|$)/,
+    removableFilters: /^(col_\d+|membership|champion|delegation|[a-z_]+_\d{4})(-|$)/,
     formerName: (id, value) => {
       if (id === 'commune') return frenchCommunes().byCode.get(value ?? '')?.name;
       const column = columns.find(({ key }) => key === id);
@@ -306,7 +324,7 @@ export async function choiceFilters(
     return {
       id: field.key,
       label: field.label[lang],
-      filter: ['kind', 'domains', 'commune'].includes(field.key),
+      filter: ['kind', 'domains', 'commune'].includes(field.key) || isGroupKey(field.key),
       choices,
       choicesFromRows: field.key in fromRows,
       ...(!field.required && { emptyValue: unknownValue }),

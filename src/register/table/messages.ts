@@ -17,6 +17,8 @@ export const tableWords = {
     en: 'Import your spreadsheet, or add a first organisation.',
   },
 
+  nameChampions: { fr: 'Nommer champions', en: 'Name as champions' },
+  addToMission: { fr: 'Ajouter à une mission', en: 'Add to a mission' },
   setNeeds: { fr: 'Modifier les besoins', en: 'Edit the needs' },
   setVisibility: { fr: 'Changer la visibilité', en: 'Change visibility' },
   setValue: { fr: 'Modifier', en: 'Edit' },
@@ -28,13 +30,13 @@ export const tableWords = {
   otherColumn: { fr: 'Modifier une autre colonne', en: 'Edit another column' },
   column: { fr: 'Colonne', en: 'Column' },
   chooseColumn: { fr: 'Choisir cette colonne', en: 'Choose this column' },
-  newSector: { fr: 'Ou un nouveau secteur', en: 'Or a new sector' },
+  newSector: { fr: 'Ou un nouveau domaine', en: 'Or a new sector' },
   sectorNameInvalid: {
-    fr: 'Saisissez le nom d’un seul secteur, en 100 caractères au plus, sans « ; » ni « | ».',
+    fr: 'Saisissez le nom d’un seul domaine, en 100 caractères au plus, sans « ; » ni « | ».',
     en: 'Enter the name of one sector, in 100 characters at most, without “;” or “|”.',
   },
   sectorExists: {
-    fr: 'Un secteur porte déjà ce nom, ou presque. Choisissez-le dans la liste.',
+    fr: 'Un domaine porte déjà ce nom, ou presque. Choisissez-le dans la liste.',
     en: 'A sector already has this name, or nearly. Choose it from the list.',
   },
   emptyClears: { fr: 'Laissez vide pour effacer la valeur.', en: 'Leave empty to clear the value.' },

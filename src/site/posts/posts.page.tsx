@@ -10,7 +10,7 @@ import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
-import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -262,29 +262,50 @@ const ownKeyField: FormField<string | null> = ask
   .named('once')
   .map((key) => (/^.{8,200}$/.test(key) ? key : null));
 
-export const newPostScreens: ActScreens = fieldScreens({
-  load: loadPost,
-  checksVersion: true,
-  fields: { ...newsFields, photo: newPhotoField(), draft: ask.hidden(), ownKey: ownKeyField },
-  page: (visit) => ({
-    title: siteWords.write[visit.lang],
-    button: publishButtons(visit.lang),
-    crumbs: crumbsTo(visit, null),
-  }),
-  act: async ({ ctx, viewer }, _, { values: { photo, draft, ownKey, ...typed }, once }) => {
-    const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
-    if (!stored.ok) return stored;
-    return publishPost(ctx, viewer, {
-      ...typed,
-      photo: stored.value,
-      keepAsDraft: draft !== '',
-      once: ownKey ?? once,
-    });
-  },
-  refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals },
-  files: photoLimits,
-  takesPlainPost: true,
-  next: (slug) => `/actualites/${slug}`,
+/** Texts that another page prepared. */
+export interface PreparedPost {
+  readonly texts: Texts;
+  readonly notice: ActPage['notice'];
+  /** Where to go once it is published. */
+  next(slug: string): string;
+}
+
+/** `load` checks access. */
+export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>): ActScreens {
+  return fieldScreens({
+    load,
+    checksVersion: true,
+    fields: { ...newsFields, photo: newPhotoField(), draft: ask.hidden(), ownKey: ownKeyField },
+    page: (visit, prepared) => ({
+      values: prepared?.texts,
+      notice: prepared?.notice,
+      title: siteWords.write[visit.lang],
+      button: publishButtons(visit.lang),
+      crumbs: crumbsTo(visit, null),
+    }),
+    act: async ({ ctx, viewer }, _, { values: { photo, draft, ownKey, ...typed }, once }) => {
+      const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
+      if (!stored.ok) return stored;
+      return publishPost(ctx, viewer, {
+        ...typed,
+        photo: stored.value,
+        keepAsDraft: draft !== '',
+        once: ownKey ?? once,
+      });
+    },
+    refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals },
+    files: photoLimits,
+    takesPlainPost: true,
+    next: async (slug, { ctx }, prepared) =>
+      prepared && (await listPosts(ctx, { slug, limit: 1 })).length > 0
+        ? prepared.next(slug)
+        : `/actualites/${slug}`,
+  });
+}
+
+export const newPostScreens: ActScreens = postScreens(async ({ ctx, viewer }) => {
+  await requireEditor(ctx, viewer, 'post.write');
+  return null;
 });
 
 export const editPostScreens: ActScreens = fieldScreens({

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
+import { championNewsScreens } from './champions.page.tsx';
 import { addImageScreens, removeImageScreens, showPostImage } from './images.page.tsx';
 import {
   editPostScreens,
@@ -19,6 +20,7 @@ export const postsRoutes: readonly Route[] = [
   at('GET', '/actualites', everybody(), showPosts, steady),
   at('GET', '/actualites.atom', everybody(), showFeed, steady),
   ...form('/actualites/nouvelle', writers, newPostScreens),
+  ...form('/actualites/nouvelle/:cohort', writers, championNewsScreens),
   at('GET', '/actualites/:slug', everybody(), showPost, steady),
   ...form('/actualites/:slug/modifier', writers, editPostScreens),
   ...form('/actualites/:slug/depublier', writers, unpublishScreens),

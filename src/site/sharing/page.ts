@@ -30,6 +30,8 @@ export const showSitemap: Screen = async ({ ctx, site, url }) => {
   return new Response(body, { headers: { 'content-type': 'application/xml; charset=utf-8' } });
 };
 
+export const defaultColour = '#1c4450';
+
 type Content = Omit<Preview, 'picture'> & { readonly picture: string | undefined };
 
 /** By content, so that no address can force a new drawing. */
@@ -41,15 +43,25 @@ let waiting = 0;
 /** GET /apercu.png?page=PATH. The text comes from stored public records; any other path gets the site's own image. */
 export const showPreview: Screen = async (visit) => {
   const content = await contentOf(visit);
+  return drawnImage(visit, content, () => draw(visit, content));
+};
+
+/** Draws once for each content, and one image at a time. `drawPng` answers null while the image decoder is busy. */
+export async function drawnImage(
+  visit: Visit,
+  content: object,
+  drawPng: () => Promise<Buffer | null>,
+  seconds = 3600,
+): Promise<Response> {
   const key = JSON.stringify(content);
   const answer: Screen = async () => {
-    const png = await drawn.get(key, '', () => draw(visit, content));
+    const png = await drawn.get(key, '', drawPng);
     if (png === null) {
       drawn.delete(key);
       return busy();
     }
     return new Response(new Uint8Array(png), {
-      headers: { 'content-type': 'image/png', 'cache-control': 'public, max-age=3600' },
+      headers: { 'content-type': 'image/png', 'cache-control': `public, max-age=${seconds}` },
     });
   };
   if (drawn.peek(key)) return answer(visit);
@@ -60,14 +72,14 @@ export const showPreview: Screen = async (visit) => {
   } finally {
     waiting -= 1;
   }
-};
+}
 
 function busy(): Response {
   return new Response(null, { status: 503, headers: { 'retry-after': '5' } });
 }
 
 async function contentOf({ ctx, lang, site, url }: Visit): Promise<Content> {
-  const { name, signature, logo, colour = '#1c4450' } = identityOf(await siteState(ctx), ctx.territory);
+  const { name, signature, logo, colour = defaultColour } = identityOf(await siteState(ctx), ctx.territory);
   const home = async (): Promise<PreviewSubject> => {
     const { title, lead } = (await findPage(ctx, 'home')).content.heading;
     return { title: title ?? { fr: name, en: name }, detail: lead, picture: logo?.sha256 };
@@ -85,11 +97,19 @@ async function contentOf({ ctx, lang, site, url }: Visit): Promise<Content> {
 }
 
 /** Null while the image decoder is busy: a preview without its picture would stay in the cache. */
-async function draw({ ctx }: Visit, content: Content): Promise<Buffer | null> {
-  const stream = content.picture ? await ctx.files.get(content.picture) : null;
+async function draw(visit: Visit, content: Content): Promise<Buffer | null> {
+  const picture = await readPicture(visit, content.picture);
+  return picture === 'busy' ? null : drawPreview({ ...content, picture });
+}
+
+export async function readPicture(
+  { ctx }: Visit,
+  sha256: string | undefined,
+): Promise<Buffer | 'busy' | null> {
+  const stream = sha256 ? await ctx.files.get(sha256) : null;
   // The site's logo is stored as it was sent: it may be an SVG, or be damaged.
   const picture =
     stream && (await resizeImage(await buffer(stream), { width: 720, height: 720, format: 'png' }));
-  if (picture && !picture.ok && picture.refusals.includes('IMAGE_BUSY')) return null;
-  return drawPreview({ ...content, picture: picture?.ok ? picture.value.bytes : null });
+  if (picture && !picture.ok && picture.refusals.includes('IMAGE_BUSY')) return 'busy';
+  return picture?.ok ? picture.value.bytes : null;
 }

@@ -14,6 +14,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/appels': 'candidature jury noter échéance prolonger formulaire',
   '/candidatures/externes/nouveau': 'dossier candidater french tech capitale communauté soutien support',
   '/candidatures/nouvelle': 'label dossier candidater french tech soutien support',
+  '/champions/selections': 'nommer choisir sélectionner annoncer badge name choose announce',
   '/conseil/deliberations': 'publier extrait préfecture légalité vote',
   '/conseil/membres': 'élu groupe siège seat',
   '/conseil/seances': 'convoquer vote procuration quorum pv procès présence ordre jour',
@@ -174,9 +175,14 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
   ],
   '/champions/selections': [
     {
+      path: '/champions/selections/classement',
+      label: { fr: 'Sélectionner des champions par classement', en: 'Select champions from a ranking' },
+      words: 'publier choisir',
+    },
+    {
       path: '/champions/selections/nouvelle',
-      label: { fr: 'Sélectionner des champions', en: 'Select champions' },
-      words: 'publier choisir critère règle criteria rule',
+      label: { fr: 'Créer des règles pour les champions', en: 'Create rules for champions' },
+      words: 'critère criteria',
     },
   ],
   '/conseil/membres': [

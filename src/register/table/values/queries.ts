@@ -21,6 +21,7 @@ import { needValues } from '../../need-data/queries.ts';
 import { isInGlossary } from '../../search-index/glossary.rules.ts';
 import { isBuiltOn, readQuery } from '../../search-index/query.rules.ts';
 import { cellText } from '../columns.rules.ts';
+import { isGroupKey } from '../groups/rules.ts';
 import { currentYear, followUpValues, type TableReader } from '../rows.queries.ts';
 import { cachedColumn, valuesOf } from './column-cache.queries.ts';
 import { listedRanks } from './listed-ranks.queries.ts';
@@ -74,6 +75,7 @@ export async function cellsByRank<Value>(
   name: string,
   read: (actor: StoredActor) => Value,
 ): Promise<(rank: number) => Value> {
+  if (isGroupKey(key)) return (rank) => read({ ...rowWith({}), rank });
   if (isFollowUpKey(key)) return fromRows(await followUpValues(ctx), read);
   if (key === reminderColumn.key) return fromRows(await reminderValues(ctx), read);
   if (isNeedKey(key)) return fromRows(await needValues(ctx, civilDay(ctx.now())), read);

@@ -1,0 +1,21 @@
+export const completionWords = {
+  title: { fr: 'Compléter leurs pages', en: 'Complete their pages' },
+  lead: {
+    fr: 'Remplissez ce que vous avez. Un champ laissé vide ne change rien.',
+    en: 'Fill in what you have. A field left empty changes nothing.',
+  },
+  back: { fr: 'Retour', en: 'Back' },
+  nothingMissing: { fr: 'Il n’y a rien à compléter.', en: 'There is nothing to complete.' },
+  logo: { fr: 'Logo', en: 'Logo' },
+  english: { fr: 'Présentation en anglais', en: 'Description in English' },
+  website: { fr: 'Site web', en: 'Website' },
+  otherWebsite: { fr: 'Ou une autre adresse, en https://', en: 'Or another address, with https://' },
+  tryWebsite: { fr: 'Essayer dans un nouvel onglet : ', en: 'Try it in a new tab: ' },
+  websiteWorks: { fr: 'Ce site fonctionne, et c’est bien le sien', en: 'This website works, and is theirs' },
+  address: { fr: 'E-mail du contact (non publié)', en: 'Contact e-mail (not published)' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+export const completionRefusals = {
+  NOTHING_TYPED: { fr: 'Remplissez au moins un champ.', en: 'Fill in at least one field.' },
+} as const;
