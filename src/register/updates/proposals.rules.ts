@@ -1,11 +1,11 @@
 import {
   type Edition,
   type NafCode,
+  nameForm,
   type Unit,
   type UnitDifference,
   unitDifferences,
 } from '#sirene/public.ts';
-import { isSameOrganisation } from '../actors/identity.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import { type Answer, type ProposalKind, proposalKinds } from '../model/updates.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
@@ -153,7 +153,7 @@ function maskedOf({ readings }: CarriedUnit, { diffusion }: Unit): Told[] {
 
 /** Who bore its legal name bears the new one; who is known by another name gains one to be found by. */
 function renaming({ name }: CarriedUnit, { from, to }: { readonly from: string; readonly to: string }) {
-  const bore = isSameOrganisation(name, from);
+  const bore = nameForm(name)?.glued === nameForm(from)?.glued;
   const reads: UnitReading = { aspect: 'legal_name', content: to, nomenclature: null };
   const enters: EnteredFact = { field: bore ? 'name' : 'other_names', content: to };
   return { reads, enters };
