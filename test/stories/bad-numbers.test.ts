@@ -5,7 +5,7 @@ import type { HTMLElement } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
+import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { findScope } from '#people/public.ts';
 import type { GridAnswer } from '#register/table/grid.rules.ts';
 import { headcountYear } from '#register/table/headcount.rules.ts';

@@ -3,7 +3,7 @@
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
-import { isAmbiguousDate } from './ambiguity.ts';
+import { isAmbiguousDate } from '../tables/ambiguity.ts';
 import type { Conflict } from './form-version.ts';
 import { conversionWords, formWords, valueRefusals } from './messages.ts';
 import type { Question } from './questions.tsx';

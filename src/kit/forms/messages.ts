@@ -1,5 +1,5 @@
 import type { Said } from '../base/i18n.ts';
-import { ambiguityWords } from './ambiguity.ts';
+import { ambiguityWords } from '../tables/ambiguity.ts';
 export const formWords = {
   optional: { fr: '(facultatif)', en: '(optional)' },
   choose: { fr: 'Choisissez', en: 'Choose' },

@@ -1,7 +1,7 @@
 import { type ComponentChildren, h, type VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import type { FormState } from '../http/form.ts';
-import { checksAmbiguityField } from './ambiguity.ts';
+import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { BoxList, FileField, TickField } from './boxes.tsx';
 import { type Condition, numberOf, numbersMet } from './conditions.ts';
 import { type Choice, type FieldProps, SelectField, TextArea, TextField } from './fields.tsx';

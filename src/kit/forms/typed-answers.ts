@@ -2,7 +2,7 @@ import type { Lang } from '../base/i18n.ts';
 import { standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
-import { ambiguityIn, checksAmbiguityField, isAmbiguousDate } from './ambiguity.ts';
+import { ambiguityIn, checksAmbiguityField, isAmbiguousDate } from '../tables/ambiguity.ts';
 import { versionField } from './form-version.ts';
 import type { Question } from './questions.tsx';
 

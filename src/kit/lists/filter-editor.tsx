@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
-import { checksAmbiguityField } from '../forms/ambiguity.ts';
+import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { Icon } from '../ui/menu.tsx';
 import { TurboFrame } from '../ui/turbo-frame.tsx';
 import { ChoiceTag } from './cells.tsx';

@@ -8,7 +8,7 @@ import { foldedText } from '../base/text.ts';
 import { lastDay } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import { earliestDay } from '../dates/partial-date.ts';
-import { ambiguityIn, checksAmbiguityField } from '../forms/ambiguity.ts';
+import { ambiguityIn, checksAmbiguityField } from '../tables/ambiguity.ts';
 import { type ChoiceFilter, type DataColumn, dataColumns, type List, type NumberRange } from './list.ts';
 
 export type RangeType = 'number' | 'money' | 'date';

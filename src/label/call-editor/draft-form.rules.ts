@@ -1,7 +1,7 @@
 import { numberIn } from '#kit/base/parse-number.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
-import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import type { Form } from '#kit/http/form.ts';
+import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { measureIn, measureKeys } from '../model/call-content.rules.ts';
 import {
   type DraftField,

@@ -1,10 +1,10 @@
 import type { ListedCall } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
-import { isAmbiguousDate } from '#kit/forms/ambiguity.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { isAmbiguousDate } from '#kit/tables/ambiguity.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { isDateField } from '../calls/call-fields.rules.ts';
 import type { PublishFault } from '../calls/call-file.queries.ts';

@@ -1,8 +1,8 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { ambiguityIn } from '#kit/forms/ambiguity.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import { ambiguityIn } from '#kit/tables/ambiguity.ts';
 
 /** How well something is established: S read in the source, P press, I deduced, ? not established. */
 export type Mark = 'S' | 'P' | 'I' | '?';

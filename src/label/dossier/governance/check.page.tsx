@@ -1,10 +1,10 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
 import { json } from '#kit/http/answers.ts';
 import type { FormState } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { type Call, findCall } from '../../calls/queries.ts';

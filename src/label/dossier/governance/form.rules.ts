@@ -1,8 +1,8 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { typedNumber } from '#kit/base/numbers.ts';
 import { ok, type Result } from '#kit/base/result.ts';
-import { checksAmbiguityField } from '#kit/forms/ambiguity.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
+import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { type Declared, type Measure, measureIn, measures } from '../../model/call-content.rules.ts';
 import { type GovernanceContent, holderKeys, type SeatGroup } from '../../model/governance.rules.ts';
 
