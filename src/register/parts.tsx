@@ -3,6 +3,7 @@ export { mapOverview } from './charts/map-overview.component.tsx';
 export { mapPicture } from './charts/map-picture.component.tsx';
 export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
+export { observatoryAnswers } from './dashboards/observatory/answers.component.ts';
 export { directoryBlock, directoryBlockChoices } from './data-blocks/blocks.component.ts';
 export { homeSearch } from './directory/home-search.component.tsx';
 export { Logo } from './logos/logo.component.tsx';

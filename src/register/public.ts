@@ -120,6 +120,7 @@ export {
 export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
+export { readObservatory } from './dashboards/observatory/queries.ts';
 export { countedCompaniesPath, territoryTotalPath } from './dashboards/request.rules.ts';
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms, localTerms } from './dashboards/terms.queries.ts';

@@ -68,6 +68,13 @@ const filters: readonly ApiParameter[] = [
     z.enum(['relevance', 'name', 'oldest', 'linked', 'headcount', 'raised']),
     'name',
   ),
+  filter(
+    'linkedTo',
+    'Identifiant d’une organisation liée ; répétable',
+    'Slug of a linked organisation; may be repeated',
+    z.string(),
+    'cea-leti',
+  ),
 ];
 
 const figureFilters: readonly ApiParameter[] = [

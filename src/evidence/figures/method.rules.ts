@@ -21,6 +21,7 @@ export const methodSections = {
   money: { fr: 'Financements', en: 'Money' },
   accelerators: { fr: 'Accélérateurs', en: 'Accelerators' },
   missions: { fr: 'Missions', en: 'Missions' },
+  origins: { fr: 'Origine et devenir des entreprises', en: 'Origins and outcomes of companies' },
 } as const satisfies Record<string, Said>;
 
 export type MethodSection = keyof typeof methodSections;

@@ -1,14 +1,24 @@
 import type { Cohort } from '#champions/public.ts';
 import { type Award, awardsTo } from '#funding/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { type Actor, type FactsByType, findActor, findActors, publicFacts } from '#register/public.ts';
+import {
+  type Actor,
+  type FactsByType,
+  findActor,
+  findActors,
+  isCompanyKind,
+  publicFacts,
+  relationTypes,
+} from '#register/public.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 
 export interface SupportedCompany {
   readonly actor: Actor;
   /** The start of its earliest dated link to the accelerator. */
   readonly since: PartialDate | null;
+  readonly linkNames: readonly Said[];
   readonly facts: FactsByType;
   readonly cohorts: readonly Cohort[];
 }
@@ -19,27 +29,36 @@ export interface AcceleratorRecord {
   readonly companies: readonly SupportedCompany[];
 }
 
-/** Public awards and public facts only. */
-export async function readAccelerator(ctx: Ctx, { slug, siren }: Actor): Promise<AcceleratorRecord> {
-  const links = ((await findActor(ctx, slug))?.relations ?? []).filter(
-    ({ type, to }) => to.slug === slug && (type === 'accelerated_by' || type === 'incubated_by'),
+/** For an accelerator, those that it supported. For any other organisation, every company linked to it. */
+export async function readLinkedCompanies(ctx: Ctx, { slug, kind }: Actor): Promise<SupportedCompany[]> {
+  const isAccelerator = kind === 'accelerator';
+  const links = ((await findActor(ctx, slug))?.relations ?? []).filter(({ type, to }) =>
+    isAccelerator
+      ? to.slug === slug && (type === 'accelerated_by' || type === 'incubated_by')
+      : to.slug === slug || type === 'partner_of',
   );
-  const starts = new Map<string, PartialDate | null>();
-  for (const { from, fromDate } of links) {
-    const known = starts.get(from.slug) ?? null;
-    starts.set(from.slug, known !== null && (fromDate === null || known < fromDate) ? known : fromDate);
-  }
-  const actors = [...(await findActors(ctx, [...starts.keys()])).values()];
-  const facts = await publicFacts(ctx, [...starts.keys()]);
+  if (links.length === 0) return [];
+  const bySlug = Map.groupBy(links, ({ from, to }) => (to.slug === slug ? from.slug : to.slug));
+  const actors = [...(await findActors(ctx, [...bySlug.keys()])).values()].filter(
+    (one) => isAccelerator || isCompanyKind(one.kind),
+  );
+  const facts = await publicFacts(ctx, [...bySlug.keys()]);
   const places = await cohortsByActor(ctx, actors);
+  return actors
+    .sort((a, b) => a.name.localeCompare(b.name, 'fr'))
+    .flatMap((actor) => {
+      const known = facts.get(actor.slug);
+      const own = bySlug.get(actor.slug) ?? [];
+      const [since = null] = own.flatMap(({ fromDate }) => fromDate ?? []).sort();
+      const linkNames = [...new Set(own.map(({ type }) => relationTypes[type].outward))];
+      return known ? [{ actor, since, linkNames, facts: known, cohorts: places.get(actor.slug) ?? [] }] : [];
+    });
+}
+
+/** Public awards and public facts only. */
+export async function readAccelerator(ctx: Ctx, actor: Actor): Promise<AcceleratorRecord> {
   return {
-    awards: siren === null ? null : await awardsTo(ctx, siren),
-    companies: actors
-      .sort((a, b) => a.name.localeCompare(b.name, 'fr'))
-      .flatMap((actor) => {
-        const known = facts.get(actor.slug);
-        const [since, cohorts] = [starts.get(actor.slug) ?? null, places.get(actor.slug) ?? []];
-        return known ? [{ actor, since, facts: known, cohorts }] : [];
-      }),
+    awards: actor.siren === null ? null : await awardsTo(ctx, actor.siren),
+    companies: await readLinkedCompanies(ctx, actor),
   };
 }

@@ -3,19 +3,21 @@ import { MethodLink } from '#evidence/parts.tsx';
 import { publicAward, standings } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { type Actor, factKinds, factText, latestHeadcount, totalOf } from '#register/public.ts';
+import { type Actor, factKinds, factText, isClosedOn, latestHeadcount, totalOf } from '#register/public.ts';
 import { cohortLinks, noted } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { raisedText } from '../core/raised.rules.ts';
+import { linkedWords } from './linked.messages.ts';
 import { acceleratorWords } from './messages.ts';
 import { Money } from './money.component.tsx';
-import { readAccelerator, type SupportedCompany } from './queries.ts';
+import { readAccelerator, readLinkedCompanies, type SupportedCompany } from './queries.ts';
 import {
   type AcceleratorLedger,
   eachCompanyOnce,
@@ -34,6 +36,7 @@ export function acceleratorSection(
 ): (visit: Visit, actor: Actor) => Promise<ComponentChildren> {
   return async (visit, actor) => {
     const { ctx, viewer } = visit;
+    if (actor.kind === 'academic' || actor.kind === 'cluster') return linkedCompanies(visit, actor);
     if (actor.kind !== 'accelerator') return null;
     const {
       ledger,
@@ -41,7 +44,7 @@ export function acceleratorSection(
       reported = null,
     } = actor.siren ? await readNetwork(ctx, actor.siren) : {};
     const hasLedger = hasArea(ctx, 'funding');
-    if (!hasLedger && !ledger && elsewhere.length === 0) return null;
+    if (!hasLedger && !ledger && elsewhere.length === 0) return linkedCompanies(visit, actor);
     const { awards, companies } = await readAccelerator(ctx, actor);
     const own =
       hasLedger && awards
@@ -61,6 +64,28 @@ export function acceleratorSection(
       />
     );
   };
+}
+
+async function linkedCompanies(visit: Visit, actor: Actor): Promise<JSX.Element | null> {
+  const companies = await readLinkedCompanies(visit.ctx, actor);
+  if (companies.length === 0) return null;
+  return (
+    <section class="stack" aria-labelledby="linked-companies">
+      <h2 id="linked-companies">{linkedWords.title[visit.lang]}</h2>
+      <Companies visit={visit} companies={companies} showsLinks />
+      <p>
+        <a href={visit.href(`/acteurs?linkedTo=${actor.slug}`)}>{linkedWords.inDirectory[visit.lang]}</a>
+      </p>
+      <MethodLink visit={visit} section="origins" />
+    </section>
+  );
+}
+
+function jobsSentence(companies: readonly SupportedCompany[], day: string, lang: Lang): string | null {
+  const active = companies.filter(({ actor }) => !isClosedOn(actor.activeUntil, day));
+  const known = active.flatMap(({ facts }) => latestHeadcount(facts, day)?.number ?? []);
+  const jobs = known.reduce((sum, count) => sum + count, 0);
+  return jobs > 0 ? linkedWords.jobs[lang](formatNumber(jobs, lang), known.length, active.length) : null;
 }
 
 interface Props {
@@ -133,12 +158,15 @@ function NetworkCompanies({
 function Companies({
   visit,
   companies,
+  showsLinks = false,
 }: {
   visit: Visit;
   companies: readonly SupportedCompany[];
+  showsLinks?: boolean;
 }): JSX.Element {
   const { lang } = visit;
   const w = inLang(all, lang);
+  const texts = showsLinks ? linkedWords : all;
   const day = civilDay(visit.ctx.now());
   const known = companies.filter((one) => totalOf(one.facts.round).euroCents !== null).length;
   const raised = raisedText(
@@ -152,12 +180,14 @@ function Companies({
   };
   return (
     <>
-      <p>{w.summary(companies.length, known, raised, selected)}</p>
+      <p>
+        {texts.summary[lang](companies.length, known, raised, selected)} {jobsSentence(companies, day, lang)}
+      </p>
       <PagedTable
         visit={visit}
         id="entreprises"
-        caption={w.companies}
-        note={worded(all.companiesNote, { day }, lang)}
+        caption={texts.companies[lang]}
+        note={worded(texts.companiesNote, { day }, lang)}
         rows={companies}
         columns={[
           {
@@ -165,13 +195,17 @@ function Companies({
             cell: ({ actor, since }) =>
               noted(
                 <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>,
-                since && w.since(formatPartialDate(since, lang)),
+                showsLinks ? null : since && w.since(formatPartialDate(since, lang)),
               ),
           },
           { head: w.raised, cell: (one) => raisedText(one.facts.round, lang) },
           { head: w.headcount, num: true, cell: headcount },
           { head: w.outcome, cell: (one) => outcomeText(one, lang) },
           { head: w.cohorts, text: true, cell: (one) => cohortLinks(visit, one.cohorts) },
+          showsLinks && {
+            head: linkedWords.link[lang],
+            cell: (one) => one.linkNames.map((name) => name[lang]).join(', '),
+          },
         ]}
       />
     </>

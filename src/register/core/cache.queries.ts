@@ -35,6 +35,8 @@ export const batchActors = 5000;
 interface Changed extends ReadonlySet<string> {
   /** Nothing was written but `editTables`: they were edited, linked, archived or restored. */
   readonly isEditOnly: boolean;
+  /** Those that were written. */
+  readonly tables: readonly string[];
 }
 
 interface ActorRead<Args extends readonly unknown[], Value> {
@@ -86,7 +88,7 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
       for (const [id, at] of actors) if (isNew(at)) changed.add(id);
       if (changed.size > batchActors) return load();
       const isEditOnly = written.every((table) => editTables.includes(table));
-      return read.update(value, Object.assign(changed, { isEditOnly }), ctx, ...args);
+      return read.update(value, Object.assign(changed, { isEditOnly, tables: written }), ctx, ...args);
     });
   };
 }

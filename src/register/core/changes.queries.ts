@@ -57,6 +57,9 @@ const actorTables: Readonly<Record<string, string>> = {
   need: 'need',
 };
 
+/** The tables whose rows change which links stand. */
+export const linkTables: readonly string[] = ['relation', 'relation_withdrawal', 'merge', 'merge_undo'];
+
 /** Beyond so many changed actors, loading again is no slower. */
 const actorsMax = 50_000;
 

@@ -43,6 +43,7 @@ import { fundingWords } from './funding.messages.ts';
 import { yearFunding } from './funding.queries.ts';
 import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
+import { observatorySection } from './observatory/section.component.tsx';
 import { viewPerimeters } from './perimeters.queries.ts';
 import { usualToken } from './request.rules.ts';
 
@@ -309,10 +310,11 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     viewPerimeters(visit.ctx),
   ]);
   const slugs = [description, ...board.indicators].flatMap((one) => one?.beside || []);
-  const [published, leading, funding] = await Promise.all([
+  const [published, leading, funding, observatory] = await Promise.all([
     figuresOf(visit.ctx, [...new Set(slugs)]),
     leadingLines(visit.ctx, board.filters),
     fundingSection(visit, board),
+    observatorySection(visit, board),
   ]);
   const charts = dashboardCharts({ board, leading, lang, href });
   const chartKey = visit.path.endsWith('.svg') ? visit.url.searchParams.get(chartParameter) : null;
@@ -341,13 +343,14 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     body: (
       <>
         <ChartList visit={visit} board={board} charts={charts.filter((one) => one.isMain)} />
-        <Fold title={w.otherCharts}>
+        {observatory}
+        <Fold title={board.measured ? w.otherFigures : w.otherCharts}>
+          {board.measured && yearCards}
           <ChartList visit={visit} board={board} charts={charts.filter((one) => !one.isMain)} />
           <Legend visit={visit} />
           <p>{factsOf(board, visit).join(' ')}</p>
         </Fold>
         {funding}
-        {board.measured && <Fold title={w.otherFigures}>{yearCards}</Fold>}
         <Fold title={w.tables}>
           <YearsTable visit={visit} board={board} />
           <GroupTables visit={visit} board={board} />

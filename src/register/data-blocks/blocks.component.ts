@@ -1,7 +1,9 @@
 // Reads each block as the public sees it, with the functions of the home page, the map and the dashboard.
+
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { mapPicture } from '../charts/map-picture.component.tsx';
@@ -13,6 +15,9 @@ import { readBoard } from '../dashboards/dashboard.queries.ts';
 import { keyTotals } from '../dashboards/key-totals.queries.ts';
 import { leadingLines } from '../dashboards/leading.queries.ts';
 import { dashboardWords } from '../dashboards/messages.ts';
+import { observatoryAnswers } from '../dashboards/observatory/answers.component.ts';
+import { readObservatory } from '../dashboards/observatory/queries.ts';
+import { observatoryPath, sinceParameter, usualSince } from '../dashboards/observatory/rules.ts';
 import { figureTotals } from '../dashboards/totals.queries.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
@@ -44,6 +49,7 @@ export async function directoryBlockChoices(
     ...charts
       .filter((chart) => chart.values().length > 1)
       .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
+    ...(await observatoryChoices(ctx, lang)),
   ];
 }
 
@@ -54,7 +60,7 @@ export async function directoryBlock(reader: Ctx, id: string): Promise<Directory
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);
   if (id === 'landscape') return landscapeBlock(ctx, measured);
-  return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : null;
+  return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : observatoryBlock(ctx, measured, id);
 }
 
 function blockOf(
@@ -204,6 +210,45 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
         : blockWords.organisationsDefinition[lang] + note,
+    };
+  });
+}
+
+/** A block of outcomes names its first year, which then stays the same as time passes. */
+async function observatoryChoices(ctx: Ctx, lang: Lang): Promise<{ id: string; label: string }[]> {
+  const day = civilDay(ctx.now());
+  const labels = new Map<string, string>();
+  for (const since of [usualSince(day), usualSince(day) + 5, 2000]) {
+    const answers = observatoryAnswers(await readObservatory(ctx, day, { since }), lang);
+    for (const [topic, { title, figures }] of Object.entries(answers))
+      if (figures.length > 0) labels.set(topic === 'outcomes' ? `${topic}-${since}` : topic, title);
+  }
+  return [...labels].map(([id, label]) => ({ id, label }));
+}
+
+async function observatoryBlock(
+  ctx: Ctx,
+  measured: DirectoryMeasure,
+  id: string,
+): Promise<DirectoryBlock | null> {
+  const year = /^outcomes-(\d{4})$/.exec(id)?.[1];
+  const topic = year ? 'outcomes' : id;
+  if (topic !== 'origins' && topic !== 'outcomes' && topic !== 'funding') return null;
+  const observatory = await readObservatory(ctx, measured.day, { since: year ? Number(year) : undefined });
+  const base = ctx.territory ? scopedPath('territory', ctx.territory, observatoryPath) : observatoryPath;
+  const query = topic === 'outcomes' ? `?${sinceParameter}=${observatory.since}` : '';
+  return blockOf('figures', measured, [], (lang) => {
+    const { title, figures, definition, coverage } = observatoryAnswers(observatory, lang)[topic];
+    return {
+      title,
+      items: figures.map(({ key, label, text, note }) => ({
+        label,
+        text,
+        note,
+        value: null,
+        path: `${base}/${key}${query}`,
+      })),
+      definition: `${definition} ${coverage}`,
     };
   });
 }

@@ -7,6 +7,8 @@ export interface BlockItem {
   /** The length of its bar. Null where it is unknown, or has no bar. */
   readonly value: number | null;
   readonly note: string;
+  /** The page of this site that lists what it counts. */
+  readonly path?: string;
 }
 
 /** In one language. */

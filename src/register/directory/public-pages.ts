@@ -49,6 +49,7 @@ export const directoryPages: PublicPages = {
     '/acteurs/comparaison',
     '/acteurs/indicateurs',
     '/acteurs/tableau/:measure',
+    '/acteurs/tableau/parcours/:figure',
     '/donnees/registre',
     '/donnees/registre/:number',
     '/territoire/perimetre',

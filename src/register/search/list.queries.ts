@@ -27,6 +27,7 @@ import { isInGlossary } from '../search-index/glossary.rules.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
 import { figuresByRank } from './figure-filters.queries.ts';
 import { type ActorCounts, countOwnFacets, matchedActors, readCounts } from './filters.queries.ts';
+import { withLinkedFacet } from './linked-facet.queries.ts';
 import { orderOf } from './sort.queries.ts';
 import { stagesByRank } from './value-rows.queries.ts';
 
@@ -82,7 +83,7 @@ export async function listActors(
   { filters, sort: askedSort, page: asked }: ActorRequest,
 ): Promise<ActorList> {
   const { sort, values } = await orderOf(ctx, askedSort);
-  const own = await countOwnFacets(ctx, filters);
+  const own = await withLinkedFacet(ctx, filters, await countOwnFacets(ctx, filters));
   const selection = await matchedActors(ctx, filters);
   const counts = readCounts(selection, filters, own);
   const pages = Math.max(1, Math.ceil(counts.total / pageSize));

@@ -11,10 +11,11 @@ import { ownFields } from '../fields/queries.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
 import { localKey } from '../model/local-filter.rules.ts';
-import type { OwnFacet, OwnFilter } from '../model/own-filters.rules.ts';
+import { linkedKey, linkedLabel, type OwnFacet, type OwnFilter } from '../model/own-filters.rules.ts';
 import { countryChoices } from '../need-data/cells.rules.ts';
 import { needFilterLabels, needKinds, needLabels } from '../need-data/need.rules.ts';
 import { currentNeeds } from '../need-data/queries.ts';
+import { askedOrganisations } from './linked.queries.ts';
 import { stagesByRank, type ValuesRow, valueRows } from './value-rows.queries.ts';
 
 const stageField: Field = {
@@ -59,7 +60,19 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
     ...kinds,
     ...(hasStages ? [stageField] : []),
     ...others,
+    ...(isAsked(linkedKey) ? [await linkedField(ctx, asked)] : []),
   ];
+}
+
+/** An organisation that the public cannot see finds nobody, like one that does not exist. */
+async function linkedField(ctx: Reader, asked: readonly OwnFilter[]): Promise<Field> {
+  const known = await askedOrganisations(ctx, asked);
+  const slugs = new Set(asked.flatMap(([name, slug]) => (name === linkedKey ? slug : [])));
+  const choices = [...slugs].map((code) => {
+    const name = known.find(({ slug }) => slug === code)?.name ?? code;
+    return { code, label: { fr: name, en: name }, parent: null };
+  });
+  return { ...stageField, key: linkedKey, label: linkedLabel, choices };
 }
 
 const definedFields = keptDuringEdits(async (ctx): Promise<{ kinds: Field[]; others: Field[] }> => {

@@ -1,7 +1,8 @@
 // By actor, the values that the directory filters and sorts by besides its facets.
+
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
-import type { CellValue } from '#kit/fields/field.ts';
+import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
 import type { ListedRow } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -9,9 +10,10 @@ import { ownFields } from '../fields/queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { declaredStageKey, furthestStage, type Stage, stageOf } from '../figure-data/stage.rules.ts';
 import { localKey } from '../model/local-filter.rules.ts';
-import type { OwnFilter } from '../model/own-filters.rules.ts';
+import { linkedKey, type OwnFilter } from '../model/own-filters.rules.ts';
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
 import { localRows } from '../places/local-rows.queries.ts';
+import { askedOrganisations, type LinkedOrganisation } from './linked.queries.ts';
 
 export interface ValuesRow {
   readonly id: string;
@@ -118,10 +120,21 @@ const localValues = memoize((rows: readonly ListedRow[]): Rows => {
   return rows.map(({ id, rank }) => ({ id, rank, values }));
 });
 
-/** Who is in the territory is added only if it is `asked` for. */
+const linkedValues = memoize((organisations: readonly LinkedOrganisation[]): Rows => {
+  const rows = new Map<string, ValuesRow>();
+  for (const { slug, linked } of organisations)
+    for (const { id, rank } of linked) {
+      const slugs = [...valueList(rows.get(id)?.values[linkedKey] ?? null), slug];
+      rows.set(id, { id, rank, values: { [linkedKey]: slugs } });
+    }
+  return [...rows.values()];
+});
+
+/** Who is in the territory, and who is linked to an organisation, are added only if they are `asked` for. */
 export async function valueRows(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Rows> {
   const stored = await storedRows(ctx, await publicKeys(ctx));
   const staged = stageRows(roundStages(await publicFigureRows(ctx)), await declaredStageRows(ctx));
-  const rows = joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
+  const usual = joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
+  const rows = joined(usual)(linkedValues(await askedOrganisations(ctx, asked)));
   return asked.some(([name]) => name === localKey) ? joined(rows)(localValues(await localRows(ctx))) : rows;
 }

@@ -28,6 +28,7 @@ import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from '.
 import { introductionMeasures } from './introductions.component.ts';
 import { mapMeasures } from './map.component.ts';
 import { missionMeasures } from './missions.component.ts';
+import { observatoryMeasures } from './observatory.component.ts';
 import { pageViewMeasures } from './page-views.component.ts';
 import { type YearData, yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
@@ -72,10 +73,14 @@ export async function draftContent(
   const published = lastYear ? entriesOf(lastYear.content) : [];
   const { colour, logo } = site.identity;
   const map = settings.hiddenSections.includes('map') ? [] : await mapMeasures(ctx, data, colour);
+  const observatory = await observatoryMeasures(ctx, data);
   const material = {
     settings,
     titleOf: sectionTitle,
-    measures: withoutRepeatedCommitments([...measuresOf(data), ...map, ...sinceLabel], settings),
+    measures: withoutRepeatedCommitments(
+      [...measuresOf(data), ...map, ...sinceLabel, ...observatory],
+      settings,
+    ),
     published: published.filter(
       ({ section }) => !isRepeated || (section !== 'cohort' && section !== 'goals'),
     ),

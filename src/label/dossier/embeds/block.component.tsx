@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { addressIn } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { barLengths } from '#kit/pdf/pdf-document.ts';
 import { Logo } from '#register/parts.tsx';
@@ -34,9 +35,10 @@ function Figures({ visit, block }: Props): VNode {
   const { items } = block[visit.lang];
   return (
     <ul class="answer-figures" data-count={items.length}>
-      {items.map(({ text, label, note }) => (
+      {items.map(({ text, label, note, path }) => (
         <li key={label}>
-          <strong>{text}</strong> <b>{label}</b> <span class="answer-note">{note}</span>
+          <strong>{text}</strong> <b>{path ? <a href={addressIn(visit.lang, path)}>{label}</a> : label}</b>{' '}
+          <span class="answer-note">{note}</span>
         </li>
       ))}
     </ul>
