@@ -88,6 +88,7 @@ import { addNamedActor } from '#register/editing/actions.ts';
 import { followUpRoutes } from '#register/follow-ups/routes.ts';
 import { introductionPageRoutes } from '#register/introductions/routes.ts';
 import { joiningRoutes } from '#register/joining/routes.ts';
+import { ownLinkRoutes } from '#register/link-proposals/routes.ts';
 import { ownNeedRoutes } from '#register/needs/routes.ts';
 import { fillProfile } from '#register/own-page/application.actions.ts';
 import { ownPageRoutes } from '#register/own-page/routes.ts';
@@ -128,6 +129,7 @@ const fixedRoutes: readonly Route[] = [
   ...ownPageRoutes(companyPage),
   ...translationRoutes([latestMissionNames, latestCohortTitles]),
   ...ownNeedRoutes(companyPage),
+  ...ownLinkRoutes(companyPage),
   ...joiningRoutes(companyPage),
   ...introductionPageRoutes(companyPage, missionsForIntroductions),
   ...withActorChecks(championsRoutes),

@@ -13,6 +13,7 @@ import { followUpsData } from './follow-ups/data.ts';
 import { followingData } from './following/data.ts';
 import { inboxData } from './inbox/data.ts';
 import { introductionsData } from './introductions/data.ts';
+import { linkProposalsData } from './link-proposals/data.ts';
 import { linksData } from './links/data.ts';
 import { logosData } from './logos/data.ts';
 import { matchingData } from './matching/data.ts';
@@ -47,6 +48,7 @@ export const registerData: readonly DataDeclaration[] = [
   updatesData,
   companyFactsData,
   logosData,
+  linkProposalsData,
   contactsData,
   companiesData,
   membershipsData,

@@ -116,6 +116,7 @@ export {
   kinds,
   type Layer,
   layers,
+  relationTypes,
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';

@@ -105,6 +105,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'translations',
     'completion',
     'page-views',
+    'link-proposals',
     'own-page',
     'needs',
     'survey',

@@ -29,18 +29,21 @@ export interface AcceleratorRecord {
   readonly companies: readonly SupportedCompany[];
 }
 
-/** For an accelerator, those that it supported. For any other organisation, every company linked to it. */
-export async function readLinkedCompanies(ctx: Ctx, { slug, kind }: Actor): Promise<SupportedCompany[]> {
-  const isAccelerator = kind === 'accelerator';
+/** The companies linked to an organisation, or only those that it incubated or accelerated. */
+export async function readLinkedCompanies(
+  ctx: Ctx,
+  { slug }: Actor,
+  isSupportOnly = false,
+): Promise<SupportedCompany[]> {
   const links = ((await findActor(ctx, slug))?.relations ?? []).filter(({ type, to }) =>
-    isAccelerator
+    isSupportOnly
       ? to.slug === slug && (type === 'accelerated_by' || type === 'incubated_by')
       : to.slug === slug || type === 'partner_of',
   );
   if (links.length === 0) return [];
   const bySlug = Map.groupBy(links, ({ from, to }) => (to.slug === slug ? from.slug : to.slug));
   const actors = [...(await findActors(ctx, [...bySlug.keys()])).values()].filter(
-    (one) => isAccelerator || isCompanyKind(one.kind),
+    (one) => isSupportOnly || isCompanyKind(one.kind),
   );
   const facts = await publicFacts(ctx, [...bySlug.keys()]);
   const places = await cohortsByActor(ctx, actors);
@@ -59,6 +62,6 @@ export async function readLinkedCompanies(ctx: Ctx, { slug, kind }: Actor): Prom
 export async function readAccelerator(ctx: Ctx, actor: Actor): Promise<AcceleratorRecord> {
   return {
     awards: actor.siren === null ? null : await awardsTo(ctx, actor.siren),
-    companies: await readLinkedCompanies(ctx, actor),
+    companies: await readLinkedCompanies(ctx, actor, true),
   };
 }

@@ -53,7 +53,8 @@ export function acceleratorSection(
     const ledgers = ledger ? [...own, ledger] : own;
     const isEmpty =
       ledgers.every((one) => one.awards.length === 0) && companies.length + elsewhere.length === 0;
-    if (isEmpty && viewer.personId === null) return null;
+    const linked = isEmpty ? await linkedCompanies(visit, actor) : null;
+    if (linked || (isEmpty && viewer.personId === null)) return linked;
     return (
       <AcceleratorResults
         visit={visit}

@@ -17,6 +17,7 @@ export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
   link_partner_of: { fr: 'Lien : partenaire de', en: 'Link: partner of' },
   link_from: { fr: 'Lien : depuis', en: 'Link: since' },
   link_until: { fr: 'Lien : jusqu’à', en: 'Link: until' },
+  link_acronym: { fr: 'Lien : sigle de l’organisation liée', en: 'Link: acronym of the linked organisation' },
   source_url: { fr: 'Source de la ligne : adresse', en: 'Source of the row: link' },
   source_title: { fr: 'Source de la ligne : titre', en: 'Source of the row: title' },
   source_publisher: { fr: 'Source de la ligne : éditeur', en: 'Source of the row: publisher' },

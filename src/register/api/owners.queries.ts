@@ -36,6 +36,7 @@ export async function actorOfRow(ctx: Db, id: string): Promise<OwningActor | nul
     where id = (select register.survivor(actor_id) from (
       select actor_id from register.contact where id = ${id}
       union all select actor_id from register.note where id = ${id}
+      union all select from_id from register.relation where id = ${id}
       union all select actor_id from register.survey_invitation where id = (select invitation_id from register.survey_answer where id = ${id})
       union all select actor_id from register.company_fact where id = ${id}
       union all select actor_id from register.actor_figure where id = ${id}) as one limit 1)`.execute(ctx.db);

@@ -22,7 +22,7 @@ export const dashboardWords = {
       count === 1 ? `${text} organisation: ${name}` : `${text} organisations: ${name}`,
   },
   yearTitle: { fr: (year: number) => `En ${year}`, en: (year: number) => `In ${year}` },
-  otherFigures: { fr: 'Autres chiffres', en: 'Other figures' },
+  otherFigures: { fr: 'Autres chiffres et graphiques', en: 'Other figures and charts' },
   otherCharts: { fr: 'Autres graphiques et légende', en: 'Other charts and key' },
   tables: { fr: 'Tableaux détaillés', en: 'Detailed tables' },
   download: { fr: 'Télécharger :', en: 'Download:' },

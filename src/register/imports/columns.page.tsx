@@ -38,6 +38,7 @@ import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
 import { askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter, asksPerimeterField, perimeterFields } from './perimeter/questions.rules.ts';
@@ -115,6 +116,7 @@ export async function reviewOf(
       : read;
   const review = asksChanges ? await askReplaced(ctx, one, asked) : asked;
   if (asksChanges && file.target !== factsTarget) await askWhoCounts(review);
+  if (asksChanges && file.target !== factsTarget) askLinkTargets(review);
   await askVisibility(review, {
     isPublicSource: citesPublicSource(one.source),
     asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',
@@ -168,7 +170,7 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
         url: territoryUrl(visit),
         slugs: (await actorIndex(visit.ctx)).slugs(),
       })
-    : suggested;
+    : await proposeLinks(visit.ctx, suggested, rows, { target, follows });
   return shownReview(visit, draft, { ...file, choices }, reading);
 }
 

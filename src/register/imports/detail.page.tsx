@@ -41,6 +41,7 @@ import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { storedGain } from './headline/rules.ts';
 import { headlineTable } from './headline/table.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { linksSummary } from './links/summary.component.tsx';
 import { PerimeterCounts } from './perimeter/counts.component.tsx';
 import {
   countChanges,
@@ -259,6 +260,7 @@ async function drawSummary(
         />
       )}
       {draft && (await headlineTable(visit, storedGain(made)))}
+      {await linksSummary(visit, one)}
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
       {await drawChanges(visit, one, judged, remarks)}
       <ChangeCounts visit={visit} counts={counts} />

@@ -126,7 +126,8 @@ const noChoices: Choices = new Map();
 
 function linksOf({ actor, line, links }: PlannedRow, { sourceId, mark }: PlanOrigin): PlacedLink[] {
   if (actor === null) return [];
-  return links.map(({ type, toId, fromDate, untilDate }) => ({
+  return links.map(({ type, toId, fromDate, untilDate, target }) => ({
+    ...(target && { target }),
     type,
     toId,
     fromId: actor,

@@ -39,6 +39,7 @@ import { addressRemarks, type ListRow, type RowList } from './batches/row-list.r
 import { withBetterKept } from './identity/better-values.rules.ts';
 import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
 import { namesAcademic } from './kinds/words.rules.ts';
+import { LinkTargets } from './links/targets.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { correctedValues } from './versions/values.rules.ts';
@@ -93,6 +94,8 @@ export interface ImportTerms {
   readonly apart?: ReadonlyMap<number, RowRemark>;
   /** The codes of the territory's places. */
   readonly perimeter?: readonly string[];
+  /** The ids of the listed organisations that are no companies, if the file's links may be found by their acronyms. */
+  readonly nonCompanies?: ReadonlySet<string> | undefined;
 }
 
 /** Who a row is about. */
@@ -188,7 +191,7 @@ export async function matchRows(
     }
     await setImmediate();
   }
-  const linked = await withLinks(met, { index, hidden, back }, file);
+  const linked = await withLinks(met, { index, hidden, back, nonCompanies: terms.nonCompanies }, file);
   return { rows: withRows(linked, list.rows), present, repeated, newCount };
 }
 
@@ -235,7 +238,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
   return settle(row, [...remarks, ...found.remarks, ...identityRemarks(found)], found, index, terms);
 }
 
-interface WholeList {
+interface WholeList extends Pick<ImportTerms, 'nonCompanies'> {
   readonly index: ActorIndex;
   /** The actors that a row keeps out of the directory. */
   readonly hidden: ReadonlySet<string>;
@@ -246,12 +249,16 @@ interface WholeList {
 /** Who a link goes to, and who is team-only, may stand further down the list: both are settled once every row was met. */
 async function withLinks(
   met: Iterable<readonly [Met, readonly GivenLink[]]>,
-  { index, hidden, back }: WholeList,
+  { index, hidden, back, nonCompanies }: WholeList,
   file?: TemporaryFile,
 ): Promise<CompactList<LinkedMet>> {
   const linked = new CompactList<LinkedMet>(file);
+  const targets = new LinkTargets(index, nonCompanies ?? new Set(), back);
+  for (const which of nonCompanies ? (['with acronym', 'all'] as const) : [])
+    for await (const [{ actor }, given] of withPauses(met))
+      for (const link of actor === null ? [] : given) targets.add(link, which);
   for await (const [{ remarks, outcome, actor, creates }, given] of withPauses(met)) {
-    const found = actor === null ? { links: [], remarks: [] } : findLinks(given, actor, index, back);
+    const found = actor === null ? { links: [], remarks: [] } : findLinks(given, actor, index, back, targets);
     const teamOnly: RowRemark[] = creates !== 'no' && hidden.has(actor ?? '') ? [{ code: 'TEAM_ONLY' }] : [];
     const all = [...remarks, ...teamOnly, ...found.remarks];
     linked.add({ remarks: all, outcome, actor, creates, links: found.links });

@@ -7,6 +7,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { fieldsAndSectors } from '../fields/queries.ts';
+import { nonCompanyIds } from '../links/names.queries.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isSectorParent, ownFieldContent } from '../model/subdomain.rules.ts';
@@ -88,6 +89,9 @@ export async function planOfImport(
     perimeter,
     ...(await termsOf(ctx, chosen.columns, fields)),
     accepted: ticked.accepted,
+    nonCompanies: chosen.columns.some(({ linkTargets }) => linkTargets)
+      ? await nonCompanyIds(ctx)
+      : undefined,
   };
   const planned = { one, terms, ticked, advance, scratch: new TemporaryFile('import') };
   try {

@@ -27,6 +27,7 @@ import { asText, withUnits } from './column-values.rules.ts';
 import { listGain } from './headline/queries.ts';
 import { withGain } from './headline/rules.ts';
 import { withWhoCounts } from './kinds/questions.rules.ts';
+import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
@@ -56,7 +57,7 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>
     column.field === 'name' ? { ...column, ...ofNewRows } : withHeadcountNote(target, column),
   );
-  const counted = mapped.map((column) => withWhoCounts(column, choices, all));
+  const counted = mapped.map((column) => withWhoCounts(withLinkTargets(column, choices), choices, all));
   return withUnits(withListingHosts(withUsualLanguage(counted, all), all), all, nameOf);
 }
 

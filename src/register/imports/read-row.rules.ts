@@ -8,7 +8,7 @@ import { readSiren } from '../actors/identifier.rules.ts';
 import { splitFormerNames } from '../actors/identity-names.rules.ts';
 import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
-import type { RelationType } from '../core/vocabulary.rules.ts';
+import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import {
   gatheredFields,
@@ -37,17 +37,42 @@ export interface GivenLink {
   readonly to: string;
   readonly fromDate: PartialDate | null;
   readonly untilDate: PartialDate | null;
+  /** Set if the import was asked about its column's unlisted names. `acronyms` is the cell beside it. */
+  readonly targets?: { readonly kind: Kind | null; readonly acronyms: string; readonly isWholeCell: boolean };
 }
 
 /**
  * The links that a row gives: « CEA-Leti (2006) | Inria (depuis 2008) | UJF (jusqu’au 31/12/2015) ». A date in a column of its own
  * goes with the row's only link without dates; where there are several, with the only membership: lists of members date those.
  */
-export function readLinks(cell: (field: ImportField) => string, remarks: RowRemark[]): GivenLink[] {
-  const links = linkTypes.flatMap(({ field, type }) =>
-    cell(field) === '' ? [] : partsOf(cell(field), 'bars only').map((part) => ({ type, ...readPart(part) })),
-  );
+export function readLinks(
+  cell: (field: ImportField) => string,
+  remarks: RowRemark[],
+  byColumn?: GivenLink[],
+): GivenLink[] {
+  const links =
+    byColumn ??
+    linkTypes.flatMap(({ field, type }) =>
+      cell(field) === ''
+        ? []
+        : partsOf(cell(field), 'bars only').map((part) => ({ type, ...readPart(part) })),
+    );
   return withColumnDates(links, cell, remarks).map((link) => inOrder(link, remarks));
+}
+
+/** Undefined unless the import was asked about unlisted names, which it is for each column. */
+function linksByColumn(row: ChosenRow, columns: readonly MappedColumn[]): GivenLink[] | undefined {
+  if (!columns.some(({ linkTargets }) => linkTargets)) return undefined;
+  const textOf = (column?: MappedColumn): string =>
+    column?.field ? cellsOf(row, [column], [])(column.field) : '';
+  return columns.flatMap((column) => {
+    const type = linkTypes.find(({ field }) => field === column.field)?.type;
+    if (!type) return [];
+    const { kind = null, acronymsAt = -1 } = column.linkTargets ?? {};
+    const parts = partsOf(textOf(column), 'bars only');
+    const targets = { kind, acronyms: textOf(columns[acronymsAt]), isWholeCell: parts.length === 1 };
+    return parts.map((part) => ({ type, ...readPart(part), targets }));
+  });
 }
 
 function withColumnDates(
@@ -195,7 +220,7 @@ export function readRow(
     email: cell('contact_email').split(' ')[0] ?? '',
     address: [cell('address'), cell('postcode')].filter((one) => one !== '').join(' '),
     values,
-    links: readLinks(cell, remarks),
+    links: readLinks(cell, remarks, linksByColumn(row, columns)),
     site: identifier.siret === null ? null : { siret: identifier.siret, commune: place.commune },
     origin: readOrigin(cell, remarks),
     ...(chosenKind === unknownSizeKind.code && { isSizeUnknown: true }),

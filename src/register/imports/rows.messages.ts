@@ -23,6 +23,10 @@ export const linkRemarkWords = {
     fr: 'lien laissé de côté, plusieurs organisations portent ce nom : écrivez l’identifiant de l’organisation',
     en: 'link ignored, several organisations have this name: enter the organisation’s identifier',
   },
+  LINK_REMOVED: {
+    fr: 'le lien vers « {text} » a été retiré dans Totem : il n’est pas rétabli',
+    en: 'the link to “{text}” was removed in Totem, and is not added again',
+  },
   LINK_TO_ITSELF: {
     fr: 'lien de l’organisation vers elle-même, laissé de côté',
     en: 'link from the organisation to itself, ignored',

@@ -23,6 +23,8 @@ import { revertChange } from '../table/undo.actions.ts';
 import { forgetPlan } from './batches/kept-plan.actions.ts';
 import { batchLimits } from './batches/limits.rules.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
+import { restoreDroppedLinks } from './links/actions.ts';
+import { createdTargets } from './links/queries.ts';
 import { undoOwn } from './own.actions.ts';
 import { holdImport, type ImportNow, linksOfImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
@@ -109,6 +111,7 @@ export async function takeBack(
   percent += shares.edits;
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);
+  for (const { id } of (await createdTargets(held.id).execute(tx)).rows) created.push(id);
   await step(shares.actors, created, (ids) => withdrawActors(tx, ids, at));
   await unlinkWithdrawnMembers(tx, ctx);
   const withOwnValues = await actorsOfRows(tx, held.id, sql`remarks @> '[{"code": "OWN_VALUE"}]'`);
@@ -123,6 +126,7 @@ export async function takeBack(
     }
   });
   const links = await withdrawLinks(tx, held.id, by.mandateId, at);
+  await restoreDroppedLinks(tx, held.id, by);
   await withdrawSites(tx, held.id, by.mandateId, at);
   await withdrawFigures(tx, held.id, by.mandateId, at);
   for (const id of created) touched.delete(id);

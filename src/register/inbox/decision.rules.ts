@@ -12,6 +12,7 @@ export const originIds = [
   'mises-en-relation',
   'enquetes',
   'logos',
+  'liens',
   'doublons',
   'sirene',
   'donnees-ouvertes',

@@ -15,6 +15,7 @@ export const inboxExportNames = {
       'mises-en-relation': { fr: 'Mise en relation', en: 'Introduction' },
       enquetes: { fr: 'Réponse à l’enquête', en: 'Survey answer' },
       logos: { fr: 'Logo', en: 'Logo' },
+      liens: { fr: 'Lien', en: 'Link' },
       doublons: { fr: 'Doublon', en: 'Duplicate' },
       sirene: { fr: 'Mise à jour Sirene', en: 'Sirene update' },
       'donnees-ouvertes': { fr: 'Données ouvertes', en: 'Open data' },

@@ -11,6 +11,7 @@ export const originNames: Readonly<Record<OriginId, Said>> = {
   'mises-en-relation': { fr: 'Mise en relation', en: 'Introduction' },
   enquetes: { fr: 'Réponse à l’enquête', en: 'Survey answer' },
   logos: { fr: 'Logo', en: 'Logo' },
+  liens: { fr: 'Lien', en: 'Link' },
   doublons: { fr: 'Doublon', en: 'Duplicate' },
   sirene: { fr: 'Mise à jour Sirene', en: 'Sirene update' },
   'donnees-ouvertes': { fr: 'Données ouvertes', en: 'Open data' },
@@ -28,6 +29,7 @@ export const originTasks: Readonly<Record<OriginId, Said>> = {
   },
   enquetes: { fr: 'Examiner les réponses à l’enquête', en: 'Review survey answers' },
   logos: { fr: 'Examiner les logos proposés', en: 'Review proposed logos' },
+  liens: { fr: 'Examiner les liens proposés', en: 'Review proposed links' },
   doublons: { fr: 'Vérifier les doublons possibles', en: 'Check possible duplicates' },
   sirene: {
     fr: 'Examiner les changements du répertoire Sirene',

@@ -12,6 +12,7 @@ import { duplicates } from './duplicates.page.tsx';
 import { figures } from './figures.page.ts';
 import { findings } from './findings.page.tsx';
 import { introductions } from './introductions.page.tsx';
+import { links } from './links.page.ts';
 import { logos } from './logos.page.tsx';
 import { originTasks } from './messages.ts';
 import type { Item, Origin } from './origin.page.ts';
@@ -28,6 +29,7 @@ export const origins: Readonly<Record<OriginId, Origin>> = {
   'mises-en-relation': introductions,
   enquetes: answers,
   logos,
+  liens: links,
   doublons: duplicates,
   sirene,
   'donnees-ouvertes': findings,

@@ -6,6 +6,11 @@ import type { ActorName, ActorRelation } from '../core/actor.rules.ts';
 import { codesOf, type RelationType, relationTypes } from '../core/vocabulary.rules.ts';
 import { type GivenSource, type SourceFaultCode, sourceFaults } from '../sources/rules.ts';
 
+/** Each type as it is said of the organisation that the link starts at. */
+export const outwardNames = Object.fromEntries(
+  codesOf(relationTypes).map((type): [RelationType, Said] => [type, relationTypes[type].outward]),
+) as Record<RelationType, Said>;
+
 /** A link as the form gives it; `to` is a name or the word of an address. */
 export interface LinkForm {
   readonly type: string;

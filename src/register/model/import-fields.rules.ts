@@ -1,7 +1,7 @@
 import { plainText } from '#kit/base/text.ts';
 import type { DateOrder } from '#kit/dates/parse-date.ts';
 import type { ColumnChoice } from '#kit/imports/target.ts';
-import type { RelationType } from '../core/vocabulary.rules.ts';
+import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { FigureColumn } from './figure.rules.ts';
 import type { FieldType } from './shipped-fields.rules.ts';
 
@@ -39,6 +39,7 @@ export const linkFields = [
   'link_partner_of',
   'link_from',
   'link_until',
+  'link_acronym',
 ] as const;
 export type LinkField = (typeof linkFields)[number];
 
@@ -57,18 +58,85 @@ export const linkTypes: readonly { readonly field: LinkField; readonly type: Rel
 ];
 
 export const linkHeadings: Readonly<Record<LinkField, readonly string[]>> = {
-  link_member_of: ['membre de', 'member of', 'adherent de', 'adherente de'],
-  link_became: ['est devenu', 'est devenue', 'devenu', 'devenue', 'became', 'remplace par'],
-  link_subsidiary_of: ['filiale de', 'subsidiary of', 'maison mere', 'groupe'],
-  link_supervised_by: ['sous la tutelle de', 'tutelle', 'tutelles', 'supervised by'],
-  link_spun_off_from: ['issu de', 'issue de', 'spun off from', 'essaimage', 'essaime de'],
-  link_incubated_by: ['incube par', 'incubee par', 'incubated by'],
-  link_accelerated_by: ['accelere par', 'acceleree par', 'accelerated by'],
-  link_funded_by: ['finance par', 'financee par', 'funded by', 'financeurs'],
-  link_located_in: ['installe a', 'installee a', 'located at', 'heberge par', 'hebergee par'],
-  link_partner_of: ['partenaire de', 'partenaires', 'partner of', 'partners'],
+  link_member_of: [
+    'membre de',
+    'member of',
+    'adherent de',
+    'adherente de',
+    'lien membre de',
+    'link member of',
+  ],
+  link_became: [
+    'est devenu',
+    'est devenue',
+    'devenu',
+    'devenue',
+    'became',
+    'remplace par',
+    'lien est devenu',
+    'link became',
+  ],
+  link_subsidiary_of: [
+    'filiale de',
+    'subsidiary of',
+    'maison mere',
+    'groupe',
+    'lien filiale de',
+    'link subsidiary of',
+  ],
+  link_supervised_by: [
+    'sous la tutelle de',
+    'tutelle',
+    'tutelles',
+    'supervised by',
+    'lien sous la tutelle de',
+    'link supervised by',
+  ],
+  link_spun_off_from: [
+    'issu de',
+    'issue de',
+    'spun off from',
+    'essaimage',
+    'essaime de',
+    'lien issu de',
+    'link spun off from',
+  ],
+  link_incubated_by: ['incube par', 'incubee par', 'incubated by', 'lien incube par', 'link incubated by'],
+  link_accelerated_by: [
+    'accelere par',
+    'acceleree par',
+    'accelerated by',
+    'lien accelere par',
+    'link accelerated by',
+  ],
+  link_funded_by: [
+    'finance par',
+    'financee par',
+    'funded by',
+    'financeurs',
+    'lien finance par',
+    'link funded by',
+  ],
+  link_located_in: [
+    'installe a',
+    'installee a',
+    'located at',
+    'heberge par',
+    'hebergee par',
+    'lien installe a',
+    'link located at',
+  ],
+  link_partner_of: [
+    'partenaire de',
+    'partenaires',
+    'partner of',
+    'partners',
+    'lien partenaire de',
+    'link partner of',
+  ],
   link_from: ['lien depuis', 'membre depuis', 'date d adhesion', 'adhesion', 'link from', 'member since'],
   link_until: ['lien jusqu a', 'membre jusqu a', 'date de depart', 'link until', 'member until'],
+  link_acronym: [],
 };
 
 /** What a column of an imported list may hold. `siret`, `postcode`, `department` and `address` serve to read and check the others. */
@@ -402,6 +470,8 @@ export interface MappedColumn {
   readonly matchesNearby?: boolean;
   /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
   readonly findsAcademics?: boolean;
+  /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the column of their acronyms. */
+  readonly linkTargets?: { readonly kind: Kind | null; readonly acronymsAt?: number | undefined };
   /** The values, in plain words, which say that an organisation has closed. */
   readonly closedValues?: readonly string[];
   /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */

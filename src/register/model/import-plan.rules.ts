@@ -1,6 +1,6 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import type { RelationType } from '../core/vocabulary.rules.ts';
+import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent, FieldValue, ValueContent } from './actor-fields.rules.ts';
 
 /** A link that stands already: `to` is the actor it goes to. */
@@ -8,6 +8,15 @@ export interface StandingLink {
   readonly type: RelationType;
   readonly toId: string;
   readonly fromDate: PartialDate | null;
+}
+
+/** An organisation to create because a link names it. */
+export interface NewTarget {
+  readonly name: string;
+  readonly otherNames: readonly string[];
+  readonly kind: Kind;
+  /** The profile of an undone import, which comes back with its address. */
+  readonly withdrawnId?: string | undefined;
 }
 
 /** What a link would do: nothing known links the two so (`new`), or it does with another beginning (`beside`). */
@@ -18,9 +27,10 @@ export interface PlannedLink {
   readonly fromDate: PartialDate | null;
   readonly untilDate: PartialDate | null;
   readonly kind: 'new' | 'beside';
+  readonly target?: NewTarget | undefined;
 }
 
-export type PlacedLink = Pick<PlannedLink, 'type' | 'fromDate' | 'untilDate'> & {
+export type PlacedLink = Pick<PlannedLink, 'type' | 'fromDate' | 'untilDate' | 'target'> & {
   readonly fromId: string;
   readonly toId: string;
   readonly line: number;

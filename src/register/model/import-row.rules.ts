@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, ValueContent } from './actor-fields.rules.ts';
 import type { MatchReason } from './identity.rules.ts';
 import type { ImportField } from './import-fields.rules.ts';
@@ -89,6 +90,7 @@ export type RowNoteCode =
   | 'LINK_UNKNOWN'
   | 'LINK_AMBIGUOUS'
   | 'LINK_TO_ITSELF'
+  | 'LINK_REMOVED'
   | 'LINK_DATE_UNPLACED'
   | 'LINK_DATES_REVERSED'
   | 'SOURCE_UNREAD'
@@ -166,7 +168,8 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   };
   /** What the list's earlier versions gave and this row does not. `gone`: the contents that will no longer be shown, nor replaced. */
   readonly superseded?: {
-    readonly table: 'value' | 'figure';
+    readonly table: 'value' | 'figure' | 'relation';
+    readonly linkType?: RelationType;
     readonly ids: readonly string[];
     readonly gone?: readonly (readonly [ActorField, ValueContent])[];
     /** For a figure that is no longer shown: the index of its column. */

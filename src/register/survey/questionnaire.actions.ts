@@ -6,6 +6,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { storeLinkProposals } from '../link-proposals/actions.ts';
+import type { LinkAnswers } from '../link-proposals/rules.ts';
 import { lastRanks } from '../publishing/later-edits.queries.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { type Answer, findLink, type SurveyLink } from './queries.ts';
@@ -23,7 +25,7 @@ type Refusal = 'ACCEPTED' | 'EXPIRED' | 'TOO_MANY_ANSWERS';
 /** Replaces what the same address sent earlier; somebody else's answer is kept beside it. The journal names no company. */
 export function saveAnswer(
   ctx: Ctx,
-  { token, invitationId, campaignId }: SurveyLink & { readonly token: string },
+  { token, invitationId, campaignId, actorId }: SurveyLink & { readonly token: string },
   {
     name,
     email,
@@ -31,6 +33,7 @@ export function saveAnswer(
     confidential,
     logo,
   }: Pick<Answer, 'name' | 'email' | 'answers' | 'confidential' | 'logo'>,
+  links: LinkAnswers = {},
 ): Promise<Result<null, Refusal | Repeated>> {
   const at = ctx.now();
   const signed: Ctx = { ...ctx, author: { kind: 'link', id: invitationId, mandateId: null } };
@@ -61,6 +64,7 @@ export function saveAnswer(
           original = null, corrected_at = null, corrected_by = null, last_ranks = excluded.last_ranks, published_groups = null`.execute(
         tx,
       );
+      await storeLinkProposals(tx, links, { actorId, sentFrom: 'survey', at });
       return ok(null);
     },
   });

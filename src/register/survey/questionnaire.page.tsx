@@ -24,6 +24,15 @@ import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import type { FigureChoices } from '../figure-data/choices.rules.ts';
+import { linkAnswerRefusals } from '../link-proposals/messages.ts';
+import { readCompanyLinks } from '../link-proposals/queries.ts';
+import {
+  type LinkNamesFault,
+  linkTexts,
+  readLinkAnswers,
+  surveyLinksQuestion,
+} from '../link-proposals/questions.component.ts';
+import type { CompanyLinks } from '../link-proposals/rules.ts';
 import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
@@ -57,6 +66,7 @@ interface Questionnaire extends Holdings {
   readonly shown: Values;
   readonly filling: Filling;
   readonly needs: FormContent;
+  readonly companyLinks: CompanyLinks;
   readonly hasLogo: boolean;
   readonly figureChoices: FigureChoices;
   /** Only for one of the company's people, signed in. */
@@ -118,6 +128,7 @@ async function load(visit: Visit): Promise<Questionnaire> {
     held,
     shown,
     needs: needsContent(shown, link.last?.confidential ?? {}, lang, civilDay(ctx.now())),
+    companyLinks: await readCompanyLinks(ctx.db, link.actorId),
     hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
     figureChoices: (await readFigureChoices(ctx.db, [link.actorId])).get(link.actorId) ?? {},
     respondent: await ownDetails(visit, link.actorId),
@@ -200,7 +211,7 @@ function questionsOf(
       name: 'profile',
       label: w.profile,
       hint: w.profileHint,
-      questions: [...profile.map((field) => profileQuestion(field, lang)), logo],
+      questions: [...profile.map((field) => profileQuestion(field, lang)), surveyLinksQuestion(lang), logo],
     },
     {
       kind: 'section',
@@ -266,6 +277,7 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
       ...formValues([...profile, ...figureFields(campaign)], shown, lang),
       ...thing.filling.saved,
       ...thing.needs.saved,
+      ...linkTexts(thing.companyLinks),
       confidential: tickedKeys(thing),
     },
   };
@@ -282,7 +294,13 @@ function readOwnAnswers(form: Form, filling: Filling): Result<Values, AnswerFaul
 
 type NeedFault = FormRefusal<keyof typeof needRefusals>;
 
-const refusals = { ...logoRefusals, ...contactRefusals, ...needRefusals, ...surveyRefusals };
+const refusals = {
+  ...logoRefusals,
+  ...contactRefusals,
+  ...needRefusals,
+  ...linkAnswerRefusals,
+  ...surveyRefusals,
+};
 
 /** /territoire/questionnaire/:token */
 export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typeof refusals, null>({
@@ -301,9 +319,11 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
       answers: link.last?.answers ?? {},
       confidential: kept,
     });
-    if (!typed.ok || !own.ok || !needs.ok)
-      return refuse<TypedFault | AnswerFault | NeedFault>(
+    const linked = readLinkAnswers(form, loaded.companyLinks);
+    if (!typed.ok || !own.ok || !needs.ok || !linked.ok)
+      return refuse<TypedFault | AnswerFault | NeedFault | LinkNamesFault>(
         ...(typed.ok ? [] : typed.refusals),
+        ...(linked.ok ? [] : linked.refusals),
         ...(own.ok ? [] : own.refusals),
         ...(needs.ok ? [] : (needs.refusals as readonly NeedFault[])),
       );
@@ -318,7 +338,9 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
     const faults = await sirenFaults(visit, sorted.answers);
     if (faults.length > 0) return refuse(...faults);
     const logo = file ? await storeLogo(visit.ctx, file) : ok(link.last?.logo ?? null);
-    return logo.ok ? saveAnswer(visit.ctx, link, { ...typed.value, ...sorted, logo: logo.value }) : logo;
+    return logo.ok
+      ? saveAnswer(visit.ctx, link, { ...typed.value, ...sorted, logo: logo.value }, linked.value)
+      : logo;
   },
   refusals,
   statuses: { EXPIRED: 410, ACCEPTED: 409 },

@@ -15,6 +15,7 @@ import { placeKey } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { writeChanges } from '../fields/values.actions.ts';
+import { linkFaultWords } from '../links/messages.ts';
 import { secondMemberships } from '../memberships/cells.actions.ts';
 import { membershipKeyYear } from '../memberships/cells.rules.ts';
 import { memberRefusals } from '../memberships/messages.ts';
@@ -26,6 +27,8 @@ import { lastAuthors } from './changes.queries.ts';
 import { cellText, fieldsByKey, isEditable } from './columns.rules.ts';
 import type { TypedCell } from './grid.rules.ts';
 import { bracketsOverConfidential } from './headcount.actions.ts';
+import { indexOfChange } from './links/queries.ts';
+import { linkedSlugs, linkKeyType, withLinkParser } from './links/rules.ts';
 import { cellFaults } from './messages.ts';
 import { batchNotation } from './paste.rules.ts';
 import { readEditedRows, readTableFields } from './rows.queries.ts';
@@ -103,6 +106,9 @@ async function storedFaults(writer: Writer, edits: readonly Edit[]): Promise<Map
   for (const [edit, fault] of await raisedEditFaults(writer, edits)) faults.set(edit, fault);
   for (const edit of await takenAddresses(writer, edits)) faults.set(edit, contactRefusals.ADDRESS_TAKEN);
   for (const edit of await secondMemberships(writer, edits)) faults.set(edit, memberRefusals.ALREADY_MEMBER);
+  for (const edit of edits)
+    if (linkKeyType(edit.key) && linkedSlugs(edit.value).includes(edit.row.actor?.slug ?? ''))
+      faults.set(edit, linkFaultWords.OTHER_ITSELF);
   return faults;
 }
 
@@ -116,7 +122,9 @@ interface ReadBatch {
 
 async function readBatch(writer: Writer, { rows, lang, ask }: Omit<Batch, 'once'>): Promise<ReadBatch> {
   const keys = rows.flatMap((row) => row.cells.map((cell) => cell.column));
-  const fields = fieldsByKey(await readTableFields(writer, keys), keys.filter(membershipKeyYear));
+  const directory = keys.some(linkKeyType) ? await indexOfChange(writer) : null;
+  const columns = (await readTableFields(writer, keys)).map((field) => withLinkParser(field, directory));
+  const fields = fieldsByKey(columns, keys.filter(membershipKeyYear));
   const actors = await readEditedRows(
     writer,
     rows.flatMap((row) => row.id ?? []),

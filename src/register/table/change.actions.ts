@@ -25,6 +25,7 @@ import type { ChangedCell } from './change.rules.ts';
 import { linkedKeys } from './columns.rules.ts';
 import { writeHeadcounts } from './headcount.actions.ts';
 import { headcountYear } from './headcount.rules.ts';
+import { writeLinkCells } from './links/actions.ts';
 import type { TableReader } from './rows.queries.ts';
 
 export const editors: Gate = those(registerPermissions, 'actor.edit');
@@ -123,6 +124,7 @@ export async function writeCells(
   if (contacts.length > 0) written.push(await writeContactCells(writer, contacts));
   for (const [year, some] of byYear(membershipKeyYear))
     written.push(await writeMembershipCells(writer, year, some));
+  written.push(await writeLinkCells(writer, cells));
   const needs = cells.filter(({ key }) => needKindOf(key) !== null);
   written.push(await storeNeeds(writer.db, needs, { mandateId: writer.acting.id, at: writer.at }));
   const ranks = new Map(cells.map((cell, rank) => [placeKey(cell), rank]));

@@ -30,6 +30,7 @@ import {
   inexactHeadcount,
   isExact,
 } from './headcount.rules.ts';
+import { linkColumns, linkKeyType } from './links/rules.ts';
 import type { TableYears } from './years.rules.ts';
 
 /**
@@ -90,6 +91,7 @@ export function tableFields(fields: readonly Field[], years: TableYears): Field[
     ...all.filter((one) => one.key === declaredStageKey),
     ...all.filter((one) => one.key === visibilityKey),
     ...all.filter((one) => one.key === countingKey),
+    ...linkColumns,
   ];
 }
 
@@ -103,7 +105,7 @@ export function isTableColumnName(label: Said): boolean {
     ...membershipColumns(year),
   ]);
   const others = [fundsRaisedField, bracketsField, reminderColumn, ...contactColumns, ...followUpColumns];
-  return nameFault(label, [...dated, ...others, ...needColumns()]) === 'NAME_TAKEN';
+  return nameFault(label, [...dated, ...others, ...linkColumns, ...needColumns()]) === 'NAME_TAKEN';
 }
 
 /** The table's fields by key, with the figures and memberships of other years that `keys` name. */
@@ -123,6 +125,7 @@ export function linkedKeys(key: string): string[] {
   const year = membershipKeyYear(key);
   if (year !== null) return Object.values(membershipKeys(year));
   if (needKindOf(key) !== null) return [key, needsKey];
+  if (linkKeyType(key)) return [key];
   if (isContactKey(key)) return contactColumns.map((field) => field.key);
   const amount = yearlyAmountOf(key);
   if (amount) return amount.type === 'raised' ? [key, fundsRaisedField.key] : [key];

@@ -44,6 +44,9 @@ import { fieldsByKey, isExportedByDefault, listChoices, listId, tableFields } fr
 import { tableExportNames } from './export-names.rules.ts';
 import { closureOf, type GridSource, pageColumn } from './grid-data.component.tsx';
 import { groupFields, isGroupKey } from './groups/rules.ts';
+import { linkParts } from './links/columns.page.ts';
+import { selectedLinkWords } from './links/messages.ts';
+import { linkKeyType } from './links/rules.ts';
 import { contactStatusColumn, withContactStatus } from './mail-status.page.ts';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
@@ -119,7 +122,8 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
   const years = await readTableYears(ctx);
   const { fields, hidden, filters } = await withFollowUps(visit, await fieldsWithGroups(visit, years));
   const hasAbroad = (await actorsAbroad(ctx)).length > 0;
-  const keys = only ?? fields.map((field) => field.key);
+  const links = await linkParts(ctx, lang, years);
+  const keys = only ?? fields.map((field) => field.key).filter((key) => !links.unused.includes(key));
   let order: Promise<TableOrder> | undefined;
   const ordered = (): Promise<TableOrder> => {
     order ??= tableOrder({ ctx, list, fields, query, lang, personId: visit.viewer.personId });
@@ -162,7 +166,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     columns: [
       { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
       ...fields
-        .filter(({ key }) => !abroadKeys.includes(key))
+        .filter(({ key }) => !abroadKeys.includes(key) && !linkKeyType(key))
         .map((field) => ({
           ...pageColumn(field, lang, years),
           ...(field.key === 'name' && { cell: link }),
@@ -170,8 +174,14 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
         })),
       versionColumn(lang, (actor) => rowVersion(actor, exported)),
       ...abroadColumns(fields, lang, years, hasAbroad),
+      ...links.columns,
     ],
-    filters: [...(await choiceFilters(visit, fields)), ...membershipFilters(visit, years), ...filters],
+    filters: [
+      ...(await choiceFilters(visit, fields)),
+      ...membershipFilters(visit, years),
+      ...filters,
+      ...links.filters,
+    ],
     ...(await removedFilters(visit)),
     datedIds: datedIds(years),
     empty: {
@@ -186,6 +196,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
       { path: `${tablePath}/selection/confirmation`, label: w.confirm },
       { path: `${tablePath}/selection/chiffres`, label: selectedFigureWords.action[lang] },
       { path: `${tablePath}/selection/besoins`, label: w.setNeeds },
+      { path: `${tablePath}/selection/liens`, label: selectedLinkWords.title[lang] },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
       { path: championPickPath, label: w.nameChampions },
       { path: delegatePickPath, label: w.addToMission },
@@ -203,7 +214,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     recipients: (actors) => actorRecipients(ctx, actors, { path: tablePath, query: visit.url.searchParams }),
   };
   const query = readQuery(list, visit.url.searchParams, visit.lang);
-  const exported = exportedFields(fields, years, query);
+  const exported = exportedFields(fields, years, query).filter(({ key }) => !links.unused.includes(key));
   const address = withParameters(tablePath, queryParameters(query));
   return { ...list, rows, groups, fields, years, query, address };
 }
@@ -290,7 +301,7 @@ export async function removedFilters({
 }: Visit): Promise<Pick<List<StoredActor>, 'removableFilters' | 'formerName'>> {
   const columns = await ownColumns(ctx);
   return {
-    removableFilters: /^(col_\d+|membership|champion|delegation|[a-z_]+_\d{4})(-|$)/,
+    removableFilters: /^(col_\d+|membership|champion|delegation|link_[a-z_]+|[a-z_]+_\d{4})(-|$)/,
     formerName: (id, value) => {
       if (id === 'commune') return frenchCommunes().byCode.get(value ?? '')?.name;
       const column = columns.find(({ key }) => key === id);

@@ -27,6 +27,8 @@ import { withNeeds } from '../need-data/queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
 import { enteredFigures, withFigures } from './figures.queries.ts';
+import { withLinkCells } from './links/queries.ts';
+import { linkKeyType } from './links/rules.ts';
 import { type TableYears, tableYears } from './years.rules.ts';
 
 export interface TableReader extends Reader {
@@ -92,6 +94,7 @@ async function withLinkedValues(
   if (keys.includes(reminderColumn.key)) actors = await withLastReminder(ctx, actors);
   if (keys.some(isFollowUpKey)) actors = await withFollowUps(ctx, actors);
   if (keys.some(isNeedKey)) actors = await withNeeds(ctx, actors, civilDay(ctx.now()));
+  if (keys.some(linkKeyType)) actors = await withLinkCells(ctx, actors);
   if (keys.some(isContactKey)) actors = await withMainContact(ctx, actors);
   if (keys.includes(contactNamesField.key)) actors = await withContactNames(ctx, actors);
   return figureYears ? withFigures(ctx, actors, figureYears) : actors;

@@ -8,6 +8,7 @@ import { actorResource, columnResource } from '#register/api/actors.page.ts';
 import { contactResource } from '#register/api/contacts.page.ts';
 import { factResource } from '#register/api/facts.page.ts';
 import { introductionResource } from '#register/api/introductions.page.ts';
+import { linkResource } from '#register/api/links.page.ts';
 import { mailStatusResource } from '#register/api/mail-statuses.page.ts';
 import { membershipResource } from '#register/api/memberships.page.ts';
 import { needResource } from '#register/api/needs.page.ts';
@@ -26,6 +27,7 @@ export const resources: readonly Resource[] = [
   mailStatusResource(registrants),
   membershipResource,
   noteResource,
+  linkResource,
   needResource,
   introductionResource,
   surveyAnswerResource,

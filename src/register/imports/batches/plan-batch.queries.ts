@@ -2,6 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import { present } from '#kit/base/result.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -38,6 +39,7 @@ import { withConfidentialKept } from '../changes/removed.rules.ts';
 import { importedValues } from '../changes/typed.queries.ts';
 import { type Imported, withTypedKept } from '../changes/typed.rules.ts';
 import { type SizeContext, withSize } from '../kinds/plan.rules.ts';
+import { givenLinks, withEarlierLinks } from '../links/earlier.queries.ts';
 import { type FilledColumn, filledColumns, withOwnValues } from '../own-columns.rules.ts';
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
@@ -58,6 +60,7 @@ interface Planning extends PlannedImport {
   };
   readonly readRaised: ActorReader;
   readonly givenTo: GivenTo;
+  linksOfRepeated(): ReturnType<typeof givenLinks>;
   isRepeated(actor: string): boolean;
   isLastRow(actor: string, line: number): boolean;
 }
@@ -72,6 +75,9 @@ export async function* plannedBatches(
   const given = new GivenByRows(planned.scratch);
   const fields = await actorFields(ctx);
   const hasFigures = columns.some((one) => one.figure);
+  const linksOfRepeated = memoize((all: typeof rows) =>
+    givenLinks(repeated.size > 0 ? all.filter(({ actor }) => repeated.has(actor ?? '')) : []),
+  );
   const planning: Planning = {
     ...planned,
     fields,
@@ -86,6 +92,7 @@ export async function* plannedBatches(
       raisedColumns(columns).map(({ figure }) => `raised_${figure.year}`),
     ),
     givenTo: given.to,
+    linksOfRepeated: () => linksOfRepeated(rows),
     isRepeated: (actor) => repeated.has(actor),
     isLastRow: (actor, line) => (repeated.get(actor)?.last ?? line) === line,
   };
@@ -120,6 +127,7 @@ async function planBatch(
   const figures = await earlierFigures(ctx.db, columns, ids);
   rows = await addFigures(ctx, planning, rows, ids, new Set(figures.map(({ id }) => id)));
   rows = withOutdatedFigures(rows, columns, figures, planning);
+  rows = await withEarlierLinks(ctx.db, rows, matched, columns, planning.linksOfRepeated);
   rows = await addOwnValues(ctx, planning, rows, matched);
   rows = await withContacts(ctx, rows, columns, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));

@@ -29,6 +29,7 @@ import { contactsOfRow, type GivenContact, writeContacts } from '../changes/cont
 import { isContactColumn, withoutContact } from '../changes/contacts.rules.ts';
 import { refusalsOfActorRow } from '../changes/mail-refusals.rules.ts';
 import { EditedCells } from '../changes/raised.actions.ts';
+import { createLinkTargets } from '../links/actions.ts';
 import { ownEdits } from '../own.actions.ts';
 import { type PlacedRows, PlanPlacer } from '../place-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
@@ -179,7 +180,11 @@ async function writeSetAside(run: Run): Promise<void> {
     run.tell(rowsShare + ((100 - rowsShare) * done) / total, 100);
   };
   const origin = { importId: held.id, mandateId: author.acting.id, at: author.at };
-  const links = later.links.map((link) => ({ ...link, toId: placer.idOf(link.toId) }));
+  const targets = await createLinkTargets(tx, held, later.links, sources.listId, author);
+  const links = later.links.map((link) => ({
+    ...link,
+    toId: targets.get(link.toId) ?? placer.idOf(link.toId),
+  }));
   for await (const some of withPauses(links.batches(batchLimits.rows))) {
     await storeLinks(tx, some, origin);
     advance(some.length);

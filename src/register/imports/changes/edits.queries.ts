@@ -2,6 +2,7 @@
 
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
+import { actorIndex } from '../../actors/finder.queries.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
 import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
 import type { Standing } from '../../actors/values.rules.ts';
@@ -22,6 +23,7 @@ import { raisedEditFaults } from '../../table/amounts/queries.ts';
 import type { ChangedCell } from '../../table/change.rules.ts';
 import { isFigure } from '../../table/columns.rules.ts';
 import { withFigures } from '../../table/figures.queries.ts';
+import { linkColumns, withLinkParser } from '../../table/links/rules.ts';
 import { readActors, readTableFields, readTableYears, type TableReader } from '../../table/rows.queries.ts';
 import type { ExportEdits } from '../batches/row-list.rules.ts';
 import { givesUnknownSize, withoutAssumedSize } from '../kinds/plan.rules.ts';
@@ -129,7 +131,11 @@ export async function exportReader(
   known: Iterable<KnownActor>,
 ): Promise<ExportReader> {
   const dated = withExportedYears(await readTableFields(ctx), columns);
-  const fields = dated.map((field) => withNewTerms(field, columns));
+  const hasLinks = linkColumns.some(({ label }) =>
+    columns.some(({ heading }) => heading === label.fr || heading === label.en),
+  );
+  const directory = hasLinks ? await actorIndex(ctx) : null;
+  const fields = dated.map((field) => withLinkParser(withNewTerms(field, columns), directory));
   const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory));
   const own = filledColumns(columns, await ownColumns(ctx), fields);
   const exported = exportedFields(

@@ -19,6 +19,7 @@ import { isShippedKey } from '../../model/shipped-fields.rules.ts';
 import { isParentless } from '../../model/subdomain.rules.ts';
 import { yearlyAmountOf } from '../../table/amounts/rules.ts';
 import { headcountField, headcountYear, isExact } from '../../table/headcount.rules.ts';
+import { linkKeyType } from '../../table/links/rules.ts';
 import { type FilledColumn, textOf } from '../own-columns.rules.ts';
 
 /** A field of the table, and each group of columns that gives its whole value. */
@@ -37,6 +38,7 @@ const otherColumns: Readonly<Record<string, readonly [readonly string[], readonl
 export function isReadByHeading(key: string): boolean {
   return (
     isContactKey(key) ||
+    linkKeyType(key) !== undefined ||
     membershipKeyYear(key) !== null ||
     key === visibilityKey ||
     yearlyAmountOf(key) !== null

@@ -11,6 +11,7 @@ import { PageLinks } from '#kit/ui/paged.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
 import { ActorLink } from '../../core/actor-link.component.tsx';
+import { outwardNames } from '../../links/links.rules.ts';
 import { isAcceptable, isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
 import { tablePath } from '../../table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
@@ -21,7 +22,7 @@ import { summaryWords } from './summary.messages.ts';
 import type { RemarkCount, RemarkedRow } from './summary.queries.ts';
 
 /** The column, the old value and the new one, for each cell of a row that will show another value. */
-function visibleChanges({ cells, changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
+function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lang): (readonly string[])[] {
   const values = changes
     .filter(({ kind }) => kind !== 'beside' && kind !== 'confirms')
     .map(({ field, kind, before, after, held = before === null ? [] : [before] }) => [
@@ -30,6 +31,7 @@ function visibleChanges({ cells, changes, remarks }: ImportRow, lang: Lang): (re
       `${kind === 'added' ? '+ ' : ''}${contentText(field, after, lang).slice(0, 300)}`,
     ]);
   const others = remarks.flatMap(({ code, edit, stored, replaced, superseded, text = '' }) => {
+    if (superseded?.linkType) return [[outwardNames[superseded.linkType][lang], text, '']];
     if (superseded && replaced)
       return [[text, figureText(replaced, lang), cells[superseded.column ?? -1] ?? '']];
     if (superseded?.gone)
@@ -47,7 +49,11 @@ function visibleChanges({ cells, changes, remarks }: ImportRow, lang: Lang): (re
       [column, replaced ? figureText(replaced, lang) : before, stored ? figureText(stored, lang) : after],
     ];
   });
-  return [...values, ...others];
+  return [
+    ...values,
+    ...others,
+    ...links.map(({ type, name }) => [outwardNames[type][lang], '', `+ ${name}`]),
+  ];
 }
 
 interface ChangesProps {
@@ -119,7 +125,7 @@ export function Changes({ visit, one, path, judged, rows, page, pages }: Changes
 }
 
 const droppedCodes =
-  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED|PLACEHOLDER)$|^(?:CELL_KEPT|TYPED_KEPT|CONFIDENTIAL_KEPT|RAISED_ZERO|FIGURE_BESIDE|FIGURE_REMOVED|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|WEBSITE_OF_LISTING|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
+  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED|PLACEHOLDER)$|^(?:CELL_KEPT|TYPED_KEPT|CONFIDENTIAL_KEPT|RAISED_ZERO|FIGURE_BESIDE|FIGURE_REMOVED|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|WEBSITE_OF_LISTING|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|LINK_REMOVED|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
 const warningCodes: readonly RowCode[] = [
   'MOVES_OUTSIDE',
   'LOCAL_TOWN_KEPT',

@@ -1,9 +1,11 @@
 // The later work that must be undone before an import of organisations can be.
+
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { mergeBlockers } from '../../duplicates/merges.queries.ts';
 import { localJobsCode } from '../../figures/measured-figures.rules.ts';
+import { createdTargets } from '../links/queries.ts';
 import { versionsField } from '../versions/replaced.rules.ts';
 
 export interface LaterImport {
@@ -66,6 +68,7 @@ export async function undoBlockers(
     with created as (
       select distinct actor_id from register.import_row
       where import_id = ${importId}::uuid and outcome = 'created' and actor_id is not null
+      union all ${createdTargets(importId)}
     ), blocker as (
     select distinct 'VALUE_CHOSEN' as code, a.slug, a.name, null::uuid as import_id
       from register.standing_choice as c

@@ -21,6 +21,7 @@ interface Version {
 const tables = {
   value: ['register.field_value', 'register.value_withdrawal'],
   figure: ['register.actor_figure', 'register.figure_withdrawal'],
+  relation: ['register.relation', 'register.relation_withdrawal'],
   fact: ['register.company_fact', 'register.company_fact_withdrawal'],
 } as const;
 
@@ -41,7 +42,7 @@ export async function supersede(
 export async function supersedeInRows(tx: Tx, rows: readonly PlannedRow[], by: Version): Promise<string[]> {
   const changed = rows.filter(({ remarks }) => remarks.some(({ superseded }) => superseded));
   const all = changed.flatMap(({ remarks }) => remarks.flatMap(({ superseded }) => superseded ?? []));
-  for (const kind of ['value', 'figure'] as const)
+  for (const kind of ['value', 'figure', 'relation'] as const)
     await supersede(
       tx,
       kind,

@@ -22,6 +22,8 @@ import { isInGlossary } from '../../search-index/glossary.rules.ts';
 import { isBuiltOn, readQuery } from '../../search-index/query.rules.ts';
 import { cellText } from '../columns.rules.ts';
 import { isGroupKey } from '../groups/rules.ts';
+import { linkValues } from '../links/queries.ts';
+import { linkKeyType } from '../links/rules.ts';
 import { currentYear, followUpValues, type TableReader } from '../rows.queries.ts';
 import { cachedColumn, valuesOf } from './column-cache.queries.ts';
 import { listedRanks } from './listed-ranks.queries.ts';
@@ -77,6 +79,7 @@ export async function cellsByRank<Value>(
 ): Promise<(rank: number) => Value> {
   if (isGroupKey(key)) return (rank) => read({ ...rowWith({}), rank });
   if (isFollowUpKey(key)) return fromRows(await followUpValues(ctx), read);
+  if (linkKeyType(key)) return fromRows(await linkValues(ctx, key), read);
   if (key === reminderColumn.key) return fromRows(await reminderValues(ctx), read);
   if (isNeedKey(key)) return fromRows(await needValues(ctx, civilDay(ctx.now())), read);
   const column = await columnOf(ctx, key, currentYear(ctx));

@@ -1,0 +1,115 @@
+// Who the links of a whole file go to. An organisation that is not listed is planned once, however the file spells it.
+import { splitNames } from '#kit/imports/rows.ts';
+import { isSameOrganisation } from '../../actors/identity.rules.ts';
+import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
+import type { Kind } from '../../core/vocabulary.rules.ts';
+import {
+  abbreviates,
+  findTarget,
+  isTargetName,
+  readTargetName,
+  type TargetName,
+} from '../../links/names.rules.ts';
+import type { NewTarget } from '../../model/import-plan.rules.ts';
+import type { GivenLink } from '../read-row.rules.ts';
+import { kindOfName } from './columns.rules.ts';
+
+const otherNamesMax = 10;
+
+export class LinkTargets {
+  readonly #index: ActorIndex;
+  readonly #nonCompanies: ReadonlySet<string>;
+  readonly #back: ReadonlySet<string>;
+  readonly #planned = new Map<string, NewTarget>();
+
+  /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back. */
+  constructor(index: ActorIndex, nonCompanies: ReadonlySet<string>, back: ReadonlySet<string>) {
+    this.#index = index;
+    this.#nonCompanies = nonCompanies;
+    this.#back = back;
+  }
+
+  planned(id: string): NewTarget | undefined {
+    return this.#planned.get(id);
+  }
+
+  find(name: TargetName): readonly KnownActor[] {
+    return findTarget(this.#index, name, (id) => !this.#nonCompanies.has(id) && !this.#planned.has(id));
+  }
+
+  /** The organisations that one part of a cell names. */
+  namesIn({ to, targets }: GivenLink): TargetName[] {
+    const acronyms = splitNames(targets?.acronyms ?? '');
+    const parts = this.#isKnown(to)
+      ? [to]
+      : to.split(/,(?=\S)/).flatMap((part) => this.#split(part, targets?.kind, acronyms.length));
+    const isAligned = targets?.isWholeCell && acronyms.length === parts.length;
+    return parts.map((part, at) => {
+      const { name, acronym } = this.#isKnown(part)
+        ? { name: part, acronym: undefined }
+        : readTargetName(part);
+      const fitting = isAligned ? [acronyms[at]] : acronyms.filter((one) => abbreviates(one, name));
+      return { name, acronym: acronym ?? (fitting.length === 1 ? fitting[0] : undefined) };
+    });
+  }
+
+  /** Plans the unlisted organisations of a link. Those with an acronym go first, since they tie two spellings together. */
+  add(link: GivenLink, which: 'with acronym' | 'all'): void {
+    const kind = link.targets?.kind;
+    if (!kind) return;
+    for (const named of this.namesIn(link))
+      if ((named.acronym || which === 'all') && isTargetName(named.name)) this.#plan(named, kind);
+  }
+
+  #isKnown(name: string): boolean {
+    return this.#index.named(name).length > 0;
+  }
+
+  /** A laboratory's name may hold commas: « Sols, Solides, Structures et Risques ». */
+  #split(text: string, kind: Kind | null | undefined, acronymCount: number): string[] {
+    // Without the parent in "CEA>CEA Grenoble", or a postal address.
+    const whole = text
+      .slice(text.lastIndexOf('>') + 1)
+      .replace(/, \d+(?: ?bis)?,? .*/, '')
+      .trim();
+    const parts = splitNames(whole);
+    if (parts.length < 2) return parts;
+    if (this.#isKnown(whole)) return [whole];
+    const isName = (part: string): boolean =>
+      /\p{Lu}[\p{Lu}\d]/u.test(part) || kindOfName(part) !== undefined;
+    const isList =
+      kind !== 'academic' ||
+      parts.every(isName) ||
+      (acronymCount !== 1 && parts.some((part) => this.#isKnown(part)));
+    return isList ? parts : [whole];
+  }
+
+  #plan(named: TargetName, kind: Kind): void {
+    const found = this.find(named);
+    const known = found.filter(({ id, state }) => state !== 'withdrawn' || this.#back.has(id));
+    const id = known[0]?.id ?? `target:${this.#planned.size}`;
+    const before = this.#planned.get(id);
+    if (known.length > 1 || (known.length === 1 && !before)) return;
+    const names = before ? [before.name, ...before.otherNames] : [];
+    for (const name of [named.name, named.acronym])
+      if (name && names.length <= otherNamesMax && !names.some((one) => isSameOrganisation(one, name)))
+        names.push(name);
+    const [name = named.name, ...otherNames] = names;
+    if (before?.otherNames.length === otherNames.length) return;
+    const withdrawnId = found.find(
+      (one) => this.#nonCompanies.has(one.id) && isSameOrganisation(one.name, name),
+    )?.id;
+    const isIncubator = kind === 'academic' && kindOfName(name) === 'accelerator';
+    this.#planned.set(id, {
+      name,
+      kind: isIncubator ? 'accelerator' : kind,
+      withdrawnId,
+      ...before,
+      otherNames,
+    });
+    this.#index.replace(
+      [id],
+      [{ id, slug: id, state: 'listed', name, names, sirens: [], aliases: [], communeCode: null }],
+    );
+  }
+}

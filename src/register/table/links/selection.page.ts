@@ -1,0 +1,46 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
+import type { RelationType } from '../../core/vocabulary.rules.ts';
+import { withChange } from '../../fields/change.rules.ts';
+import type { StoredActor } from '../../fields/field.rules.ts';
+import { outwardNames } from '../../links/links.rules.ts';
+import { linkWords } from '../../links/messages.ts';
+import { giveValue } from '../bulk.actions.ts';
+import { selectionTable } from '../list.page.tsx';
+import { selectedLinkWords as words } from './messages.ts';
+
+interface Answers {
+  readonly type: RelationType;
+  readonly to: string;
+  readonly mode: 'add' | 'remove';
+}
+
+/** /territoire/acteurs/selection/liens */
+export const selectionLinksForm: ActScreens = bulkFieldForm<StoredActor, Answers>({
+  load: async (visit) => {
+    const w = inLang(words, visit.lang);
+    const list = await selectionTable(visit);
+    return {
+      list,
+      fields: ask.group<Answers>({
+        type: ask.choice(linkWords.type, outwardNames),
+        to: ask.text(linkWords.to, { hint: linkWords.toHint, max: 300 }),
+        mode: ask.radio(words.mode, { add: words.add, remove: words.remove }),
+      }),
+      page: { title: w.title, lead: w.lead, values: { mode: 'add' }, button: w.save },
+      act: async (request, rows, { values: { type, to, mode }, key }) => {
+        const cell = { column: `link_${type}`, text: to, mode };
+        const done = await giveValue(request, { rows, cell, lang: request.lang, once: key });
+        if (!done.ok) return done;
+        const { changeId, detail } = done.value;
+        if (changeId === null && detail.fault !== null)
+          return refuse({ field: 'to', code: 'VALUE_REFUSED', sentence: detail.fault });
+        return ok(withChange(list.address, changeId));
+      },
+    };
+  },
+  refusals: {},
+});
