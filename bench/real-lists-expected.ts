@@ -133,12 +133,17 @@ function isSameRound(a: Round, b: Round): boolean {
   return isNear ? Math.abs(a.month - b.month) <= 1 : a.month === b.month && !differ('stage');
 }
 
-/** Euros by year. A repeated row is ignored. Of two reports of one round, the later row counts. */
-export function fundsRaised(lists: readonly RealList[]): Map<number, number> {
+/** A repeated row is ignored. Of two reports of one round, the later row counts. */
+export function countedRounds(lists: readonly RealList[]): Round[] {
   const counted: Round[] = [];
   const rows = new Map(lists.flatMap(({ rows }) => rows.map((row) => [JSON.stringify(row), row])));
   for (const round of [...rows.values()].map(roundOf).reverse())
     if (round && !counted.some((other) => isSameRound(round, other))) counted.push(round);
-  const years = Map.groupBy(counted, ({ month }) => Math.floor(month / 12));
+  return counted;
+}
+
+/** Euros by year. */
+export function fundsRaised(lists: readonly RealList[]): Map<number, number> {
+  const years = Map.groupBy(countedRounds(lists), ({ month }) => Math.floor(month / 12));
   return new Map([...years].map(([year, rounds]) => [year, rounds.reduce((sum, one) => sum + one.euros, 0)]));
 }

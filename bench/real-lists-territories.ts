@@ -25,6 +25,8 @@ function communesOf(codes: readonly string[]): Set<string> {
 export interface LocalFigures {
   /** By `letters`. */
   readonly names: ReadonlySet<string>;
+  /** With only the rows that count. */
+  readonly lists: readonly RealList[];
   readonly jobs: number;
   readonly euros: ReadonlyMap<number, number>;
   /** The names of those that raised funds, the best funded first. */
@@ -34,7 +36,7 @@ export interface LocalFigures {
 const largeEmployer = 500;
 
 /** The total that a directory states, or the sum of the rounds if that is more. */
-function totalRaised(lists: readonly RealList[], name: string): number {
+export function totalRaised(lists: readonly RealList[], name: string): number {
   const own = lists.map((list) => ({
     ...list,
     rows: list.rows.filter((row) => letters(row[list.name] ?? '') === name),
@@ -73,6 +75,7 @@ export function localFigures(lists: readonly RealList[], codes: readonly string[
   });
   return {
     names: new Set(staff.keys()),
+    lists: local,
     jobs: [...staff.values()].reduce((sum, count) => sum + (count < largeEmployer ? count : 0), 0),
     euros: fundsRaised(local),
     bestFunded: [...staff.keys()]

@@ -1,6 +1,7 @@
 // The seven published lists of ../shared/data/startup_lists, imported unedited into an empty instance on PostgreSQL.
 // First for each of three perimeters, then without one. Options: ONLY=territories, or the start of one's name; PEER=0 leaves Directus
 // out; STAY=1 keeps the last instance running until Ctrl-C; and those of peer.ts for Directus.
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -27,6 +28,7 @@ import {
   readLists,
   townFinder,
 } from './real-lists-expected.ts';
+import { observatoryComparisons } from './real-lists-observatory.ts';
 import { localFigures, territories } from './real-lists-territories.ts';
 
 type Say = (line: string) => void;
@@ -260,6 +262,7 @@ async function compareTerritory(
     ['Companies', territory.companies, expected.names.size],
     ['Jobs, at least', Number(territory.jobs.minimum), expected.jobs],
     ...comparedFunds(territory.raised, expected.euros),
+    ...(await observatoryComparisons(lead, expected)),
   ]);
   const file = await (await fetch(`${url}/acteurs.csv?local=yes&sort=raised`)).text();
   const names = parse<{ name: string }>(file, { bom: true, columns: true }).map((row) => letters(row.name));

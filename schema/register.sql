@@ -1139,6 +1139,25 @@ CREATE TABLE register.introduction_refusal (
   FOREIGN KEY (actor_id) REFERENCES register.actor(id)
 );
 
+CREATE TABLE register.link_proposal (
+  id uuid NOT NULL,
+  actor_id uuid NOT NULL,
+  question text NOT NULL,
+  name text NOT NULL,
+  unlinks uuid,
+  sent_from text NOT NULL,
+  state text NOT NULL,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (id),
+  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
+  FOREIGN KEY (unlinks) REFERENCES register.actor(id),
+  CHECK (question IN ('origins', 'laboratories', 'incubators', 'partners')),
+  CHECK (sent_from IN ('page', 'survey')),
+  CHECK (state IN ('waiting', 'accepted', 'refused', 'cancelled'))
+);
+CREATE INDEX link_proposal_actor ON register.link_proposal (actor_id);
+CREATE UNIQUE INDEX link_proposal_waits_once ON register.link_proposal (actor_id, question, name) WHERE state = 'waiting';
+
 CREATE TABLE register.logo (
   rank bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   actor_id uuid NOT NULL,

@@ -102,6 +102,9 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await send('laureats.csv', file, {
     // This free text may name researchers.
     'Contenu de C Résumé': 'non importée',
+    // The table then holds companies only.
+    'Contenu de T Unité de recherche liée au projet': 'non importée',
+    'Contenu de W Structure liée au projet': 'non importée',
     [kindWords.defaultKind.fr]: /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Occitanie',

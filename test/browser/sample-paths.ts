@@ -90,6 +90,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/acteurs/imports/:id/colonnes': null,
   '/acteurs/imports/:id/refus.csv': null,
   // Files of a comparison that the address asks for.
+  '/acteurs/tableau/parcours/:figure': '/acteurs/tableau/parcours/recherche',
   '/acteurs/tableau/:measure': '/acteurs/tableau/actives',
   '/acteurs/:slug/chiffres': '/acteurs/grenoble-inp/chiffres',
   '/acteurs/:slug/chiffres/nouveau': '/acteurs/grenoble-inp/chiffres/nouveau',

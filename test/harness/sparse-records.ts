@@ -7,6 +7,7 @@ import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { pastWords } from '#funding/past/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
+import { codesOf, relationTypes } from '#register/core/vocabulary.rules.ts';
 import { apiAs } from './api-client.ts';
 import { arrive } from './convocation-steps.ts';
 import { addDailyRecords } from './daily-records.ts';
@@ -29,6 +30,11 @@ export const sparseBodies: Readonly<Record<string, (rank: number, eventId?: stri
   'mail-statuses': (rank) => ({ email: `refus-${rank}@exemple.invalid`, status: 'objected' }),
   memberships: (rank) => ({ organisation: `Membre ${rank}`, year: 2026 }),
   notes: (rank) => ({ actorId: 'acme-0', body: `Note ${rank}` }),
+  links: (rank) => ({
+    actorId: 'acme-0',
+    targetId: rank === 0 ? 'boree' : 'acme-3',
+    type: codesOf(relationTypes)[rank],
+  }),
   needs: (rank) => ({
     actorId: rank < 3 ? 'acme-0' : 'acme-3',
     kind: ['investors', 'customers', 'hiring'][rank % 3],
@@ -56,6 +62,7 @@ async function addToRegister(world: World): Promise<void> {
   ])
     assert.deepEqual((await importStockText(world.ctx, file)).refused, []);
   const api = await apiAs(world, 'territory-lead');
+  await api.done('POST', '/actors', { name: 'Borée', kind: 'sme', siren });
   const ids: Record<string, string> = {};
   for (const [name, bodyOf] of Object.entries(sparseBodies))
     ids[name] = (await api.done('POST', `/${name}`, bodyOf(0, ids['events']))).id;
@@ -64,7 +71,6 @@ async function addToRegister(world: World): Promise<void> {
     amountCents: 200_000_000,
     yearTotal: true,
   });
-  await api.done('POST', '/actors', { name: 'Borée', kind: 'sme', siren });
   const lead = await world.enter('mandate/territory-lead');
   await accepted(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Suivi', type: 'text' });
   await accepted(lead, '/acteurs/acme-0/liens', { type: 'partner_of', to: 'boree' });

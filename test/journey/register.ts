@@ -35,6 +35,10 @@ export async function importActors(journey: Journey): Promise<void> {
     [`Contenu de ${isReal ? 'B' : 'A'} Moto`]: 'Résumé en français',
     // This free text may name researchers: it must not be published.
     [`Contenu de ${isReal ? 'C' : 'B'} Résumé`]: 'non importée',
+    ...(isReal && {
+      'Contenu de T Unité de recherche liée au projet': 'non importée',
+      'Contenu de W Structure liée au projet': 'non importée',
+    }),
     'Type d’organisation par défaut': /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Bretagne',

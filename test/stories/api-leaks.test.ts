@@ -45,6 +45,14 @@ async function holdersWhere(world: World, people: string): Promise<string[]> {
   return holders.filter((key) => rows.some(({ id }) => id === exampleId(`mandate/${key}`)));
 }
 
+async function linkCase(api: ApiClient, actorId: string, targetId: string): Promise<Case> {
+  const { id } = await api.done('POST', '/links', { actorId, targetId, type: 'partner_of' });
+  return {
+    secrets: [hiddenRecord(id, team)],
+    write: { data: { actorId, targetId, type: 'member_of' }, patch: { since: '2020' }, id },
+  };
+}
+
 async function writtenCases(world: World): Promise<Record<string, Case>> {
   const api = await apiAs(world, 'territory-lead');
   const label = { fr: 'SECRET-column', en: 'SECRET-column' };
@@ -82,6 +90,7 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
       secrets: [secret('SECRET-cell', actorId), hiddenRecord(archived, team), hiddenRecord(prospect, team)],
       write: { data: { name: 'Cirrus', kind: 'sme' }, patch: { activeFrom: '2020' }, id: actorId },
     },
+    links: await linkCase(api, actorId, prospect),
     columns: { secrets: [secret('SECRET-column', columnId)] },
     facts: {
       secrets: [

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Page, PageRequest } from '#kit/api/resource.ts';
+import type { Page, PageRequest } from '#kit/api/paging.ts';
+
 import { isId } from '#kit/base/ids.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';

@@ -6,6 +6,7 @@ import type { ArchivedActor } from '../editing/queries.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { listColumn } from '../table/columns.rules.ts';
 import { tableExportNames } from '../table/export-names.rules.ts';
+import { linkKeyType } from '../table/links/rules.ts';
 import { tableWords } from '../table/messages.ts';
 import { readActors, readTableFields, readTableYears } from '../table/rows.queries.ts';
 
@@ -16,7 +17,9 @@ export async function archivedTable(
 ): Promise<List<ArchivedActor & StoredActor>> {
   const { ctx, lang } = visit;
   const { path, title, fileName, exportNames, count, key, name, columns, empty } = await archivedList(visit);
-  const fields = (await readTableFields(ctx)).filter((field) => field.key !== 'name');
+  const fields = (await readTableFields(ctx)).filter(
+    (field) => field.key !== 'name' && !linkKeyType(field.key),
+  );
   const years = await readTableYears(ctx);
   const keys = fields.map((field) => field.key);
   const withValues = async (some: readonly ArchivedActor[]): Promise<(ArchivedActor & StoredActor)[]> => {

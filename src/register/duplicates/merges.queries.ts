@@ -32,7 +32,7 @@ interface Row {
   readonly undone_by: string | null;
 }
 
-/** Every merge that this profile took part in, and those of profiles it stands for; the oldest first. */
+/** Every merge that this profile took part in, and those of profiles it stands for; the oldest first. A separated profile that is now team-only is not named. */
 export async function mergeHistory(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): Promise<MergeTold[]> {
   const { rows } = await sql<Row>`
     select jsonb_build_object('slug', x.slug, 'name', x.name) as absorbed,
@@ -45,7 +45,8 @@ export async function mergeHistory(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): 
     join register.actor as x on x.id = m.absorbed_id
     join register.actor as s on s.id = m.survivor_id
     left join register.merge_undo as u on u.merge_id = m.id
-    where a.slug = ${slug} order by m.rank`.execute(ctx.db);
+    where a.slug = ${slug} and (a.visibility = 'team' or 'team' not in (x.visibility, s.visibility) or u.merge_id is null)
+    order by m.rank`.execute(ctx.db);
   const told: MergeTold[] = [];
   for (const row of rows) {
     const undone =

@@ -177,7 +177,7 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
 /** A kind, a year or a visibility that only became a question with the columns just sent is shown before it counts. */
 function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
-    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|visibility)/.test(name))
+    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|linkTargets-|visibility)/.test(name))
     .map(({ name }) => questionFault(name));
 }
 

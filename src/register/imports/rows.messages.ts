@@ -24,8 +24,8 @@ export const linkRemarkWords = {
     en: 'link ignored, several organisations have this name: enter the organisation’s identifier',
   },
   LINK_REMOVED: {
-    fr: 'le lien vers « {text} » a été retiré dans Totem : il n’est pas rétabli',
-    en: 'the link to “{text}” was removed in Totem, and is not added again',
+    fr: 'lien laissé de côté, car il a été retiré dans Totem',
+    en: 'link ignored, because it was removed in Totem',
   },
   LINK_TO_ITSELF: {
     fr: 'lien de l’organisation vers elle-même, laissé de côté',

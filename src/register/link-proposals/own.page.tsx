@@ -31,8 +31,8 @@ export const ownLinksForm: DeclaredForm<LinksPage> = fieldForm({
     saved: linkTexts(links),
     button: proposalWords.send[lang],
   }),
-  act: async (request, { visit, links }, { key }) => {
-    const answers = readLinkAnswers(await request.form(), links);
+  act: async (_, { visit, links }, { values, key }) => {
+    const answers = readLinkAnswers(values, links);
     return answers.ok ? proposeOwnLinks(visit, answers.value, key) : answers;
   },
   refusals: linkAnswerRefusals,

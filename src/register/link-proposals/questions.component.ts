@@ -1,10 +1,12 @@
 // The questions about a company's links, on its page and in the survey.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { formContent } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
@@ -12,7 +14,8 @@ import { isTargetName, saysNone } from '../links/names.rules.ts';
 import { proposalWords, questionLabels } from './messages.ts';
 import { type CompanyLinks, type LinkAnswers, linkQuestions, shownNames } from './rules.ts';
 
-type Texts = Record<string, string>;
+/** Null for a field that a post leaves out. */
+type Texts = Record<string, string | null>;
 
 const questions = codesOf(linkQuestions);
 const newNamesMax = 20;
@@ -21,12 +24,12 @@ export const linksField: FormField<Texts> = ask.group<Texts>(
   Object.fromEntries(
     questions.map((one) => [
       `linked_${one}`,
-      ask.long(questionLabels[one], { lines: 2, max: 20_000 }).or(''),
+      ask.long(questionLabels[one], { lines: 2, max: 20_000 }).or('').ifAbsent(null),
     ]),
   ),
 );
 
-export function linkTexts(links: CompanyLinks): Texts {
+export function linkTexts(links: CompanyLinks): Record<string, string> {
   return Object.fromEntries(questions.map((one) => [`linked_${one}`, shownNames(links, one).join('\n')]));
 }
 
@@ -43,15 +46,15 @@ export interface LinkNamesFault {
 }
 
 /** One name on each line. */
-export function readLinkAnswers(form: Form, links: CompanyLinks): Result<LinkAnswers, LinkNamesFault> {
+export function readLinkAnswers(texts: Texts, links: CompanyLinks): Result<LinkAnswers, LinkNamesFault> {
   const answers: LinkAnswers = {};
   const faults: LinkNamesFault[] = [];
   for (const question of questions) {
     const field = `linked_${question}`;
-    if (!(field in form.values)) continue;
+    const text = texts[field] ?? null;
+    if (text === null) continue;
     const held = links.held.flatMap((one) => (one.question === question ? one.name : []));
-    const names = form
-      .text(field)
+    const names = text
       .split(/[\r\n]+/)
       .flatMap((line) => (held.includes(line) ? line : line.split(';').map((part) => cleanCell(part).text)))
       .filter((name) => held.includes(name) || (name !== '' && !saysNone(name)));
@@ -61,4 +64,15 @@ export function readLinkAnswers(form: Form, links: CompanyLinks): Result<LinkAns
     answers[question] = [...new Set(names)];
   }
   return faults.length > 0 ? refuse(...faults) : ok(answers);
+}
+
+export async function readSurveyLinks(
+  posted: { readonly form: Form; readonly lang: Lang; readonly today: string },
+  links: CompanyLinks,
+): Promise<Result<LinkAnswers, LinkNamesFault>> {
+  const read = await readValues(linksField, posted);
+  if (read.ok) return readLinkAnswers(read.value, links);
+  return refuse(
+    ...read.refusals.map(({ field }): LinkNamesFault => ({ field: field ?? '', code: 'LINK_NAMES_UNREAD' })),
+  );
 }

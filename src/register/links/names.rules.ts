@@ -52,6 +52,11 @@ function mayShareAcronym(name: string, acronym: string, other: KnownActor): bool
   );
 }
 
+/** Lists differ in the small words of a long name: « Laboratoire (de) Génie des Procédés Papetiers ». */
+export function withoutJoiningWords(name: string): string {
+  return name.split(' ').length > 3 ? name.replace(/(?<= )(?:de la |des? |du |d['’])/gi, '') : name;
+}
+
 /** « Université de Grenoble Alpes » is also written without its « de ». */
 function spellingsOf(name: string): string[] {
   return [

@@ -6,6 +6,8 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { summaryIn } from '../actors/display.rules.ts';
 import { companyPath, introductionsTab } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
+import { proposalWords } from '../link-proposals/messages.ts';
+import { ownLinksTab } from '../link-proposals/rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { logoBytes } from '../logos/queries.ts';
 import { pngAddress } from '../logos/rules.ts';
@@ -123,6 +125,9 @@ export async function drawOwnPage(
         {await notices(page)}
         <Part name="preview" lang={lang}>
           {await preview(page)}
+          <p>
+            <a href={visit.href(companyPath(company, ownLinksTab))}>{proposalWords.title[lang]}</a>
+          </p>
         </Part>
         <Part name="texts" lang={lang}>
           <form.Form {...props} />

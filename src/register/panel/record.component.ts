@@ -8,6 +8,7 @@ import { type Contact, readContacts } from '../contacts/queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { tableFields } from '../table/columns.rules.ts';
+import { linkKeyType } from '../table/links/rules.ts';
 import { readTableYears } from '../table/rows.queries.ts';
 import type { HistoryEntry, HistorySubject } from './history.rules.ts';
 import type { Profiles } from './queries.ts';
@@ -33,7 +34,9 @@ export type HistorySource = (
 
 export async function readTeamRecord({ ctx }: Visit, profiles: Profiles): Promise<TeamRecord> {
   const [contacts, declared] = await Promise.all([readContacts(ctx, [profiles.id]), actorFields(ctx)]);
-  const fields = tableFields(declared, { ...(await readTableYears(ctx)), members: [] });
+  const fields = tableFields(declared, { ...(await readTableYears(ctx)), members: [] }).filter(
+    ({ key }) => !linkKeyType(key),
+  );
   const [team, followUps] = await Promise.all([readTeam(ctx), readFollowUps(ctx, [profiles.id])]);
   const addresses = contacts.flatMap((one) => one.email ?? []);
   return {

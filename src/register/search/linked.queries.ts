@@ -48,12 +48,16 @@ interface LinkTarget extends Omit<LinkedOrganisation, 'linked'> {
   readonly ranks: readonly number[];
 }
 
+/** Each page of the directory counts about so many links at most. */
+const linksMax = 3000;
+
 async function readMostLinked(ctx: Reader): Promise<LinkTarget[]> {
   const { rows } = await sql<LinkTarget>`
     select a.id, a.slug, a.name, array(select l.rank from ${linkedActors} and ${listedFor(ctx, 'a')}) as ranks from (
-      select a.* from (select to_id, count(*) from register.standing_relation group by 1) as r
+      select a.*, sum(r.count) over (order by r.count desc, a.slug) - r.count as links_before
+      from (select to_id, count(*) from register.standing_relation group by 1) as r
       join lateral (select * from register.actor where id = r.to_id limit 1) as a on ${owned(ctx, 'a')}
-      order by r.count desc, a.slug limit 100) as a`.execute(ctx.db);
+      order by r.count desc, a.slug limit 100) as a where links_before < ${linksMax}`.execute(ctx.db);
   return rows;
 }
 

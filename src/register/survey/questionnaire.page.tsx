@@ -29,7 +29,7 @@ import { readCompanyLinks } from '../link-proposals/queries.ts';
 import {
   type LinkNamesFault,
   linkTexts,
-  readLinkAnswers,
+  readSurveyLinks,
   surveyLinksQuestion,
 } from '../link-proposals/questions.component.ts';
 import type { CompanyLinks } from '../link-proposals/rules.ts';
@@ -315,11 +315,12 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
     const typed = readTyped(form, [...profile, ...figureFields(campaign)], shown, visit.lang, knownEmail);
     const own = readOwnAnswers(form, filling);
     const kept = form.text('forget') === '' ? (link.last?.confidential ?? {}) : {};
-    const needs = await readNeedAnswers({ form, lang: visit.lang, today: civilDay(visit.ctx.now()) }, held, {
+    const posted = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
+    const needs = await readNeedAnswers(posted, held, {
       answers: link.last?.answers ?? {},
       confidential: kept,
     });
-    const linked = readLinkAnswers(form, loaded.companyLinks);
+    const linked = await readSurveyLinks(posted, loaded.companyLinks);
     if (!typed.ok || !own.ok || !needs.ok || !linked.ok)
       return refuse<TypedFault | AnswerFault | NeedFault | LinkNamesFault>(
         ...(typed.ok ? [] : typed.refusals),

@@ -138,14 +138,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     for await (const batch of actorBatches(ctx, wanted, keys, only !== null)) actors.push(...batch);
     return { rows: actors, total: all.length };
   };
-  // The plain table and the grid both start with the same rows.
-  const slices = new Map<string, ReturnType<typeof read>>();
-  const rows: RowReader<StoredActor> = (slice) => {
-    const asked = slices.get(JSON.stringify(slice)) ?? read(slice);
-    slices.set(JSON.stringify(slice), asked);
-    return asked;
-  };
-  const link = (actor: StoredActor) => <NameCell visit={visit} actor={actor} />;
+  const rows = onceForEachSlice(read);
   const list: List<StoredActor> = {
     path: tablePath,
     title: w.title,
@@ -165,13 +158,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     name: nameOf,
     columns: [
       { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
-      ...fields
-        .filter(({ key }) => !abroadKeys.includes(key) && !linkKeyType(key))
-        .map((field) => ({
-          ...pageColumn(field, lang, years),
-          ...(field.key === 'name' && { cell: link }),
-          ...(isFollowUpKey(field.key) && { exportOnly: hidden, pageOnly: hidden }),
-        })),
+      ...fieldColumns(visit, { fields, hidden }, years),
       versionColumn(lang, (actor) => rowVersion(actor, exported)),
       ...abroadColumns(fields, lang, years, hasAbroad),
       ...links.columns,
@@ -357,4 +344,31 @@ export function tableSource({ ctx }: Visit, table: ActorTable): GridSource<Store
     find: async (key) =>
       (/^\d{1,9}$/.test(key) ? await readActors(ctx, { ranks: [Number(key)] }, keys) : [])[0],
   };
+}
+
+/** The plain table and the grid both start with the same rows. */
+function onceForEachSlice(read: RowReader<StoredActor>): RowReader<StoredActor> {
+  const slices = new Map<string, ReturnType<typeof read>>();
+  return (slice) => {
+    const asked = slices.get(JSON.stringify(slice)) ?? read(slice);
+    slices.set(JSON.stringify(slice), asked);
+    return asked;
+  };
+}
+
+/** Those that an export has before the row's version. */
+function fieldColumns(
+  visit: Visit,
+  { fields, hidden }: Omit<WithFollowUps, 'filters'>,
+  years: TableYears,
+): DataColumn<StoredActor>[] {
+  const { lang } = visit;
+  const link = (actor: StoredActor) => <NameCell visit={visit} actor={actor} />;
+  return fields
+    .filter(({ key }) => !abroadKeys.includes(key) && !linkKeyType(key))
+    .map((field) => ({
+      ...pageColumn(field, lang, years),
+      ...(field.key === 'name' && { cell: link }),
+      ...(isFollowUpKey(field.key) && { exportOnly: hidden, pageOnly: hidden }),
+    }));
 }

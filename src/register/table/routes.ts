@@ -8,6 +8,7 @@ import { membersPath } from '../memberships/rules.ts';
 import { archiveForm, confirmationForm, restorationForm, tableSelection, valueForm } from './bulk.page.tsx';
 import { readGridRows, saveGridCells, undoInGrid } from './grid.page.ts';
 import { showHistory, undoForm } from './history.page.tsx';
+import { selectionLinksForm } from './links/selection.page.ts';
 import { actorTable } from './list.page.tsx';
 import { memberList, showMembers } from './members.page.tsx';
 import { showTable, viewDeletion, viewForm } from './table.page.tsx';
@@ -24,6 +25,7 @@ export const tableRoutes: readonly Route[] = [
   at('POST', '/territoire/acteurs/annulation', edit, undoForm.postOn(showHistory)),
   ...form('/territoire/acteurs/selection/valeur', edit, valueForm),
   ...form('/territoire/acteurs/selection/confirmation', edit, confirmationForm),
+  ...form('/territoire/acteurs/selection/liens', edit, selectionLinksForm),
   ...form('/territoire/acteurs/selection/chiffres', edit, figureVisibilityForm),
   ...form('/territoire/acteurs/selection/adhesion', edit, organisationsForm(tableSelection)),
   ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),

@@ -13,6 +13,8 @@ import { storeArchived } from '../fields/archive.actions.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { writeFields } from '../fields/values.actions.ts';
+import { outgoingLinks } from '../links/ends.queries.ts';
+import { removeLinks } from '../links/removal.actions.ts';
 import { lockMemberships, revertMemberships } from '../memberships/actions.ts';
 import { editors, openWriter, type Requester, type Writer, writeCells } from './change.actions.ts';
 import type { ChangedCell } from './change.rules.ts';
@@ -128,7 +130,7 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
     return !added.has(actorId) && field !== undefined && isAsLeft(actor, field) && fits(field, before);
   });
   const cells = undone.filter((cell) => cell.key !== 'added');
-  await withdrawActors(writer.db, [...addedActors(undone)], writer.at);
+  await withdrawAdded(writer, [...addedActors(undone)]);
   await restoreSources(writer, change, cells);
   await writeCells(
     { ...writer, isSilent: true, isUndo: true },
@@ -136,6 +138,13 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
     writeFields,
   );
   return undone;
+}
+
+async function withdrawAdded({ db, at, acting }: Writer, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  const linkIds = (await outgoingLinks(db, ids)).map(({ id }) => id);
+  await removeLinks(db, linkIds, { mandateId: acting.id, at });
+  await withdrawActors(db, ids, at);
 }
 
 const actorsAtOnce = 2000;

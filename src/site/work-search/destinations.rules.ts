@@ -10,7 +10,8 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/acteurs/imports/nouveau': 'organisation liste contact annuaire',
   '/acteurs/nouveau': 'fiche annuaire',
   '/acteurs/rapprochements': 'siret insee sirene',
-  '/acteurs/tableau': 'statistique graphique emploi levée combien nombre total croissance many growth slide',
+  '/acteurs/tableau':
+    'statistique graphique emploi levée combien nombre total croissance many growth slide survie origine essaimage observatoire survival origin',
   '/appels': 'candidature jury noter échéance prolonger formulaire',
   '/candidatures/externes/nouveau': 'dossier candidater french tech capitale communauté soutien support',
   '/candidatures/nouvelle': 'label dossier candidater french tech soutien support',
@@ -92,6 +93,14 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       path: '/territoire/acteurs',
       label: { fr: 'Écrire à une sélection d’organisations', en: 'Write to a selection of organisations' },
       words: 'envoyer courriel groupé bulk',
+    },
+    {
+      path: '/territoire/acteurs',
+      label: {
+        fr: 'Lier une sélection à un laboratoire ou un incubateur',
+        en: 'Link a selection to a laboratory or an incubator',
+      },
+      words: 'lien école pôle cluster school',
     },
     {
       path: '/territoire/acteurs',
@@ -236,6 +245,11 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       path: '/mon-entreprise/page',
       label: { fr: 'Masquer ou publier nos chiffres', en: 'Hide or publish our figures' },
       words: 'confidentiel affaires turnover revenue',
+    },
+    {
+      path: '/mon-entreprise/page/liens',
+      label: { fr: 'Laboratoires, incubateurs et partenaires', en: 'Laboratories, incubators and partners' },
+      words: 'lien école accélérateur laboratory school accelerator spin-off',
     },
     {
       path: '/mon-entreprise/besoins',

@@ -105,8 +105,8 @@ export const figureNames = {
 
 export const observatoryDefinitions = {
   origins: {
-    fr: 'Entreprises en activité du territoire, selon leurs liens publics, même terminés. « Issue de la recherche publique » suppose un lien « Issu de » vers un acteur académique : un partenariat ne suffit pas. Une entreprise peut compter dans plusieurs chiffres, qui sont des minimums.',
-    en: 'The territory’s active companies, by their public links, past ones included. “Spun off from public research” needs a “Spun off from” link to an academic body: a partnership is not enough. A company may count in several figures, and each is a minimum.',
+    fr: 'Entreprises en activité du territoire, selon leurs liens publics, même terminés. « Issue de la recherche publique » suppose un lien « Issu de » vers un laboratoire, une université ou une école : un partenariat ne suffit pas. Une entreprise peut compter dans plusieurs chiffres, qui sont des minimums.',
+    en: 'The territory’s active companies, by their public links, past ones included. “Spun off from public research” needs a “Spun off from” link to a laboratory, a university or a school: a partnership is not enough. A company may count in several figures, and each is a minimum.',
   },
   outcomes: {
     fr: 'Chaque entreprise compte une fois, dans le premier cas qui s’applique : rachetée (rachat public, ou filiale), fermée, partie (sa première commune ou une ancienne implantation était dans le périmètre, et son adresse n’y est plus), en activité. Celles que l’annuaire ne publie pas ne sont pas comptées.',

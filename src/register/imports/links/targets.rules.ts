@@ -1,6 +1,8 @@
 // Who the links of a whole file go to. An organisation that is not listed is planned once, however the file spells it.
+
 import { splitNames } from '#kit/imports/rows.ts';
 import { isSameOrganisation } from '../../actors/identity.rules.ts';
+import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
 import type { Kind } from '../../core/vocabulary.rules.ts';
 import {
@@ -9,6 +11,7 @@ import {
   isTargetName,
   readTargetName,
   type TargetName,
+  withoutJoiningWords,
 } from '../../links/names.rules.ts';
 import type { NewTarget } from '../../model/import-plan.rules.ts';
 import type { GivenLink } from '../read-row.rules.ts';
@@ -21,6 +24,7 @@ export class LinkTargets {
   readonly #nonCompanies: ReadonlySet<string>;
   readonly #back: ReadonlySet<string>;
   readonly #planned = new Map<string, NewTarget>();
+  readonly #bySpelling = new Map<string, string>();
 
   /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back. */
   constructor(index: ActorIndex, nonCompanies: ReadonlySet<string>, back: ReadonlySet<string>) {
@@ -87,9 +91,11 @@ export class LinkTargets {
   #plan(named: TargetName, kind: Kind): void {
     const found = this.find(named);
     const known = found.filter(({ id, state }) => state !== 'withdrawn' || this.#back.has(id));
-    const id = known[0]?.id ?? `target:${this.#planned.size}`;
+    const spelling = nameKey(withoutJoiningWords(named.name));
+    const id = known[0]?.id ?? this.#bySpelling.get(spelling) ?? `target:${this.#planned.size}`;
     const before = this.#planned.get(id);
     if (known.length > 1 || (known.length === 1 && !before)) return;
+    this.#bySpelling.set(spelling, id);
     const names = before ? [before.name, ...before.otherNames] : [];
     for (const name of [named.name, named.acronym])
       if (name && names.length <= otherNamesMax && !names.some((one) => isSameOrganisation(one, name)))

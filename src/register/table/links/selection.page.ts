@@ -4,7 +4,6 @@ import { ask } from '#kit/fields/ask.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import type { RelationType } from '../../core/vocabulary.rules.ts';
-import { withChange } from '../../fields/change.rules.ts';
 import type { StoredActor } from '../../fields/field.rules.ts';
 import { outwardNames } from '../../links/links.rules.ts';
 import { linkWords } from '../../links/messages.ts';
@@ -25,20 +24,21 @@ export const selectionLinksForm: ActScreens = bulkFieldForm<StoredActor, Answers
     const list = await selectionTable(visit);
     return {
       list,
+      applies: () => true,
       fields: ask.group<Answers>({
         type: ask.choice(linkWords.type, outwardNames),
         to: ask.text(linkWords.to, { hint: linkWords.toHint, max: 300 }),
-        mode: ask.radio(words.mode, { add: words.add, remove: words.remove }),
+        mode: ask.choice(words.mode, { add: words.add, remove: words.remove }, { kind: 'radio' }),
       }),
       page: { title: w.title, lead: w.lead, values: { mode: 'add' }, button: w.save },
       act: async (request, rows, { values: { type, to, mode }, key }) => {
         const cell = { column: `link_${type}`, text: to, mode };
         const done = await giveValue(request, { rows, cell, lang: request.lang, once: key });
         if (!done.ok) return done;
-        const { changeId, detail } = done.value;
+        const { changeId, counts, detail } = done.value;
         if (changeId === null && detail.fault !== null)
           return refuse({ field: 'to', code: 'VALUE_REFUSED', sentence: detail.fault });
-        return ok(withChange(list.address, changeId));
+        return ok(counts.edited ?? 0);
       },
     };
   },

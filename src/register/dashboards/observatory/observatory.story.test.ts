@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict';
+import { loadExampleYear } from '#app/example-year/example.ts';
+import { linkedWords } from '#outreach/accelerators/linked.messages.ts';
+import { listedNames } from '../../../../test/harness/actor-steps.ts';
+import { apiAs } from '../../../../test/harness/api-client.ts';
+import { importLines, observed } from '../../../../test/harness/link-steps.ts';
+import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
+import { mergeProfiles, separateProfile } from '../../../../test/harness/merge-steps.ts';
+import { rowsOf, save, undo } from '../../../../test/harness/table-steps.ts';
+import { filled } from '../../../../test/harness/wording.ts';
+import { onPeople, story } from '../../../../test/harness/world.ts';
+import { directoryBlock } from '../../data-blocks/blocks.component.ts';
+import { figureNames, observatoryWords } from './messages.ts';
+import { readObservatory } from './queries.ts';
+
+const list = [
+  'Nom;Type;Ville;Date de création;Effectif 2025;Issu de;Incubateur',
+  'Alvea;Start-up;Grenoble;2018;10;Institut Fictif;Couvarium',
+  'Borel;Start-up;Grenoble;2019;5;Institut Fictif;',
+  'Cirra;Start-up;Grenoble;2020;;Institut Secretal;',
+  'Dunea;Start-up;Grenoble;2021;;;',
+  'Elmis;Start-up;Grenoble;2005;;;',
+  'Fovea;Start-up;Grenoble;;;;',
+];
+
+onPeople('the dashboard counts origins, outcomes and public funding', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await importLines(lead, list);
+  assert.deepEqual(await observed(world), { recherche: 3, incubateurs: 1, creees: 4 });
+  const api = await apiAs(world, 'territory-lead');
+  const rounds = [
+    ['alvea', '2019', 1],
+    ['alvea', '2024', 5],
+    ['elmis', '2009', 2],
+    ['fovea', '2020', 90],
+  ] as const;
+  for (const [actorId, date, millions] of rounds)
+    await api.done('POST', '/facts', {
+      actorId,
+      type: 'round',
+      date,
+      amountCents: millions * 1e8,
+      confidential: actorId === 'fovea',
+    });
+  await api.done('POST', '/facts', { actorId: 'borel', type: 'exit', kind: 'acquisition', date: '2025' });
+  const [alvea, , cirra, dunea] = await rowsOf(lead, 'kind=startup');
+  const changed = await save(lead, [cirra, { active_until: '2025' }], [dunea, { commune: 'Nantes' }]);
+  assert.deepEqual(await observed(world), {
+    ...{ recherche: 2, incubateurs: 1 },
+    ...{ creees: 4, actives: 1, rachetees: 1, fermees: 1, parties: 1 },
+    ...{ financees: 50, age: 2.5, 'levees-precoces': 33, concentration: 75 },
+  });
+  assert.partialDeepStrictEqual(await observed(world, 'depuis=2000'), { creees: 5, actives: 2 });
+  (await lead.follow(await lead.get('/acteurs/tableau'), figureNames.parties)).row(
+    observatoryWords.companies,
+    'Dunea',
+  );
+  const block = await directoryBlock(world.ctx, 'outcomes-2000');
+  assert.deepEqual(
+    block?.en.items.map(({ text }) => text),
+    ['5', '2', '1', '1', '1'],
+  );
+  await undo(lead, changed);
+  assert.equal((await observed(world))['parties'], undefined);
+
+  const before = await readObservatory(world.ctx, '2026-11-23');
+  await save(lead, [alvea, { name: 'Alveole' }]);
+  assert.equal(await readObservatory(world.ctx, '2026-11-23'), before);
+});
+
+onPeople('a laboratory shows its public companies, and a team-only one counts nowhere', async (world) => {
+  const [lead, visitor] = [await leadInGrenoble(world), world.visitor()];
+  await importLines(lead, list);
+  const linkedTo = (slug: string) => listedNames(visitor, `/acteurs.json?linkedTo=${slug}`);
+  assert.deepEqual(await linkedTo('institut-fictif'), ['Alvea', 'Borel']);
+  (await visitor.get('/acteurs/institut-fictif')).shows(filled(linkedWords.jobs, '15', 2, 2));
+  await mergeProfiles(lead, ['institut-fictif', 'institut-secretal'], 'Institut Fictif');
+  assert.deepEqual(await linkedTo('institut-secretal'), ['Alvea', 'Borel', 'Cirra']);
+  await separateProfile(lead, 'institut-secretal');
+  const offered = async () =>
+    (await visitor.get('/acteurs')).root.querySelectorAll('label[for^=linkedTo]').map(({ text }) => text);
+  assert.deepEqual(await offered(), ['Institut Fictif 2', 'Couvarium 1', 'Institut Secretal 1']);
+  assert.equal((await observed(world))['recherche'], 3);
+  for (const name of ['Secretal', 'Borel'])
+    await save(lead, [(await rowsOf(lead, `q=${name}`))[0], { visibility: 'Équipe seulement' }]);
+  assert.deepEqual(await offered(), ['Couvarium 1', 'Institut Fictif 1']);
+  assert.equal((await observed(world))['recherche'], 1);
+  assert.deepEqual(await linkedTo('institut-secretal'), []);
+  for (const path of [
+    '/cirra',
+    '/institut-fictif',
+    '/tableau/parcours/recherche',
+    '?linkedTo=institut-secretal',
+  ])
+    assert.doesNotMatch((await visitor.get(`/acteurs${path}`)).body, /Secretal|Borel/, path);
+});
+
+story('the example’s dossier leads to its companies from public research', async (world) => {
+  await loadExampleYear(world.ctx);
+  const lead = await world.enter('mandate/territory-lead');
+  const dossier = await lead.get('/candidatures/digital-grenoble-repetition/dossier/lecture');
+  const rows = (await lead.follow(dossier, figureNames.recherche)).rows(observatoryWords.companies);
+  assert.ok(rows.length > 20);
+  dossier.shows((lang) => `${rows.length} ${figureNames.recherche[lang]}`);
+});
