@@ -22,6 +22,7 @@ CREATE TABLE events.event (
   reminded_for date,
   picture_sha256 text,
   picture jsonb,
+  time_zone text,
   PRIMARY KEY (id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (capacity > 0),

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay, formatMonthOfDay } from '#kit/dates/instant.ts';
+import { formatMonthOfDay } from '#kit/dates/instant.ts';
 import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -13,7 +13,7 @@ import { eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { findEvent, publicEvents } from '../core/queries.ts';
 import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
-import { whenText } from '../core/schedule.rules.ts';
+import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { EventThumbnail } from '../pictures/picture.component.tsx';
 import { agendaWords } from './messages.ts';
 import { calendarEntry, seatedCalendarEntry, seatsLeft } from './rules.ts';
@@ -61,7 +61,7 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
     event.state === 'cancelled' ? eventWords.states[lang].cancelled : isFull && agendaWords.full[lang];
   return (
     <li class="card">
-      <Day day={civilDay(event.startsAt)} visit={visit} />
+      <Day day={firstDayOf(event)} visit={visit} />
       <div>
         <h2 class="card-title">
           <a href={visit.href(`/agenda/${event.id}`)}>{event.title}</a>
@@ -80,8 +80,8 @@ async function eventList(visit: Visit, isPast: boolean): Promise<VNode> {
   const w = inLang(agendaWords, visit.lang);
   const own = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
   const missions = isPast ? [] : ((await visit.site.comingMissions?.(visit)) ?? []);
-  const events = [...own.map((event) => ({ event, day: civilDay(event.startsAt) })), ...missions].sort(
-    (a, b) => a.day.localeCompare(b.day),
+  const events = [...own.map((event) => ({ event, day: firstDayOf(event) })), ...missions].sort((a, b) =>
+    a.day.localeCompare(b.day),
   );
   if (events.length === 0) return <p class="empty">{isPast ? w.noPast : w.noUpcoming}</p>;
   if (isPast) events.reverse();

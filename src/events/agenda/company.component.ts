@@ -23,7 +23,7 @@ export const eventItems: MailedSource = async ({ ctx, lang, company }) => {
     return {
       section: own ? 'ongoing' : 'open',
       title: event.title,
-      details: [formatDay(event.startsAt, lang), publicPlace(event, lang), ...who],
+      details: [formatDay(event.startsAt, lang, event.timeZone), publicPlace(event, lang), ...who],
       path: publicEventPath(event),
     };
   });

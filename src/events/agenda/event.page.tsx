@@ -43,7 +43,9 @@ interface Props {
   readonly calendarPath?: string | undefined;
 }
 
-const detailLines = eventDetails.filter((field) => field !== eventFields.membersOnly);
+const detailLines = eventDetails.filter(
+  (field) => field !== eventFields.membersOnly && field !== eventFields.timeZone,
+);
 
 export function EventFacts({ visit, event, showsLink, calendarPath }: Props): VNode {
   const { lang } = visit;

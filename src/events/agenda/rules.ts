@@ -1,10 +1,9 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { addDays } from '#kit/dates/calendar.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { CalendarEvent } from '#kit/formats/icalendar.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
 import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
-import { hasStartHour, lastDayOf } from '../core/schedule.rules.ts';
+import { firstDayOf, hasStartHour, lastDayOf } from '../core/schedule.rules.ts';
 
 /** Null without a capacity. */
 export function seatsLeft({ capacity, registered }: TerritoryEvent): number | null {
@@ -26,7 +25,7 @@ export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): C
     uid: `${event.id}@${new URL(url).hostname}`,
     sequence: event.revision,
     stamp: event.updatedAt,
-    start: allDay ? civilDay(startsAt) : startsAt,
+    start: allDay ? firstDayOf(event) : startsAt,
     end: allDay ? addDays(lastDayOf(event), 1) : endsAt,
     status: event.state === 'cancelled' ? 'CANCELLED' : 'CONFIRMED',
     summary: event.title,
@@ -51,7 +50,7 @@ export function eventJsonLd(event: TerritoryEvent, url: string, organiser: strin
     name: event.title,
     url,
     description: firstParagraph(event.description) || undefined,
-    startDate: hasStartHour(event) ? event.startsAt : civilDay(event.startsAt),
+    startDate: hasStartHour(event) ? event.startsAt : firstDayOf(event),
     endDate: event.allDay ? lastDayOf(event) : (event.endsAt ?? undefined),
     eventStatus: `https://schema.org/Event${event.state === 'cancelled' ? 'Cancelled' : 'Scheduled'}`,
     eventAttendanceMode: `https://schema.org/${isOnline ? 'Online' : 'Offline'}EventAttendanceMode`,

@@ -13,7 +13,7 @@ import { isId } from '#kit/base/ids.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDayIn, type OwnZone } from '#kit/dates/instant.ts';
 import type { Changes } from '#kit/fields/record.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { hasPublicLink, seatsLeft } from '../agenda/rules.ts';
@@ -21,7 +21,7 @@ import { type EventValues, eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { findEventAnywhere, lockEvent, publicEvents, readEvents } from '../core/queries.ts';
 import { givesSeats, picturePath, type TerritoryEvent } from '../core/rules.ts';
-import { isMidnight, startOfDay } from '../core/schedule.rules.ts';
+import { firstDayOf, isMidnight, startOfDay } from '../core/schedule.rules.ts';
 import { type Editor, saveEvent, takeStep } from '../editing/actions.ts';
 import { editRefusals } from '../editing/messages.ts';
 import { removalRefusals, resourceWords, stateRefusals } from './messages.ts';
@@ -77,11 +77,12 @@ function recordOf(request: ApiRequest, territory: Scope, event: TerritoryEvent):
 }
 
 /** A start given with `"allDay": true` loses its hour. An end at another hour than midnight, given alone, makes an event timed again. */
-function changesOf({ notify: _, ...input }: EventInput): Changes<EventValues> {
+function changesOf({ notify: _, ...input }: EventInput, heldZone: OwnZone): Changes<EventValues> {
   const { values, faults } = api.changesOf(input);
-  const { startsAt, endsAt, allDay } = values;
-  if (allDay && startsAt) return { values: { ...values, startsAt: startOfDay(civilDay(startsAt)) }, faults };
-  const isTimed = allDay === undefined && endsAt && !isMidnight(endsAt);
+  const { startsAt, endsAt, allDay, timeZone = heldZone } = values;
+  if (allDay && startsAt)
+    return { values: { ...values, startsAt: startOfDay(civilDayIn(startsAt, timeZone), timeZone) }, faults };
+  const isTimed = allDay === undefined && endsAt && !isMidnight(endsAt, timeZone);
   return { values: isTimed ? { ...values, allDay: false } : values, faults };
 }
 
@@ -104,10 +105,11 @@ async function saveValues(
   current: EventRecord | null,
   input: EventInput,
 ): Promise<Written> {
+  const held = current && (await findEventAnywhere(request.ctx, current.id));
   const done = await saveEvent(
     senderOf(request, input),
     current?.id ?? null,
-    changesOf(input),
+    changesOf(input, held?.timeZone),
     crypto.randomUUID(),
   );
   return done.ok ? done : refuse(...faultsFrom(done.refusals, editRefusals, request.lang, fieldNames));
@@ -153,7 +155,7 @@ export const eventResource: Resource = declareResource<EventRecord, Filters, Eve
     const { territory } = ctx;
     if (!territory) return { items: [], total: 0, last: null };
     const events = (await (isTeamOf(request, territory) ? readEvents(ctx) : publicEvents(ctx))).filter(
-      (one) => passes(states, one.state) && civilDay(one.startsAt) >= from && civilDay(one.startsAt) <= until,
+      (one) => passes(states, one.state) && firstDayOf(one) >= from && firstDayOf(one) <= until,
     );
     return pageOf(events, page, (one) => recordOf(request, territory, one));
   },

@@ -1,6 +1,6 @@
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDayIn } from '#kit/dates/instant.ts';
 import { eventsPath, type TerritoryEvent } from '../core/rules.ts';
-import { lastDayOf } from '../core/schedule.rules.ts';
+import { firstDayOf, lastDayOf } from '../core/schedule.rules.ts';
 import { isActive, type Registration } from '../registrations/rules.ts';
 
 export const ticketParameter = 'billet';
@@ -23,6 +23,6 @@ export function ticketState(event: TerritoryEvent, row: Registration | undefined
   if (event.state === 'cancelled') return 'eventCancelled';
   if (row.attended) return 'used';
   if (row.state === 'waiting') return 'waiting';
-  const today = civilDay(now);
-  return today < civilDay(event.startsAt) || today > lastDayOf(event) ? 'otherDay' : 'valid';
+  const today = civilDayIn(now, event.timeZone);
+  return today < firstDayOf(event) || today > lastDayOf(event) ? 'otherDay' : 'valid';
 }

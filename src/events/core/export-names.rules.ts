@@ -22,6 +22,7 @@ export const eventFieldExportNames = {
   capacity: { fr: 'Nombre de places', en: 'Number of places' },
   membersOnly: { fr: 'Réservé aux adhérents', en: 'Members only' },
   sendsReminder: { fr: 'Rappel la veille', en: 'Reminder the day before' },
+  timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
 } as const satisfies ExportNames;
 
 export const eventExportNames = {

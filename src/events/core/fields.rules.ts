@@ -1,8 +1,18 @@
 // An event's fields. One that is added here, with its column, is in the form, the public page, the team's list and the API.
-import { ok } from '#kit/base/result.ts';
+
+import { ok, refuse } from '#kit/base/result.ts';
+import { parseTimeZone } from '#kit/dates/time-zones.ts';
 import { faultOf } from '#kit/fields/faults.ts';
 import { declareFields, type FieldDeclaration, type ValuesOf } from '#kit/fields/record.ts';
 import { eventFieldExportNames } from './export-names.rules.ts';
+
+const unknownZone = {
+  code: 'TIME_ZONE_UNKNOWN',
+  message: {
+    fr: 'Choisissez un fuseau horaire, par exemple America/Los_Angeles.',
+    en: 'Choose a time zone, such as America/Los_Angeles.',
+  },
+};
 
 const declarations = {
   title: {
@@ -35,7 +45,7 @@ const declarations = {
     blank: false,
     public: true,
     apiNote:
-      'It lasts one or several whole days: endsAt is the midnight after the last one, in the site’s time zone',
+      'It lasts one or several whole days: endsAt is the midnight after the last one, in timeZone or else the site’s time zone',
   },
   venue: {
     type: 'choice',
@@ -117,6 +127,21 @@ const declarations = {
       en: 'By e-mail, at about 09:00, to people who have a place.',
     },
     blank: false,
+  },
+  timeZone: {
+    type: 'text',
+    label: { fr: 'Autre fuseau horaire', en: 'Other time zone' },
+    hint: {
+      fr: 'Pour un événement à l’étranger. La date et les heures saisies sont alors celles de ce fuseau.',
+      en: 'For an event abroad. The date and times that you enter are then in this zone.',
+    },
+    public: true,
+    parseOne: (text) => {
+      const zone = parseTimeZone(text);
+      return zone ? ok(zone) : refuse(unknownZone);
+    },
+    question: { kind: 'picker' },
+    apiNote: 'An IANA name, in which its days and hours are shown. Null is the site’s time zone',
   },
 } as const satisfies Record<string, FieldDeclaration>;
 

@@ -1,7 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDayIn } from '#kit/dates/instant.ts';
 import type { EventValues } from './fields.rules.ts';
-import { hasStartHour } from './schedule.rules.ts';
+import { firstDayOf, hasStartHour } from './schedule.rules.ts';
 
 export const eventsPath = '/territoire/evenements';
 
@@ -44,15 +44,16 @@ export function registrationsPath({ id }: Pick<TerritoryEvent, 'id'>): string {
 }
 
 /** Without an end, an event lasts until the end of its day. */
-export function isOver({ startsAt, endsAt }: EventValues, now: Date): boolean {
-  return endsAt === null ? civilDay(now) > civilDay(startsAt) : now >= endsAt;
+export function isOver({ startsAt, endsAt, timeZone }: EventValues, now: Date): boolean {
+  return endsAt === null ? civilDayIn(now, timeZone) > civilDayIn(startsAt, timeZone) : now >= endsAt;
 }
 
 /** Seats are given, by the public form or from the waiting list, until the event starts; without a start time, through its first day. */
 export function givesSeats(event: TerritoryEvent, now: Date): boolean {
-  const { state, startsAt } = event;
+  const { state, startsAt, timeZone } = event;
   return (
-    state === 'published' && (hasStartHour(event) ? now < startsAt : civilDay(now) <= civilDay(startsAt))
+    state === 'published' &&
+    (hasStartHour(event) ? now < startsAt : civilDayIn(now, timeZone) <= civilDayIn(startsAt, timeZone))
   );
 }
 
@@ -75,8 +76,7 @@ export interface EventYear {
 /** The published events that start in the year and have started. */
 export function heldIn(events: readonly TerritoryEvent[], year: number, now: Date): TerritoryEvent[] {
   return events.filter(
-    (one) =>
-      one.state === 'published' && one.startsAt <= now && civilDay(one.startsAt).startsWith(`${year}-`),
+    (one) => one.state === 'published' && one.startsAt <= now && firstDayOf(one).startsWith(`${year}-`),
   );
 }
 

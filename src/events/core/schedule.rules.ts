@@ -2,12 +2,20 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { addDays, momentOf, type PlainDate } from '#kit/dates/calendar.ts';
-import { civilDay, formatDay, formatHour, formatInstant, timeZoneName } from '#kit/dates/instant.ts';
+import {
+  civilDayIn,
+  formatDay,
+  formatHour,
+  formatInstant,
+  type OwnZone,
+  timeZoneName,
+} from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { EventValues } from './fields.rules.ts';
 
-export type Schedule = Pick<EventValues, 'startsAt' | 'endsAt' | 'allDay'>;
+export type Schedule = Pick<EventValues, 'startsAt' | 'endsAt' | 'allDay'> &
+  Partial<Pick<EventValues, 'timeZone'>>;
 
 export interface DaysAndHours {
   readonly day: PlainDate;
@@ -17,26 +25,30 @@ export interface DaysAndHours {
 }
 
 /** Where clocks go forward at midnight, that day starts at one. */
-export function startOfDay(day: PlainDate): Date {
-  return present(momentOf(day, '00:00') ?? momentOf(day, '01:00'), 'a day has a start');
+export function startOfDay(day: PlainDate, timeZone: OwnZone): Date {
+  return present(momentOf(day, '00:00', timeZone) ?? momentOf(day, '01:00', timeZone), 'a day has a start');
 }
 
-export function isMidnight(at: Date): boolean {
-  return at.getTime() === startOfDay(civilDay(at)).getTime();
+export function isMidnight(at: Date, timeZone: OwnZone): boolean {
+  return at.getTime() === startOfDay(civilDayIn(at, timeZone), timeZone).getTime();
+}
+
+export function firstDayOf({ startsAt, timeZone }: Pick<Schedule, 'startsAt' | 'timeZone'>): PlainDate {
+  return civilDayIn(startsAt, timeZone);
 }
 
 /** The last day that an all-day event takes. */
-export function lastDayOf({ startsAt, endsAt }: Pick<Schedule, 'startsAt' | 'endsAt'>): PlainDate {
-  return civilDay(endsAt === null ? startsAt : new Date(endsAt.getTime() - 1));
+export function lastDayOf({ startsAt, endsAt, timeZone }: Omit<Schedule, 'allDay'>): PlainDate {
+  return civilDayIn(endsAt === null ? startsAt : new Date(endsAt.getTime() - 1), timeZone);
 }
 
 /** An all-day event ends with its last day. */
 export function endOf(schedule: Schedule): Date | null {
-  return schedule.allDay ? startOfDay(addDays(lastDayOf(schedule), 1)) : schedule.endsAt;
+  return schedule.allDay ? startOfDay(addDays(lastDayOf(schedule), 1), schedule.timeZone) : schedule.endsAt;
 }
 
-export function hasStartHour({ startsAt, allDay }: Schedule): boolean {
-  return !allDay || !isMidnight(startsAt);
+export function hasStartHour({ startsAt, allDay, timeZone }: Schedule): boolean {
+  return !allDay || !isMidnight(startsAt, timeZone);
 }
 
 /**
@@ -50,17 +62,18 @@ function endsNextDay(hour: string, endHour: string): boolean {
 
 export function scheduleOf(
   given: DaysAndHours,
+  timeZone?: OwnZone,
 ): Result<Schedule, Objection<'HOUR_INVALID' | 'END_BEFORE_START' | 'START_HOUR_MISSING'>> {
   const { day, hour, endHour, endDay } = given;
-  const startsAt = hour === null ? startOfDay(day) : momentOf(day, hour);
+  const startsAt = hour === null ? startOfDay(day, timeZone) : momentOf(day, hour, timeZone);
   if (startsAt === null) return refuse({ field: 'hour', code: 'HOUR_INVALID' });
   if (endHour === null) {
     if (hour !== null && endDay === null) return ok({ startsAt, endsAt: null, allDay: false });
     if ((endDay ?? day) < day) return refuse({ field: 'endDay', code: 'END_BEFORE_START' });
-    return ok({ startsAt, endsAt: startOfDay(addDays(endDay ?? day, 1)), allDay: true });
+    return ok({ startsAt, endsAt: startOfDay(addDays(endDay ?? day, 1), timeZone), allDay: true });
   }
   if (hour === null) return refuse({ field: 'hour', code: 'START_HOUR_MISSING' });
-  const endsAt = momentOf(endDay ?? addDays(day, endsNextDay(hour, endHour) ? 1 : 0), endHour);
+  const endsAt = momentOf(endDay ?? addDays(day, endsNextDay(hour, endHour) ? 1 : 0), endHour, timeZone);
   if (endsAt === null) return refuse({ field: 'endHour', code: 'HOUR_INVALID' });
   if (endsAt <= startsAt) return refuse({ field: 'endHour', code: 'END_BEFORE_START' });
   return ok({ startsAt, endsAt, allDay: false });
@@ -68,8 +81,8 @@ export function scheduleOf(
 
 /** What `scheduleOf` reads back. The end date is left out where it goes without saying, so that the event can be moved by its date alone. */
 export function daysAndHours(schedule: Schedule): DaysAndHours {
-  const { startsAt, endsAt, allDay } = schedule;
-  const [day, hour] = [civilDay(startsAt), formatHour(startsAt, 'fr')];
+  const { startsAt, endsAt, allDay, timeZone } = schedule;
+  const [day, hour] = [civilDayIn(startsAt, timeZone), formatHour(startsAt, 'fr', timeZone)];
   if (allDay) {
     const [lastDay, isTimed] = [lastDayOf(schedule), hasStartHour(schedule)];
     return {
@@ -80,24 +93,33 @@ export function daysAndHours(schedule: Schedule): DaysAndHours {
     };
   }
   if (endsAt === null) return { day, hour, endHour: null, endDay: null };
-  const [endDay, endHour] = [civilDay(endsAt), formatHour(endsAt, 'fr')];
+  const [endDay, endHour] = [civilDayIn(endsAt, timeZone), formatHour(endsAt, 'fr', timeZone)];
   const implied = addDays(day, endsNextDay(hour, endHour) ? 1 : 0);
   return { day, hour, endHour, endDay: endDay === implied ? null : endDay };
 }
 
-export function whenText(schedule: Schedule, lang: Lang): string {
-  const { startsAt, endsAt, allDay } = schedule;
-  const start = (hasStartHour(schedule) ? formatInstant : formatDay)(startsAt, lang);
+function localText(schedule: Schedule, lang: Lang): string {
+  const { startsAt, endsAt, allDay, timeZone } = schedule;
+  const start = (hasStartHour(schedule) ? formatInstant : formatDay)(startsAt, lang, timeZone);
   if (endsAt === null) return start;
   if (allDay) {
     const lastDay = lastDayOf(schedule);
-    return lastDay === civilDay(startsAt) ? start : `${start} – ${formatPartialDate(lastDay, lang)}`;
+    return lastDay === civilDayIn(startsAt, timeZone)
+      ? start
+      : `${start} – ${formatPartialDate(lastDay, lang)}`;
   }
-  return `${start} – ${(civilDay(startsAt) === civilDay(endsAt) ? formatHour : formatInstant)(endsAt, lang)}`;
+  return `${start} – ${(civilDayIn(startsAt, timeZone) === civilDayIn(endsAt, timeZone) ? formatHour : formatInstant)(endsAt, lang, timeZone)}`;
+}
+
+/** An hour in another zone than the site's always names it. */
+export function whenText(schedule: Schedule, lang: Lang): string {
+  return (schedule.timeZone && hasStartHour(schedule) ? whenAndZone : localText)(schedule, lang);
 }
 
 /** With the time zone, if there is an hour. */
 export function whenAndZone(schedule: Schedule, lang: Lang): string {
-  const note = hasStartHour(schedule) ? timeZoneName(lang) : { fr: 'toute la journée', en: 'all day' }[lang];
-  return `${whenText(schedule, lang)} (${note})`;
+  const note = hasStartHour(schedule)
+    ? timeZoneName(lang, schedule.timeZone)
+    : { fr: 'toute la journée', en: 'all day' }[lang];
+  return `${localText(schedule, lang)} (${note})`;
 }

@@ -22,6 +22,6 @@ export async function moveEventsToZone(
   const { rows } = await sql<{ id: string }>`update events.event
     set starts_at = ${start}, ends_at = case when ${end} > ${start} then ${end} else ${start} + (ends_at - starts_at) end,
       revision = revision + 1, updated_at = ${at}
-    where all_day or ${keepsHours}::boolean returning id`.execute(tx);
+    where time_zone is null and (all_day or ${keepsHours}::boolean) returning id`.execute(tx);
   return rows.map((row) => row.id);
 }

@@ -6,7 +6,7 @@ export const editingData: DataWithFiles = {
   tables: {
     'events.event': {
       page: "'/agenda/' || id",
-      plain: 'state venue picture_sha256',
+      plain: 'state venue picture_sha256 time_zone',
       text: 'title description place price picture',
       files: {
         hashes: ['picture_sha256'],

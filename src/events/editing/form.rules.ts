@@ -67,9 +67,9 @@ const placeFields = declareFields({
   },
 });
 
-const { title, startsAt, endsAt, allDay, venue, place, ...others } = eventFields;
+const { title, startsAt, endsAt, allDay, timeZone, venue, place, ...others } = eventFields;
 
-export const eventFormFields = { title, ...scheduleFields, venue, ...placeFields, ...others };
+export const eventFormFields = { title, ...scheduleFields, timeZone, venue, ...placeFields, ...others };
 export type EventFormValues = ValuesOf<typeof eventFormFields>;
 
 export function formValuesOf(event: EventValues): EventFormValues {
@@ -95,7 +95,8 @@ export function eventChanges(
 function readSchedule(before: EventValues | null, sent: Changes<EventFormValues>): Changes<Schedule> {
   const faults = sent.faults.filter(({ field }) => field in scheduleFields);
   const typed = applyChanges(scheduleFields, before && daysAndHours(before), { values: sent.values, faults });
-  const read = typed.ok ? scheduleOf(typed.value) : typed;
+  const { timeZone: zone = before?.timeZone } = sent.values;
+  const read = typed.ok ? scheduleOf(typed.value, zone) : typed;
   if (read.ok) return { values: read.value, faults: [] };
   const placed = read.refusals.map(
     (one): FaultAt => ('message' in one ? one : { ...scheduleFaults[one.code], field: one.field ?? 'day' }),

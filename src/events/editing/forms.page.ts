@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
-import { timeZoneName } from '#kit/dates/instant.ts';
+import { type OwnZone, timeZoneName } from '#kit/dates/instant.ts';
+import { timeZoneChoices } from '#kit/dates/time-zones.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -37,6 +38,7 @@ function rareFields(sendsReminder: boolean): string[] {
   return [
     'endHour',
     'endDay',
+    'timeZone',
     'price',
     'capacity',
     'membersOnly',
@@ -44,9 +46,12 @@ function rareFields(sendsReminder: boolean): string[] {
   ];
 }
 
-function eventField({ lang, site }: Visit): FormField<Changes<EventFormValues>> {
+function eventField({ lang, site }: Visit, zone: OwnZone): FormField<Changes<EventFormValues>> {
+  const choices = timeZoneChoices(lang);
+  if (zone && !choices.some((one) => one.value === zone)) choices.push({ value: zone, label: zone });
   return ask.record(eventFormFields, {
-    hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` },
+    hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang, zone)})` },
+    timeZone: { choices },
     sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
   });
 }
@@ -96,7 +101,10 @@ export const newEventForm: ActScreens = fieldScreens({
   revise: () => null,
   // A copy shows all that it takes over.
   fields: (visit, { model, sendsReminder }) => ({
-    event: eventField(visit).folding(editWords.moreOptions, model ? [] : rareFields(sendsReminder)),
+    event: eventField(visit, model?.timeZone).folding(
+      editWords.moreOptions,
+      model ? [] : rareFields(sendsReminder),
+    ),
     photo: newPhotoField(),
     optionsAsked: ask.hidden(),
     publish: ask.hidden(),
@@ -137,8 +145,8 @@ export const editEventForm: ActScreens = fieldScreens({
     const event = await ownEvent(visit);
     return { event, guests: await countGuests(visit, event.state === 'published' ? event : null) };
   },
-  fields: (visit, { guests }) => ({
-    event: eventField(visit),
+  fields: (visit, { event, guests }) => ({
+    event: eventField(visit, event.timeZone),
     tellGuests: tellGuestsField(guests, visit.lang, 'replaced'),
     optionsAsked: ask.hidden(),
   }),

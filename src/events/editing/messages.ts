@@ -16,7 +16,10 @@ export const editWords = {
     fr: 'L’événement reste un brouillon jusqu’à sa publication.',
     en: 'The event stays a draft until you publish it.',
   },
-  moreOptions: { fr: 'Fin, tarif, places et rappel', en: 'End, price, places and reminder' },
+  moreOptions: {
+    fr: 'Fin, fuseau horaire, tarif, places et rappel',
+    en: 'End, time zone, price, places and reminder',
+  },
   willBeTold: {
     fr: 'Les inscrits sont prévenus par courriel d’un changement de date ou de lieu.',
     en: 'Registered attendees are notified by e-mail if the date or place changes.',

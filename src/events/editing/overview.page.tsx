@@ -1,6 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
@@ -17,7 +16,7 @@ import { eventWords } from '../core/messages.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { readEvents } from '../core/queries.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
-import { whenText } from '../core/schedule.rules.ts';
+import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { registrationList } from '../registrations/list.page.tsx';
 import { eventFormFields } from './form.rules.ts';
@@ -49,7 +48,7 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
     name: (row) => row.title,
     columns: [
       { ...columns.title, cell: (row) => <a href={visit.href(registrationsPath(row))}>{row.title}</a> },
-      { id: 'date', head: e.date, type: 'date', filter: true, value: (row) => civilDay(row.startsAt) },
+      { id: 'date', head: e.date, type: 'date', filter: true, value: (row) => firstDayOf(row) },
       {
         id: 'horaire',
         head: eventFormFields.hour.label[lang],
@@ -106,7 +105,7 @@ export async function* eventFiles(visit: Visit): AsyncGenerator<ZipEntry> {
     content: (await exportList(visit, await eventList(visit), 'xlsx')).body,
   };
   for (const [rank, event] of events.entries()) {
-    const name = `${rank + 1}-${civilDay(event.startsAt)}-${event.title}`;
+    const name = `${rank + 1}-${firstDayOf(event)}-${event.title}`;
     yield {
       path: ['evenements', `${name}.xlsx`],
       content: (await exportList(visit, await registrationList(visit, event), 'xlsx')).body,

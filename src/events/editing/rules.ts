@@ -5,7 +5,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import type { EventValues } from '../core/fields.rules.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
-import { endOf } from '../core/schedule.rules.ts';
+import { daysAndHours, endOf, scheduleOf } from '../core/schedule.rules.ts';
 
 export const stateMeanings = { draft: 'waiting', published: 'good', cancelled: 'failed' } as const;
 
@@ -20,11 +20,22 @@ export function mayTake(step: Step, { state, registered, waiting }: TerritoryEve
 
 export type EventRefusal = FaultAt | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID'>;
 
+/** An all-day event whose zone changes keeps its days. */
+function withDaysKept(
+  before: EventValues | null,
+  values: Changes<EventValues>['values'],
+): Changes<EventValues>['values'] {
+  if (!before?.allDay || values.timeZone === undefined) return values;
+  const moved = scheduleOf(daysAndHours(before), values.timeZone);
+  return moved.ok ? { ...moved.value, ...values } : values;
+}
+
 /** The event after these changes. `before` is null for a new one. */
 export function changedEvent(
   before: EventValues | null,
-  { values, faults }: Changes<EventValues>,
+  { values: given, faults }: Changes<EventValues>,
 ): Result<EventValues, EventRefusal> {
+  const values = withDaysKept(before, given);
   // A place belongs to its venue: a private link must not become a public address.
   const keepsPlace = values.venue === undefined || values.venue === before?.venue;
   const changes = { values: keepsPlace ? values : { ...values, place: values.place ?? '' }, faults };

@@ -1,9 +1,9 @@
 import { record } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { updateRow } from '#kit/fields/sql.ts';
 import { findEventAnywhere, lockEvent } from '../core/queries.ts';
+import { firstDayOf } from '../core/schedule.rules.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import { type Sender, tell } from '../registrations/seats.actions.ts';
 import { nearEvents } from './queries.ts';
@@ -14,7 +14,7 @@ async function remind({ ctx, site }: Sender, id: string): Promise<void> {
   await record<null, 'NOT_DUE'>(ctx, entry, async (tx) => {
     const event = await lockEvent({ db: tx, territory: ctx.territory }, id);
     if (!event || !isReminderDue(event, ctx.now())) return refuse('NOT_DUE');
-    await updateRow(tx, 'events.event', id, { reminded_for: civilDay(event.startsAt) });
+    await updateRow(tx, 'events.event', id, { reminded_for: firstDayOf(event) });
     const seated = (await readRegistrations({ db: tx }, id)).filter((row) => row.state === 'registered');
     await tell({ ctx, site, tx, event }, seated, 'reminder');
     return ok(null);

@@ -44,10 +44,10 @@ export function daysBetween(from: PlainDate, to: PlainDate): number {
  * The moment of a civil day and hour in the instance's zone: `2026-12-03` and `18:30`. Null when either is unreadable or does not exist
  * (31 February; 02:30 on the night when clocks go forward). Of the two 02:30 of autumn, the first.
  */
-export function momentOf(date: string, time: string): Date | null {
+export function momentOf(date: string, time: string, ownZone?: string | null): Date | null {
   if (!isPlainDate(date) || date < '1000' || !/^([01]\d|2[0-3]):[0-5]\d$/.test(time)) return null;
   const { year, month, day } = parse(date);
   const [hour, minute] = time.split(':').map(Number);
-  const at = Zoned.fromFields({ year, month, day, hour, minute, timeZone: timeZone() });
+  const at = Zoned.fromFields({ year, month, day, hour, minute, timeZone: ownZone ?? timeZone() });
   return at.day === day && at.hour === hour && at.minute === minute ? new Date(at.epochMilliseconds) : null;
 }

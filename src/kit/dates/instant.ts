@@ -10,14 +10,21 @@ export function setTimeZone(name: string): void {
   zone = name;
 }
 
-// Kept until the zone changes: making one costs a hundred times what using it does, and every request asks for the day.
-function formatter(locale: string, options: Intl.DateTimeFormatOptions): { format(at: Date): string } {
-  let kept: { zone: string; made: Intl.DateTimeFormat } | undefined;
+/** Another IANA zone than the instance's, for a record that has its own. */
+export type OwnZone = string | null | undefined;
+
+// Kept by zone: making one costs a hundred times what using it does, and every request asks for the day.
+function formatter(
+  locale: string,
+  options: Intl.DateTimeFormatOptions,
+): { format(at: Date, own?: OwnZone): string } {
+  const kept = new Map<string, Intl.DateTimeFormat>();
   return {
-    format: (at) => {
-      if (kept?.zone !== zone)
-        kept = { zone, made: new Intl.DateTimeFormat(locale, { ...options, timeZone: zone }) };
-      return kept.made.format(at);
+    format: (at, own) => {
+      const timeZone = own ?? zone;
+      const made = kept.get(timeZone) ?? new Intl.DateTimeFormat(locale, { ...options, timeZone });
+      kept.set(timeZone, made);
+      return made.format(at);
     },
   };
 }
@@ -39,16 +46,16 @@ export function withOrdinal(date: string, lang: Lang): string {
 }
 
 /** A moment with its hour: « 23 novembre 2026 à 14:02 ». */
-export function formatInstant(at: Date, lang: Lang): string {
-  return withOrdinal(instants[lang].format(at), lang);
+export function formatInstant(at: Date, lang: Lang, own?: OwnZone): string {
+  return withOrdinal(instants[lang].format(at, own), lang);
 }
 
-export function formatDay(at: Date, lang: Lang): string {
-  return withOrdinal(days[lang].format(at), lang);
+export function formatDay(at: Date, lang: Lang, own?: OwnZone): string {
+  return withOrdinal(days[lang].format(at, own), lang);
 }
 
-export function formatHour(at: Date, lang: Lang): string {
-  return hours[lang].format(at);
+export function formatHour(at: Date, lang: Lang, own?: OwnZone): string {
+  return hours[lang].format(at, own);
 }
 
 /** An hour to the second, for a receipt: « 19:42:07 ». */
@@ -67,6 +74,10 @@ export function civilDay(at: Date): string {
   return lastDay.day;
 }
 
+export function civilDayIn(at: Date, own: OwnZone): string {
+  return own ? civilDays.format(at, own) : civilDay(at);
+}
+
 /** The instance's IANA time zone. */
 export function timeZone(): string {
   return zone;
@@ -82,8 +93,9 @@ const placeNames: Readonly<Record<string, string>> = {
 };
 
 /** « heure de Paris », "Paris time". */
-export function timeZoneName(lang: Lang): string {
-  const place = placeNames[zone] ?? zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
+export function timeZoneName(lang: Lang, own?: OwnZone): string {
+  const name = own ?? zone;
+  const place = placeNames[name] ?? name.slice(name.lastIndexOf('/') + 1).replaceAll('_', ' ');
   if (lang === 'en') return `${place} time`;
   return /^[AEIOU]/.test(place) ? `heure d’${place}` : `heure de ${place}`;
 }

@@ -1,6 +1,8 @@
 // A record's declared fields in a form.
+
 import type { Lang } from '../base/i18n.ts';
 import { refuse } from '../base/result.ts';
+import type { Choice } from '../forms/fields.tsx';
 import type { FormValues } from '../forms/form-spec.ts';
 import type { Question } from '../forms/questions.tsx';
 import type { Form } from '../http/form.ts';
@@ -11,7 +13,11 @@ import { FormField } from './form-field.ts';
 import { type Changes, cellOf, type Fields, readChanges, type ValuesOf } from './record.ts';
 
 /** Parts of a question that depend on the request. */
-type Adjustments<F> = { readonly [Key in keyof F]?: Partial<Pick<Question, 'label' | 'hint' | 'data'>> };
+type Adjustments<F> = {
+  readonly [Key in keyof F]?: Partial<Pick<Question, 'label' | 'hint' | 'data'>> & {
+    readonly choices?: readonly Choice[];
+  };
+};
 
 /**
  * Gives `Changes`, as a cell, an import and the API do: the action applies them to the record under its lock, and reports their faults.

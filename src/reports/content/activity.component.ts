@@ -1,7 +1,6 @@
 // The team's own activity: members, events, goals and commitments.
-import { publicPlace } from '#events/public.ts';
+import { firstDayOf, publicPlace } from '#events/public.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { both, type DatedItem, type Measure } from '../core/rules.ts';
 import { countChart, figure, measuresFrom, shortDay } from './measure.component.ts';
@@ -57,7 +56,7 @@ export function eventItems(held: YearData['eventsHeld']): DatedItem[] {
           .filter(Boolean)
           .join(' · '),
       );
-      return { when: shortDay(civilDay(one.startsAt)), title: both(() => one.title), details: [detail] };
+      return { when: shortDay(firstDayOf(one)), title: both(() => one.title), details: [detail] };
     });
   const others = held.length - listed.length;
   if (others === 0) return listed;

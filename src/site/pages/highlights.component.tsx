@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
-import { nextEvents, publicPlace, whenText } from '#events/public.ts';
+import { firstDayOf, nextEvents, publicPlace, whenText } from '#events/public.ts';
 import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
-import { civilDay, formatMonthOfDay } from '#kit/dates/instant.ts';
+import { formatMonthOfDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { comingMissions } from '#outreach/parts.tsx';
 import { headlineFigures, LargeFigures, mapOverview } from '#register/parts.tsx';
@@ -46,7 +46,7 @@ const events: Draw = async (visit) => {
     path: `/agenda/${event.id}`,
     title: event.title,
     lang: lang === 'fr' ? undefined : 'fr',
-    day: civilDay(event.startsAt),
+    day: firstDayOf(event),
     detail: [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · '),
   }));
   const next = [...own, ...(await comingMissions(visit)).slice(0, 3)].sort((a, b) =>

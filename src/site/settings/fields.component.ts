@@ -1,7 +1,9 @@
 // The fields that the set-up form shares with the settings and identity forms.
+
 import { readFile } from 'node:fs/promises';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Area, areas } from '#kit/context/areas.ts';
+import { timeZoneChoices } from '#kit/dates/time-zones.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
@@ -14,7 +16,6 @@ import {
   type NeededOrganisation,
   neededOrganisations,
   optionalAreas,
-  timeZoneChoices,
 } from '../core/settings.rules.ts';
 import { colourField } from './colour.component.tsx';
 import { areaField, type OrganisationNames } from './form.rules.ts';
