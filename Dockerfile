@@ -9,6 +9,8 @@ COPY . .
 RUN npm pack --loglevel=warn && tar -xzf totem-*.tgz && mv node_modules package/ && cd package && npm prune --offline --ignore-scripts --no-save --no-audit
 
 FROM ${NODE_IMAGE}
+# Booklets, press kits and link previews draw other scripts with these fonts.
+RUN apt-get update && apt-get install -y --no-install-recommends fonts-noto-core fonts-noto-cjk && rm -rf /var/lib/apt/lists/* /usr/share/fonts/opentype/noto/NotoSerifCJK-*
 COPY --from=build /build/package /app
 RUN ln -s /app/bin/totem.mjs /usr/local/bin/totem && install -d -m 700 -o node -g node /data
 ENV HOST=0.0.0.0 PORT=3000 TOTEM_DATA=/data TOTEM_EMPTY=true

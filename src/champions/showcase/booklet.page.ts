@@ -4,7 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderHandout } from '#kit/pdf/handout.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import {
   brochureLetterhead,
@@ -32,7 +32,7 @@ export const downloadBooklet: Screen = async (visit) => {
   const url = site.publicUrl + visit.href(withCompanies(shortlistPath, slugs));
   const online: PdfBlock[] =
     url.length > qrLengthMax ? [] : [{ kind: 'hash', label: w.online, value: url, qr: true }];
-  const pdf = await renderPdf(
+  const pdf = await renderHandout(
     {
       standard: 'ua-1',
       lang,

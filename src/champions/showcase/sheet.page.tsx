@@ -8,7 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import { renderSvg } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderHandout } from '#kit/pdf/handout.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { YearChart, yearChartSize } from '#register/parts.tsx';
 import {
@@ -54,7 +54,7 @@ export const downloadSheet: Screen = async (visit) => {
   const sheet = found((await readSheets(visit, [slug], cohort))[0] ?? null);
   const isElsewhere = cohort.owner.kind === 'territory' && cohort.owner.id !== ctx.territory?.id;
   const colour = isElsewhere ? undefined : visit.site.identity.colour;
-  const pdf = await renderPdf(
+  const pdf = await renderHandout(
     sheetDocument({ ...sheet, colour }),
     await brochureLetterhead(visit, cohort.owner.id),
   );

@@ -24,7 +24,7 @@
   title: data.title,
   date: datetime(year: at.at(0), month: at.at(1), day: at.at(2), hour: at.at(3), minute: at.at(4), second: at.at(5)),
 )
-#set text(lang: data.lang, font: ("Source Sans 3", "Libertinus Serif", "DejaVu Sans Mono"), fallback: false, size: 11pt, fill: ink)
+#set text(lang: data.lang, font: ("Source Sans 3", "Libertinus Serif", ..data.at("hostFonts", default: ()), "DejaVu Sans Mono"), fallback: "hostFonts" in data, size: 11pt, fill: ink)
 #set par(leading: 0.7em, spacing: 1.1em)
 #set list(indent: 4pt, body-indent: 7pt, spacing: 0.75em)
 

@@ -19,8 +19,8 @@
   title: data.title,
   date: datetime(year: at.at(0), month: at.at(1), day: at.at(2), hour: at.at(3), minute: at.at(4), second: at.at(5)),
 )
-// Only fonts that the compiler carries: the same document looks the same wherever it is made.
-#set text(lang: data.lang, font: ("Libertinus Serif", "DejaVu Sans Mono"), fallback: false, size: 10.5pt, fill: ink)
+// Except in a handout, only fonts that the compiler carries: the same document looks the same wherever it is made.
+#set text(lang: data.lang, font: ("Libertinus Serif", ..data.at("hostFonts", default: ()), "DejaVu Sans Mono"), fallback: "hostFonts" in data, size: 10.5pt, fill: ink)
 #set par(leading: 0.72em, spacing: 1.05em, justify: false)
 
 #let letterhead = data.at("letterhead", default: none)

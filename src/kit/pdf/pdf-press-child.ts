@@ -13,6 +13,7 @@ export interface PrintJob {
   readonly files?: ReadonlyMap<string, Buffer>;
   readonly standard: PdfStandard;
   readonly at: number;
+  readonly usesHostFonts?: boolean;
 }
 
 export type Printed =

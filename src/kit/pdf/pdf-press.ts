@@ -13,6 +13,13 @@ const compiler = new JobProcess<PrintJob, Printed>(new URL('./pdf-press-child.ts
   megabytes: 80,
 });
 
+/** A process keeps the fonts that it has read, so the host's go to one that soon ends. */
+const hostFontCompiler = new JobProcess<PrintJob, Printed>(new URL('./pdf-press-child.ts', import.meta.url), {
+  timeMaxMs: 30_000,
+  idleMs: 2_000,
+  megabytes: 125,
+});
+
 /**
  * Has one document made into a PDF by a process of its own. The compiler aborts its whole process on some texts (marks
  * in right-to-left scripts: https://github.com/typst/typst/issues/8667), so one hostile sentence would otherwise end
@@ -47,7 +54,7 @@ async function compileForVisitor(job: PrintJob): Promise<Printed> {
 }
 
 function compile(job: PrintJob): Promise<Printed> {
-  return compiler.run(job).catch((cause: unknown) => {
+  return (job.usesHostFonts ? hostFontCompiler : compiler).run(job).catch((cause: unknown) => {
     throw new PressFell('the PDF compiler fell on this document', { cause });
   });
 }

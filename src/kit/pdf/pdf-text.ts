@@ -28,9 +28,11 @@ export function settable(text: string, unshown: ReadonlySet<string>, care: Care 
   // A DOCX file and a PDF's metadata are XML.
   const clean = xmlCharacters(visible);
   if (unshown.size === 0 && care === 'usual') return clean;
-  const shown = (sign: string) =>
-    !unshown.has(sign) && (care === 'usual' || (safe.test(sign) && !risky.test(sign)));
-  return Array.from(clean, (sign) => (shown(sign) ? sign : codeOf(sign))).join('');
+  return Array.from(clean, (sign) => (isDrawn(sign, unshown, care) ? sign : codeOf(sign))).join('');
+}
+
+export function isDrawn(sign: string, unshown: ReadonlySet<string>, care: Care): boolean {
+  return !unshown.has(sign) && (care === 'usual' || (safe.test(sign) && !risky.test(sign)));
 }
 
 function codeOf(sign: string): string {

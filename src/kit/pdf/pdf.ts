@@ -250,19 +250,49 @@ export async function renderPdf(
   document: PdfDocument | Brochure | Dossier,
   head: PageHead,
 ): Promise<Uint8Array> {
+  return (await printPdf(document, head, { settle: settable })).bytes;
+}
+
+/** How a kind of PDF treats the signs that Totem's own fonts lack. */
+export interface Lettering {
+  readonly settle: typeof settable;
+  /** The host's families to try first for this text. Undefined uses none of the host's fonts. */
+  readonly hostFonts?: (text: string) => readonly string[] | undefined;
+}
+
+/** Also answers what was done to each text. */
+export async function printPdf(
+  document: PdfDocument | Brochure | Dossier,
+  head: PageHead,
+  lettering: Lettering,
+): Promise<{ readonly bytes: Uint8Array; readonly settle: (text: string) => string }> {
   const layout = 'layout' in document ? document.layout : 'document';
   const files = isDossier(document) ? pictureFiles(document) : undefined;
   const unshown = new Set<string>();
   let care: Care = 'usual';
+  const settle = (text: string): string => lettering.settle(text, unshown, care);
   for (;;) {
-    const data = JSON.stringify(pageData(document, head, (text) => settable(text, unshown, care)));
+    const page = pageData(document, head, settle);
+    const plain = JSON.stringify(page);
+    const hostFonts = lettering.hostFonts?.(plain);
+    // A place to break must not part a Thai or Indic letter from its mark.
+    const data = hostFonts ? JSON.stringify({ ...page, hostFonts }).replace(/\u200b(?=\p{M})/gu, '') : plain;
     try {
       const at = Math.floor(document.at.getTime() / 1000);
-      const printed = await press({ layout, data, files, standard: document.standard, at });
-      if (printed.ok) return printed.bytes;
+      const printed = await press({
+        layout,
+        data,
+        files,
+        standard: document.standard,
+        at,
+        usesHostFonts: !!hostFonts,
+      });
+      if (printed.ok) return { bytes: printed.bytes, settle };
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
       const before = unshown.size;
       for (const sign of undrawn(printed.message, unshown)) unshown.add(sign);
+      // One of the host's fonts may be broken, or forbid embedding.
+      if (unshown.size === before && hostFonts) return printPdf(document, head, { settle: lettering.settle });
       if (unshown.size === before) throw new Error(`the PDF was not made: ${printed.message}`);
     } catch (error) {
       if (!(error instanceof PressFell) || care === 'utmost') throw error;

@@ -1,5 +1,6 @@
 import type { OverlayOptions } from 'sharp';
 import { typefacePath } from '../files/typeface-path.ts';
+import { drawableTexts } from '../pdf/handout.ts';
 
 /** The size of a link preview's image, in pixels. */
 export const previewSize = { width: 1200, height: 630 } as const;
@@ -70,8 +71,9 @@ interface TextStyle {
 export async function drawText(text: string, style: TextStyle): Promise<{ png: Buffer; height: number }> {
   const { default: sharp } = await import('sharp');
   const { weight, size, colour, width, height } = style;
+  const [drawable = ''] = await drawableTexts([text]);
   // The library reads Pango markup, and refuses a text that draws nothing.
-  const escaped = text
+  const escaped = drawable
     .replace(/[\p{Cc}\p{Cs}\p{Cn}]/gu, ' ')
     .replace(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
   const image = /[\p{L}\p{N}\p{P}\p{S}]/u.test(escaped)

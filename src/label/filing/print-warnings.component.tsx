@@ -3,14 +3,38 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readAnswers } from '../dossier/draft.queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
+import { letterVersions } from '../letters/queries.ts';
+import { frozenPart } from '../model/deposit-content.rules.ts';
 import { printWarningWords as words } from './print-warnings.messages.ts';
-import { printWarnings } from './print-warnings.rules.ts';
+import { printWarnings, unprintableTexts } from './print-warnings.rules.ts';
+import { readFiling } from './queries.ts';
+
+/** What the PDF cannot print outside the written answers: in letters, commitments, the steering body or files' names. */
+async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidature): Promise<VNode[]> {
+  const { toFreeze } = await readFiling(ctx, candidature);
+  const { answers, letters, ...others } = frozenPart(toFreeze);
+  const blocks = answers.map((one) => one.rich?.blocks);
+  const items = unprintableTexts([toFreeze.title, toFreeze.carrier, blocks, others]).map((text) => (
+    <li key={text}>
+      {words.SIGNS_UNPRINTABLE[lang]} <q>{text.slice(0, 80).toWellFormed()}</q>
+    </li>
+  ));
+  for (const { id, structure } of letters) {
+    const letter = (await letterVersions(ctx, id)).find((one) => one.id === id);
+    if (unprintableTexts(letter).length === 0) continue;
+    items.push(
+      <li key={id}>
+        <a href={href(`/candidatures/${candidature.slug}/dossier/lettres`)}>{structure}</a>
+        <p>{words.letter[lang]}</p>
+      </li>,
+    );
+  }
+  return items;
+}
 
 /** The draft's answers that would print badly, each with its link. Null when there is none. */
-export async function printWarningList(
-  { ctx, lang, href }: Visit,
-  candidature: Candidature,
-): Promise<VNode | null> {
+export async function printWarningList(visit: Visit, candidature: Candidature): Promise<VNode | null> {
+  const { ctx, lang, href } = visit;
   const answers = await withEmbeds(ctx, candidature, await readAnswers(ctx, candidature.id));
   const items = candidature.call.content.criteria
     .flatMap((one) => one.questions)
@@ -30,6 +54,7 @@ export async function printWarningList(
         </li>
       );
     });
+  items.push(...(await otherWarnings(visit, candidature)));
   if (items.length === 0) return null;
   return (
     <section aria-labelledby="print-warnings">

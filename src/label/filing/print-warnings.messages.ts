@@ -11,6 +11,10 @@ export const printWarningWords = {
     fr: 'Le PDF ne peut pas imprimer certains caractères. Remplacez-les, ou collez de nouveau ce passage.',
     en: 'The PDF cannot print some characters. Replace them, or paste the passage again.',
   },
+  letter: {
+    fr: 'Le PDF imprimera des codes à la place de certains caractères de cette lettre ou de sa signature. Demandez au signataire une version en alphabet latin, ou joignez le fichier Word, qui les garde.',
+    en: 'The PDF will print codes in place of some characters of this letter or its signature. Ask the signatory for a version in the Latin alphabet, or send the Word file too, which keeps them.',
+  },
   TABLE_TOO_WIDE: {
     fr: 'Un tableau très large s’imprimerait en petits caractères. Divisez-le, ou abrégez ses cellules.',
     en: 'A very wide table would print in small type. Split it, or shorten its cells.',

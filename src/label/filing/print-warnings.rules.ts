@@ -47,3 +47,11 @@ export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer
     ...around('TABLE_FLATTENED', tabbedCells),
   ];
 }
+
+/** The texts anywhere in a record that the PDF cannot print in full. */
+export function unprintableTexts(value: unknown): string[] {
+  if (typeof value === 'string') return unprintable.test(value) ? [value] : [];
+  return typeof value === 'object' && value !== null
+    ? [...new Set(Object.values(value).flatMap(unprintableTexts))]
+    : [];
+}

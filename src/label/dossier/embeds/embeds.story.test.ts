@@ -6,6 +6,7 @@ import { addFact } from '../../../../test/harness/fact-steps.ts';
 import { rehearsalFile as file, fileRehearsal } from '../../../../test/harness/filed-candidature.ts';
 import { assertStaysAsIssued } from '../../../../test/harness/issued.ts';
 import { addJury, expertMandate } from '../../../../test/harness/jury-rows.ts';
+import { inviteLetter, signLetter } from '../../../../test/harness/letter-steps.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import {
   cellsOn,
@@ -187,4 +188,12 @@ story('the check names a very wide table, and a count that the directory no long
   (await check()).lacks(oldFigureWords.title);
   await addFact(lead, 'lumivane-fictive', 'headcount', { date: '2026', value: '444' });
   (await lead.send((await check()).form(updateWords.use))).lacks(oldFigureWords.title);
+});
+
+story('the check names a letter whose signature the PDF cannot print', async (world) => {
+  const { team, link } = await inviteLetter(world);
+  const check = () => team.get(`${file}/dossier/verification`);
+  (await check()).lacks(printWarningWords.title);
+  await signLetter(world.visitor(), link, { 'Votre nom': '佐藤 花子' });
+  (await check()).shows(printWarningWords.letter);
 });

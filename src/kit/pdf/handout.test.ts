@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { test } from 'node:test';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
+import { renderHandout, withWordsLeftOut } from './handout.ts';
+import { handoutText } from './handout-text.ts';
+import { renderPdf } from './pdf.ts';
+import type { PdfDocument } from './pdf-document.ts';
+
+function titled(title: string): PdfDocument {
+  return { standard: 'ua-1', lang: 'en', title, meta: [], blocks: [], footer: '', at: new Date(0) };
+}
+
+test('emoji are left out, and styled letters are plain', () => {
+  assert.equal(handoutText('🚀 𝗦𝗺𝗮𝗿𝘁 lamps™ 👩🏽‍⚕️ 🇯🇵 ❤️ 1️⃣ 20 m² ©'), 'Smart lamps™ 1 20 m² ©');
+  assert.equal(handoutText('🚀'), '…');
+});
+
+test('letters that no font has are left out and reported', async () => {
+  const rare = { text: 'Sold by \u{30000}\u{30001} abroad' };
+  assert.deepEqual(await withWordsLeftOut([{ text: '🚀 Sensors' }, rare]), [rare]);
+  assert.match(pdfText(await renderHandout(titled(rare.text), 'legacy')), /Sold by (…|\.\.\.) abroad/);
+});
+
+const skip = !existsSync('/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc') && 'needs fonts-noto-cjk';
+
+test('a handout takes the host’s fonts, and an act does not', { skip }, async () => {
+  const document = titled('青葉 한빛');
+  assert.match(pdfText(await renderHandout(document, 'legacy')), /青葉 ?한빛/);
+  assert.match(pdfText(await renderPdf(document, 'legacy')), /U\+9752/);
+});
