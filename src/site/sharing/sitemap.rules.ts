@@ -52,9 +52,15 @@ const notCrawled = [
   '/*?company=',
 ];
 
-/** RFC 9309. Addresses with two parameters or more are left out: filters combine without end. */
+/** The longest rule wins, so each must be longer than `/*?*&` and shorter than those of `notCrawled`. */
+const campaignLinks = ['utm_', 'mtm_', 'pk_', 'mc_', 'at_'].flatMap((tag) => [`/*?${tag}`, `/*&${tag}`]);
+
+/** RFC 9309. Addresses with two parameters or more are left out, since filters combine without end. A campaign's link needs its preview. */
 export function robots(origin: string): string {
-  const paths = [...languages.flatMap((lang) => notCrawled.map((path) => addressIn(lang, path))), '/*?*&'];
-  const rules = paths.map((path) => `Disallow: ${path}\n`).join('');
+  const rules = [
+    ...languages.flatMap((lang) => notCrawled.map((path) => `Disallow: ${addressIn(lang, path)}\n`)),
+    ...campaignLinks.map((path) => `Allow: ${path}\n`),
+    'Disallow: /*?*&\n',
+  ].join('');
   return `User-agent: *\n${rules}\nSitemap: ${origin}/sitemap.xml\n`;
 }
