@@ -232,6 +232,7 @@ CREATE TABLE outreach.press_introduction (
   territory_id uuid NOT NULL,
   text_fr text NOT NULL,
   text_en text NOT NULL,
+  is_english_outdated boolean,
   PRIMARY KEY (territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
 );

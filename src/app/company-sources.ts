@@ -3,6 +3,7 @@ import { eventItems } from '#events/agenda/company.component.ts';
 import { fundingItems } from '#funding/overview/company.page.ts';
 import { nationalCallItems } from '#network/from-office/company.component.ts';
 import { placeItems } from '#outreach/review/company.page.ts';
+import { missionItems } from '#outreach/review/trips.page.ts';
 import { championItems } from '#proof/credentials/company.component.ts';
 import { introductionItems } from '#register/introductions/company.component.ts';
 import { duesItems } from '#register/joining/company.component.ts';
@@ -19,6 +20,7 @@ import { surveyItems } from '#register/survey/company.component.ts';
 export const companySources: readonly CompanySource[] = [
   surveyItems,
   duesItems,
+  missionItems,
   introductionItems,
   ownPageItems,
   gapItems,

@@ -62,6 +62,7 @@ import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.component.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
 import { tableMissionRoutes } from '#outreach/from-table/routes.ts';
+import { outdatedTranslations } from '#outreach/missions/checks.page.tsx';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { latestMissionNames } from '#outreach/missions/latest.queries.ts';
 import { missionSection } from '#outreach/parts.tsx';
@@ -127,7 +128,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', visitorGuidePath, everybody(), showVisitorGuide, steady),
   ...withActorChecks(companyRoutes(companySources, historySources)),
   ...ownPageRoutes(companyPage),
-  ...translationRoutes([latestMissionNames, latestCohortTitles]),
+  ...translationRoutes([latestMissionNames, latestCohortTitles], outdatedTranslations),
   ...ownNeedRoutes(companyPage),
   ...ownLinkRoutes(companyPage),
   ...joiningRoutes(companyPage),

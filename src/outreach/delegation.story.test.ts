@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { attachmentWords } from '#kit/questionnaire/attachments.messages.ts';
 import { requestWords } from '#register/introductions/request.messages.ts';
 import { claimWords } from '#register/updates/claims.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
@@ -40,12 +42,19 @@ const meeting = `/territoire/mise-en-relation?mission=salon-de-lisbonne&company=
 
 async function apply(world: World, path: string, number: number): Promise<Visitor> {
   const { visitor, page } = await signUpFor(world, path, number);
-  await visitor.send(page.form(applicationWords.submit), {
+  const file = { 'attachment.11': new File([readFileSync('example/delegation.jpg')], 'logo.jpg') };
+  const form =
+    number === 3 ? await visitor.send(page.form(`${attachmentWords.attach.fr}, Logo`), file) : page;
+  await visitor.send(form.form(applicationWords.submit), {
     reply1: 'Des capteurs pour la vigne.',
     reply2: 'Dix clients',
     reply3: 'Exporter',
     reply4: `https://societe-${number}.example`,
     reply6: '437',
+    ...(number === 3 && {
+      reply9: 'health',
+      reply10: 'Meylan',
+    }),
     reply8:
       number === 4
         ? 'Write to sales@vine.example for the sensors.'
@@ -89,6 +98,9 @@ async function completeProfiles(world: World, team: Visitor, call: string): Prom
   const profile = await world.visitor().get(`/en/acteurs/${slugOf(1)}`);
   profile.shows('Sensors for the vineyard, model 1.', 'societe-1.example').lacks('437', 'Dix clients');
   await storedRow(world, 'register.actor', { slug: slugOf(2), summary_en: 'Written by the team.' });
+  const card = await storedRow(world, 'register.actor', { slug: slugOf(3), commune: 'Meylan' });
+  assert.deepEqual(card['domains'], ['health']);
+  await storedRow(world, 'register.logo', { actor_id: card['id'] });
   assert.equal((await storedRows(world, 'register.company_fact', { confidential: true })).length, 4);
   assert.equal((await storedRows(world, 'people.mandate', { role: 'company_manager' })).length, 4);
 }

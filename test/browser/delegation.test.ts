@@ -160,7 +160,7 @@ async function askForMeeting(buyer: Walker): Promise<void> {
   await buyer.opens(await mailedLink('sam@buyer.invalid', /\/en\/territoire\/mise-en-relation\/[\w-]+/));
   await buyer.sends(requestWords.confirm);
   const { rows } = await sql`select mission, lang, held from register.introduction`.execute(ctx.db);
-  assert.deepEqual(rows, [{ mission: 'ces-2027', lang: 'en', held: 'approval' }]);
+  assert.deepEqual(rows, [{ mission: 'ces-2027', lang: 'en', held: null }]);
 }
 
 async function collectResults(team: Walker): Promise<void> {
@@ -198,7 +198,7 @@ test('a buyer on a phone asks a delegate for a meeting, and the delegates give t
   await buyer.reads(delegationWords.coverage.en(9, 12));
   await isAccessible(buyer);
   await buyer.follows(pressWords.title);
-  await buyer.heading(pressWords.title);
+  await buyer.heading(`${pressWords.title.en} · CES 2027`);
   await isAccessible(buyer);
   assert.deepEqual(complaints, []);
 });

@@ -26,6 +26,8 @@ export const companyFieldTypes: Readonly<Record<TiedField, readonly AnswerType[]
   active_from: ['date', 'day'],
   summary_fr: ['long'],
   summary_en: ['long'],
+  domains: ['choice'],
+  logo: ['file'],
   headcount: ['integer'],
   turnover: ['amount'],
   current_headcount: ['integer'],
@@ -63,7 +65,7 @@ export function withDatedHeadcount(answers: CompanyTexts, held: CompanyTexts, ye
 
 function tiedQuestions({ items }: Questionnaire): [CompanyKey, QuestionItem][] {
   return items.flatMap((item): [CompanyKey, QuestionItem][] => {
-    if (item.kind !== 'question' || !item.companyField) return [];
+    if (item.kind !== 'question' || !item.companyField || item.type === 'file') return [];
     const { companyField: type, companyYear: year } = item;
     if (!isCompanyFigure(type)) return [[type, item]];
     return year !== undefined && companyFieldTypes[type].includes(item.type)
@@ -87,12 +89,13 @@ export function tiedTexts(questionnaire: Questionnaire, company: CompanyTexts, l
   );
 }
 
-/** The answers to the tied questions. A blank or hidden one says nothing of the company. */
+/** The answers to the tied questions. A choice gives its French name. A blank or hidden one says nothing of the company. */
 export function tiedAnswers(questionnaire: Questionnaire, answers: Answers): CompanyTexts {
   return Object.fromEntries(
     tiedQuestions(questionnaire).flatMap(([key, item]) => {
       const answer = cellAnswer(answers, item.key);
-      return typeof answer === 'string' ? [[key, answer]] : [];
+      const chosen = item.choices?.find((one) => one.key === answer);
+      return typeof answer === 'string' ? [[key, chosen?.label.fr ?? answer]] : [];
     }),
   );
 }

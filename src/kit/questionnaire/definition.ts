@@ -58,6 +58,7 @@ export const companyFields = [
   'active_from',
   'summary_fr',
   'summary_en',
+  'domains',
 ] as const;
 
 /** The same for its figures. Such a question also has a `companyYear`. */
@@ -69,6 +70,7 @@ export const tiedFields = [
   ...companyFigures,
   'current_headcount',
   'representative',
+  'logo',
 ] as const;
 export type TiedField = (typeof tiedFields)[number];
 

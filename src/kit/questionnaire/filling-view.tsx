@@ -285,6 +285,7 @@ function ItemView(props: ItemProps<Item>): VNode {
       {item.kind === 'question' &&
         item.companyField &&
         item.companyField !== 'representative' &&
+        item.companyField !== 'logo' &&
         filling.company && (
           <p class="field-hint">
             {isCompanyFigure(item.companyField) || item.companyField === 'current_headcount'

@@ -36,6 +36,8 @@ export const companyFieldNames = {
   active_from: { fr: 'Début d’activité', en: 'Active from' },
   summary_fr: { fr: 'Présentation en français', en: 'Pitch in French' },
   summary_en: { fr: 'Présentation en anglais', en: 'Pitch in English' },
+  domains: { fr: 'Domaine d’activité', en: 'Sector' },
+  logo: { fr: 'Logo, pour le lauréat d’une place', en: 'Logo, for the winner of a place' },
   headcount: { fr: 'Effectif', en: 'Headcount' },
   turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
   current_headcount: { fr: 'Effectif actuel', en: 'Current headcount' },

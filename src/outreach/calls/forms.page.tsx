@@ -45,7 +45,7 @@ import { earlierCalls } from './earlier.component.tsx';
 import { toApplicantsIn } from './mailed.component.ts';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
-import { readyQuestionnaireOn, withEnglishPitch } from './ready-forms.messages.ts';
+import { readyQuestionnaireOn, withCardQuestions } from './ready-forms.messages.ts';
 import { readyCriteria } from './ready-grid.rules.ts';
 
 const refusals: Readonly<Record<string, Said>> = { ...callRefusals, ...closingRefusals };
@@ -227,7 +227,7 @@ export const newCallForm: ActScreens = fieldScreens({
   act: (visit, { owner, forms, model }, sent) => {
     const abroad = forms &&
       !model &&
-      sent.values.reward.mission !== null && { questionnaire: withEnglishPitch(forms.questionnaire) };
+      sent.values.reward.mission !== null && { questionnaire: withCardQuestions(forms.questionnaire) };
     return createCall(actionContextOf(visit), { owner, ...forms, ...abroad }, sent);
   },
   refusals,

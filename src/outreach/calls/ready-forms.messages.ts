@@ -1,5 +1,6 @@
 // The questionnaire that a new call for places starts with.
-import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import type { QuestionItem, Questionnaire } from '#kit/questionnaire/definition.ts';
+import { domains } from '#register/public.ts';
 
 const mayBePublished = {
   fr: 'Si votre candidature est retenue, ce texte pourra figurer sur la page publique de votre entreprise.',
@@ -87,8 +88,27 @@ export function readyQuestionnaireOn(today: string): Questionnaire {
   };
 }
 
-/** For a mission: the English pitch follows the first question. It is optional, so that a post without it is still accepted. */
-export function withEnglishPitch(questionnaire: Questionnaire): Questionnaire {
+const cardQuestions: readonly Omit<QuestionItem, 'key' | 'kind' | 'required'>[] = [
+  {
+    type: 'choice',
+    label: { fr: 'Domaine d’activité', en: 'Sector' },
+    choices: Object.entries(domains).map(([key, { fr, en }]) => ({ key, label: { fr, en } })),
+    companyField: 'domains',
+  },
+  { type: 'text', label: { fr: 'Commune', en: 'Town' }, companyField: 'commune' },
+  {
+    type: 'file',
+    label: { fr: 'Logo', en: 'Logo' },
+    hint: {
+      fr: 'En PNG ou en JPEG, si votre page de l’annuaire n’en a pas. Si votre candidature est retenue, il pourra être publié, avec votre domaine et votre commune.',
+      en: 'As a PNG or JPEG, unless your page in the directory has one. If you are selected, it may be published, with your sector and town.',
+    },
+    companyField: 'logo',
+  },
+];
+
+/** For a mission: what a delegate's card shows. All are optional, so that a post without them is still accepted. */
+export function withCardQuestions(questionnaire: Questionnaire): Questionnaire {
   const lastKey = questionnaire.lastKey + 1;
   const items = questionnaire.items.toSpliced(1, 0, {
     key: String(lastKey),
@@ -102,5 +122,13 @@ export function withEnglishPitch(questionnaire: Questionnaire): Questionnaire {
     hint: mayBePublished,
     companyField: 'summary_en',
   });
-  return { ...questionnaire, items, lastKey };
+  const added = cardQuestions.map(
+    (one, rank): QuestionItem => ({
+      ...one,
+      key: String(lastKey + rank + 1),
+      kind: 'question',
+      required: false,
+    }),
+  );
+  return { ...questionnaire, items: [...items, ...added], lastKey: lastKey + added.length };
 }

@@ -56,3 +56,8 @@ export function byParameter(
     post: (visit) => asked(visit).post(visit),
   };
 }
+
+/** Asked beside a text whose French changed after it was translated. */
+export function englishCheckField(isOutdated: boolean): FormField<boolean> {
+  return ask.tick(words.englishStillRight, { hint: words.frenchChanged }).ifBlank(false).askedIf(isOutdated);
+}

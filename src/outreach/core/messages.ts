@@ -1,4 +1,9 @@
 export const words = {
+  englishStillRight: { fr: 'Le texte anglais reste juste', en: 'The English text is still right' },
+  frenchChanged: {
+    fr: 'Le français a changé depuis la traduction.',
+    en: 'The French changed after it was translated.',
+  },
   dates: {
     fr: (from: string, to: string) => `du ${from} au ${to}`,
     en: (from: string, to: string) => `${from} to ${to}`,

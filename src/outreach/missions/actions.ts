@@ -24,6 +24,7 @@ import type { OutreachTables } from '../core/tables.ts';
 export interface NewPlan extends Pick<MissionPlan, 'name' | 'startsOn' | 'endsOn'> {
   readonly place: PlaceAbroad;
   readonly tie: Tie;
+  readonly isEnglishChecked?: boolean;
   /** Left out, it stays as it is: `nobody` for a new mission. */
   readonly requestsTo?: RequestsTo | undefined;
 }
@@ -36,7 +37,7 @@ export interface NewResults extends Pick<MissionResult, 'asOf' | 'source'> {
 export function planMission(
   ctx: Ctx,
   mission: Mission | null,
-  { values: { name, place, startsOn, endsOn, tie, requestsTo }, key }: Submitted<NewPlan>,
+  { values: { name, place, startsOn, endsOn, tie, requestsTo, isEnglishChecked }, key }: Submitted<NewPlan>,
   slug: string = mission?.slug ?? slugOf(name.fr),
 ): Written {
   const told = requestsTo === 'company' && !tie.owner ? 'team' : requestsTo;
@@ -54,9 +55,10 @@ export function planMission(
         .values({ slug, standing: tie.standing, owner_id: tie.owner?.id ?? null })
         .execute();
     await lockMission(tx, slug);
-    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to)
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to, checked_english)
       select slug, ${data.name}::jsonb, ${place.city}::text, ${place.country}::text, ${startsOn}::date, ${endsOn}::date,
-        ${tie.id}::uuid, intro, picture, stands, nullif(coalesce(${told ?? null}::text, requests_to), 'nobody')
+        ${tie.id}::uuid, intro, picture, stands, nullif(coalesce(${told ?? null}::text, requests_to), 'nobody'),
+        ${isEnglishChecked ? 'name' : null}::text
       from outreach.mission left join outreach.mission_plan as plan on plan.mission = slug
       where slug = ${slug} order by seq desc limit 1`.execute(tx);
   });
@@ -70,7 +72,7 @@ export async function lockMission(tx: Tx | Tx<OutreachTables>, slug: string): Pr
 export function presentMission(
   ctx: Ctx,
   { slug }: Pick<Mission, 'slug'>,
-  given: Presentation,
+  given: Presentation & { readonly isEnglishChecked?: boolean },
   key: string,
 ): Written {
   const [intro, picture, stands] = [given.intro, given.picture, given.stands].map(
@@ -78,8 +80,9 @@ export function presentMission(
   );
   return writeAct(ctx, key, { event: 'mission.presented', slug }, async (tx) => {
     await lockMission(tx, slug);
-    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to)
-      select mission, name, city, country, starts_on, ends_on, award_id, ${intro}::jsonb, ${picture}::jsonb, ${stands}::jsonb, requests_to
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands, requests_to, checked_english)
+      select mission, name, city, country, starts_on, ends_on, award_id, ${intro}::jsonb, ${picture}::jsonb, ${stands}::jsonb, requests_to,
+        ${given.isEnglishChecked ? 'intro' : null}::text
       from outreach.mission_plan where mission = ${slug} order by seq desc limit 1`.execute(tx);
   });
 }

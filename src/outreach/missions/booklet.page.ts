@@ -6,7 +6,7 @@ import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Brochure, Picture, Profile } from '#kit/pdf/brochure.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderHandout } from '#kit/pdf/handout.ts';
 import { programmeLetterhead } from '#people/public.ts';
 import {
   brochureLetterhead,
@@ -20,6 +20,7 @@ import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import type { Mission } from '../core/model.rules.ts';
+import type { Delegation } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
 import { pressWords } from './messages.ts';
@@ -52,11 +53,9 @@ async function coverOf({ ctx, lang }: Visit, { picture }: Mission): Promise<Pict
   };
 }
 
-/** GET /international/missions/:slug/livret.pdf */
-export const downloadMissionBooklet: Screen = async (visit) => {
+export async function missionBooklet({ visit, mission, cards }: Delegation): Promise<Brochure> {
   const { ctx, lang, site } = visit;
   const w = inLang(delegationWords, lang);
-  const { mission, cards } = await readDelegation(visit);
   const { owner, intro } = mission;
   const day = civilDay(ctx.now());
   const url = site.publicUrl + visit.href(missionPath(mission));
@@ -71,7 +70,7 @@ export const downloadMissionBooklet: Screen = async (visit) => {
       picture: null,
       lang: intro.en === intro.fr ? 'fr' : lang,
     } as const);
-  const booklet: Brochure = {
+  return {
     layout: 'brochure',
     standard: 'ua-1',
     lang,
@@ -97,6 +96,14 @@ export const downloadMissionBooklet: Screen = async (visit) => {
     footer: '',
     at: new Date(`${day}T00:00:00Z`),
   };
+}
+
+/** GET /international/missions/:slug/livret.pdf */
+export const downloadMissionBooklet: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const delegation = await readDelegation(visit);
+  const { owner, slug } = delegation.mission;
+  const booklet = await missionBooklet(delegation);
   const letterhead = await (owner ? brochureLetterhead(visit, owner.id) : programmeLetterhead(ctx));
-  return download(await renderPdf(booklet, letterhead), `${mission.slug}-${lang}.pdf`, 'application/pdf');
+  return download(await renderHandout(booklet, letterhead), `${slug}-${lang}.pdf`, 'application/pdf');
 };

@@ -46,6 +46,19 @@ export const delegationWords = {
     fr: 'Qui prévenir aussitôt d’une demande de rendez-vous ?',
     en: 'Who is told at once about a request for a meeting?',
   },
+  youGo: { fr: 'Vous faites partie de la délégation', en: 'You are in the delegation' },
+  noRequest: { fr: 'Pas encore de demande de rendez-vous', en: 'No request for a meeting yet' },
+  requests: {
+    fr: (count: number) => `${counted(count, 'fr', 'demande')} de rendez-vous`,
+    en: (count: number) => `${counted(count, 'en', 'request')} for a meeting`,
+  },
+  seeCall: { fr: 'Voir l’appel', en: 'See the call' },
+  writeToTeam: { fr: 'Écrire à l’équipe', en: 'Write to the team' },
+  wantToJoin: { fr: 'Votre entreprise souhaite participer ?', en: 'Would your company like to take part?' },
+  askFromSpace: { fr: 'Contactez l’équipe depuis votre espace', en: 'Contact the team from your account' },
+  organiser: { fr: 'Coordonnées de l’organisateur', en: 'The organiser’s contact details' },
+  delegates: { fr: 'Entreprises de la délégation', en: 'Companies in the delegation' },
+  sectors: { fr: 'Domaines représentés', en: 'Sectors represented' },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;
 
@@ -61,5 +74,28 @@ export const requestsToNames = {
   nobody: {
     fr: 'Personne : la demande suit le circuit habituel',
     en: 'Nobody: the request is handled like any other',
+  },
+} as const;
+
+export const checkWords = {
+  title: { fr: 'Avant d’envoyer le lien', en: 'Before you send the link' },
+  name: {
+    fr: (mission: string) => `Vérifier le nom anglais de « ${mission} » : le français a changé`,
+    en: (mission: string) => `Check the English name of “${mission}”: the French has changed`,
+  },
+  intro: {
+    fr: (mission: string) => `Vérifier la présentation anglaise de « ${mission} » : le français a changé`,
+    en: (mission: string) => `Check the English introduction of “${mission}”: the French has changed`,
+  },
+  pressIntro: {
+    fr: 'Vérifier l’introduction anglaise du dossier de presse : le français a changé',
+    en: 'Check the press kit’s English introduction: the French has changed',
+  },
+  pressContact: { fr: 'Ajouter un contact au dossier de presse', en: 'Add a contact to the press kit' },
+  noFont: {
+    fr: (names: string) =>
+      `Faute de police sur ce serveur, les PDF omettent des mots de : ${names}. Écrivez-les en alphabet latin, ou demandez à votre hébergeur d’installer les polices Noto.`,
+    en: (names: string) =>
+      `This server lacks a font, so the PDFs leave out some words of: ${names}. Write them in the Latin alphabet, or ask your host to install the Noto fonts.`,
   },
 } as const;

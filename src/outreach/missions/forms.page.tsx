@@ -10,11 +10,12 @@ import { paged } from '#kit/ui/paged.tsx';
 import { actorSuggestions } from '#register/parts.tsx';
 import { missionPath } from '../core/access.rules.ts';
 import { missionCrumbs } from '../core/display.component.tsx';
-import { ctxForTie, placeField, tieField } from '../core/forms.page.ts';
+import { ctxForTie, englishCheckField, placeField, tieField } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
 import { delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { joinFromCohort, joinMission, leaveMission, type NewPlan, planMission } from './actions.ts';
+import { outdatedEnglish } from './english.queries.ts';
 import { proposedRequestsTo, requestsToField } from './meeting-requests.page.ts';
 import { missionWords } from './messages.ts';
 import { findDelegate, listTerritories, missionTies } from './queries.ts';
@@ -29,12 +30,14 @@ export const missionForm: ActScreens = fieldScreens({
     const offered = asked.length > 0 ? asked : ties;
     const only = offered.length === 1 ? offered[0]?.owner : undefined;
     const owner = only && (await listTerritories(visit.ctx)).find((one) => one.id === only.id);
-    return { mission, ties: offered, owner: owner ?? null };
+    const outdated = mission ? await outdatedEnglish(visit.ctx, mission.slug) : [];
+    return { mission, outdated, ties: offered, owner: owner ?? null };
   },
-  fields: (_, { ties, owner }) =>
+  fields: (_, { ties, owner, outdated }) =>
     ask
       .group<NewPlan>({
         name: ask.said(all.name),
+        isEnglishChecked: englishCheckField(outdated.includes('name')),
         place: placeField,
         startsOn: ask.day(all.startsOn),
         endsOn: ask.day(all.endsOn),

@@ -5,6 +5,7 @@ import { rehearsalNotice } from '#funding/parts.tsx';
 import { measuresOf, withAnyMandate } from '#funding/public.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { scopedPath } from '#kit/context/scope.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
@@ -18,7 +19,10 @@ import { LargeFigures } from '#register/parts.tsx';
 import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
 import { AwardTable, missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
+import { delegatesOf, type Mission } from '../core/model.rules.ts';
 import { callsOfMission } from './calls.queries.ts';
+import { checksNotice } from './checks.page.tsx';
+import { publicAddressOf } from './contact.queries.ts';
 import { DelegateCards, type Delegation, DelegationHero } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import { readDelegateCards } from './delegation.queries.ts';
@@ -82,6 +86,47 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
   );
 }
 
+/** For a mission without a call. A team that has published no address gives one only to its signed-in companies. */
+async function howToJoin({ visit, mission: { owner } }: Delegation): Promise<VNode> {
+  const w = inLang(all, visit.lang);
+  const address = owner && (await publicAddressOf(visit.ctx, owner));
+  const path = owner ? scopedPath('territory', owner, '/mon-entreprise') : '/mentions-legales';
+  return (
+    <p>
+      {w.wantToJoin}{' '}
+      {address ? (
+        <a href={`mailto:${address}`}>{address}</a>
+      ) : (
+        <a href={addressIn(visit.lang, path)}>{owner ? w.askFromSpace : w.organiser}</a>
+      )}
+    </p>
+  );
+}
+
+/** What a link to the mission or to its press kit shows. */
+export function missionPreview(
+  visit: Visit,
+  mission: Mission,
+): Pick<Parameters<typeof page>[1], 'description' | 'image'> {
+  const { lang } = visit;
+  const { picture, name } = mission;
+  const count = delegatesOf(mission).length;
+  const summary = [
+    whereAndWhen(mission, lang),
+    count > 0 && all.companies[lang](count),
+    mission.intro?.[lang],
+  ];
+  return {
+    description: summary.filter(Boolean).join(' · '),
+    image: picture && {
+      ...picture,
+      url: visit.site.publicUrl + missionPicturePath(mission, picture),
+      type: 'image/jpeg',
+      alt: picture.alt?.[lang] ?? name[lang],
+    },
+  };
+}
+
 /** Shown to the team above the link to send. It reads calls, so the module's routes pass it in. */
 export type TeamNotice = (delegation: Delegation) => Promise<VNode | null>;
 
@@ -91,40 +136,31 @@ export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise
   const w = inLang(all, lang);
   const delegation = await readDelegation(visit);
   const { mission, cards } = delegation;
-  const { picture } = mission;
   const title = mission.name[lang];
   const mayEdit = withAnyMandate(actionContextOf(visit), (hand) => runsMission(hand, mission));
   const hasBegun = mission.startsOn <= actionContextOf(visit).today;
-  const summary = [
-    whereAndWhen(mission, lang),
-    cards.length > 0 && w.companies(cards.length),
-    mission.intro?.[lang],
-  ];
+  const calls = await callsOfMission(visit.ctx, mission);
   return page(visit, {
     title,
-    description: summary.filter(Boolean).join(' · '),
-    image: picture && {
-      ...picture,
-      url: visit.site.publicUrl + missionPicturePath(mission, picture),
-      type: 'image/jpeg',
-      alt: picture.alt?.[lang] ?? title,
-    },
+    ...missionPreview(visit, mission),
     notice: rehearsalNotice(mission.standing, lang),
     crumbs: missionCrumbs(lang, mission),
     body: (
       <>
         {mayEdit && <TeamActions {...delegation} />}
+        {mayEdit && (await checksNotice(delegation))}
         <DelegationHero {...delegation} />
         {cards.length > 0 ? (
           <DelegateCards {...delegation} />
         ) : (
           <p>{hasBegun ? w.nobody : w.announcedSoon}</p>
         )}
-        {(await callsOfMission(visit.ctx, mission)).map((call) => (
+        {calls.map((call) => (
           <p key={call.path}>
             {w.call} <a href={addressIn(lang, call.path)}>{call.title[lang]}</a>
           </p>
         ))}
+        {!hasBegun && calls.length === 0 && (await howToJoin(delegation))}
         {await outcome(delegation, mayEdit)}
         {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
         {mayEdit && (await teamNotice(delegation))}

@@ -8,20 +8,26 @@ import { imageRefusals } from '#kit/files/images.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { missionPath } from '../core/access.rules.ts';
+import { englishCheckField } from '../core/forms.page.ts';
 import { refusals } from '../core/messages.ts';
 import { delegatesOf, standOf } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { presentMission } from './actions.ts';
 import { delegationWords as w } from './delegation.messages.ts';
+import { outdatedEnglish } from './english.queries.ts';
 
 /** JPEG, for link previews and the booklet's cover. */
 const storedSize = { width: 1600, height: 1600, format: 'jpeg' } as const;
 
 /** /international/missions/:slug/modification?saisie=page */
 export const presentationForm: ActScreens = fieldScreens({
-  load: (visit) => ownMission(visit),
+  load: async (visit) => {
+    const mission = await ownMission(visit);
+    return { ...mission, outdated: await outdatedEnglish(visit.ctx, mission.slug) };
+  },
   fields: (_, mission) => ({
     intro: ask.said(w.intro, { hint: w.introHint, max: 400 }).optional(),
+    isEnglishChecked: englishCheckField(mission.outdated.includes('intro')),
     files: photoFileField(mission.picture ? w.otherPicture : w.picture).optional(),
     alt: altField().optional(),
     credit: creditField.optional(),
@@ -51,7 +57,8 @@ export const presentationForm: ActScreens = fieldScreens({
     },
     button: w.save[lang],
   }),
-  act: async ({ ctx }, mission, { values: { intro, files, alt, credit, remove, stands }, key }) => {
+  act: async ({ ctx }, mission, { values, key }) => {
+    const { intro, isEnglishChecked, files, alt, credit, remove, stands } = values;
     const image = files
       ? await storeImage(ctx.files, await readFile(files.path), storedSize)
       : ok(remove ? null : mission.picture);
@@ -62,7 +69,12 @@ export const presentationForm: ActScreens = fieldScreens({
       numbers[rank] ? [[one.key, numbers[rank]]] : [],
     );
     const picture = image.value && { ...image.value, alt, credit };
-    return presentMission(ctx, mission, { intro, picture, stands: Object.fromEntries(given) }, key);
+    return presentMission(
+      ctx,
+      mission,
+      { intro, isEnglishChecked, picture, stands: Object.fromEntries(given) },
+      key,
+    );
   },
   refusals: { ...refusals, ...imageRefusals, ...photoRefusals },
   files: photoLimits,

@@ -1,9 +1,16 @@
 import { measuresOf } from '#funding/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { LargeFigure } from '#register/parts.tsx';
-import { sumShort } from '#register/public.ts';
-import type { MissionMeasure, MissionResult } from '../core/model.rules.ts';
+import { sectorsOf, sumShort } from '#register/public.ts';
+import {
+  delegatesOf,
+  delegationOf,
+  type Mission,
+  type MissionMeasure,
+  type MissionResult,
+} from '../core/model.rules.ts';
 import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { delegationWords } from './delegation.messages.ts';
 
@@ -30,4 +37,23 @@ export function resultFigures(results: readonly MissionResult[], lang: Lang, hre
     note: coverageOf(one, lang) ?? formatPartialDate(one.asOf, lang),
     href,
   }));
+}
+
+/** A mission's results. Until it has any: its companies, and the sectors that their cards show. */
+export function missionFigures(mission: Mission, day: string, lang: Lang, href: string): LargeFigure[] {
+  const results = resultFigures(mission.results, lang, `${href}#sources`);
+  if (results.length > 0) return results;
+  const sectors = new Set(delegationOf(mission).flatMap((actor) => sectorsOf(actor)[0]?.name.fr ?? []));
+  const counts = [
+    { label: delegationWords.delegates[lang], count: delegatesOf(mission).length },
+    { label: delegationWords.sectors[lang], count: sectors.size },
+  ];
+  return counts
+    .filter(({ count }) => count > 0)
+    .map(({ label, count }) => ({
+      label,
+      value: formatNumber(count, lang),
+      note: formatPartialDate(day, lang),
+      href: `${href}#delegation`,
+    }));
 }

@@ -14,6 +14,7 @@ import {
 } from '#funding/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { scopedPath } from '#kit/context/scope.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -45,10 +46,11 @@ import { hubWords } from '../hubs/messages.ts';
 import { missionSurveyWords } from '../mission-survey/messages.ts';
 import { askAfterDays } from '../mission-survey/rules.ts';
 import { comingPlans } from '../missions/coming.component.tsx';
-import { delegationWords } from '../missions/delegation.messages.ts';
+import { checkWords, delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
 import { pressSettingsWords } from '../press/messages.ts';
+import { readPressSettings } from '../press/queries.ts';
 import { overviewWords } from './messages.ts';
 import { Totals } from './totals.component.tsx';
 
@@ -209,17 +211,30 @@ export const workspace: WorkspaceSource = {
     const hand: ActionContext = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
     const measured = await measuredMissions(ctx);
     const called = new Set((await listCalls(ctx)).map((one) => one.state !== 'cancelled' && one.mission));
-    const tasks: Task[] = [];
+    const own: Mission[] = [];
     const isTeam = may(viewer, outreachPermissions, 'mission.own');
     for (const { slug, owner } of await listMissions(ctx)) {
       const isOther = isTeam ? owner?.id !== viewer.acting?.organisationId : owner !== null;
       const mission = isOther || measured.has(slug) ? null : await findMission(ctx, slug);
-      if (mission && runsMission(hand, mission))
-        tasks.push(...missionTasks(mission, called.has(slug), hand.today));
+      if (mission && runsMission(hand, mission)) own.push(mission);
     }
-    return tasks;
+    const tasks = own.flatMap((mission) => missionTasks(mission, called.has(mission.slug), hand.today));
+    return [...tasks, ...(await pressTasks(hand, own))];
   },
 };
+
+/** A delegation that is about to leave has a press kit, which needs a contact. */
+async function pressTasks({ ctx, today }: ActionContext, missions: readonly Mission[]): Promise<Task[]> {
+  const territory = missions.find((one) => today <= one.endsOn && delegatesOf(one).length > 0)?.owner;
+  if (!territory || (await readPressSettings({ db: ctx.db, territory })).email) return [];
+  return [
+    {
+      path: scopedPath('territory', territory, `${pressPath}/modifier`),
+      label: checkWords.pressContact,
+      due: null,
+    },
+  ];
+}
 
 /** For a mission without results: a delegation before it leaves, unless a call chooses it, and results once it is back. */
 function missionTasks(mission: Mission, hasCall: boolean, today: string): Task[] {

@@ -10,6 +10,7 @@ import { lowerBoundWords } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { whereAndWhen } from '../core/display.component.tsx';
 import type { Mission } from '../core/model.rules.ts';
+import { delegationWords } from '../missions/delegation.messages.ts';
 import { resultFigures } from '../missions/result-figures.component.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import type { PressSettings } from '../press/queries.ts';
@@ -27,30 +28,41 @@ export interface PressKit {
   readonly territoryName: string | undefined;
   readonly label: LabelMention | null | undefined;
   readonly figures: readonly LargeFigure[];
-  /** A mission's published results, which replace `figures` at the top of its kit. */
-  readonly results: readonly LargeFigure[];
   readonly recent: Mission | null;
 }
 
 /** The team's paragraph, or else a sentence from the directory. */
-export function introductionBlocks({
+export function territoryIntroduction({
   visit: { lang },
   known,
   network,
   territoryName,
   label,
 }: PressKit): PdfBlock[] {
-  const { mission, settings, measured } = known;
+  const { settings, measured } = known;
   const own = withFallback({ fr: settings.introFr || null, en: settings.introEn || null }, lang);
   const count = measured.companies.length;
   const usual =
     territoryName && count > 0 && !network.figures ? all.usualIntro[lang](territoryName, count) : null;
   return [
-    ...(mission?.standing === 'rehearsal' ? [{ kind: 'note', text: all.rehearsal[lang] } as const] : []),
-    ...said(mission && whereAndWhen(mission, lang)),
-    ...(mission?.intro ? said(mission.intro[lang], untranslated(mission.intro, lang)) : []),
     ...(own.length > 0 ? own : said(usual)),
     ...said(label ? `${label.text[lang]} ${label.url}` : null),
+  ];
+}
+
+export function delegationName({ visit }: PressKit, { owner }: Mission): string {
+  return delegationWords.ledBy[visit.lang](owner?.name ?? visit.site.identity.name);
+}
+
+/** A mission's kit opens on the mission, and presents the territory after the companies. */
+export function introductionBlocks(kit: PressKit): PdfBlock[] {
+  const { lang } = kit.visit;
+  const { mission } = kit.known;
+  if (!mission) return territoryIntroduction(kit);
+  return [
+    ...(mission.standing === 'rehearsal' ? [{ kind: 'note', text: all.rehearsal[lang] } as const] : []),
+    ...said(whereAndWhen(mission, lang)),
+    ...(mission.intro ? said(mission.intro[lang], untranslated(mission.intro, lang)) : []),
   ];
 }
 
@@ -127,17 +139,11 @@ export function pressDocument(kit: PressKit): PdfDocument {
   const { visit, known, network } = kit;
   const { lang } = visit;
   const at = visit.ctx.now();
-  const subtitle =
-    known.mission?.name ?? known.cohort?.title ?? (network.figures ? all.network : all.territory);
-  const warnings = known.mission?.standing === 'rehearsal' ? [all.rehearsal[lang]] : [];
+  const subtitle = known.cohort?.title ?? (network.figures ? all.network : all.territory);
   const items = kit.figures.map((one) => ({
     ...one,
     value: one.isMinimum ? `${lowerBoundWords.atLeast[lang]} ${one.value}` : one.value,
   }));
-  const headline: PdfBlock[] =
-    known.mission && kit.results.length > 0
-      ? resultBlocks(visit, known.mission)
-      : [{ kind: 'figures', items: network.figures ? [] : items }];
   return {
     standard: 'ua-1',
     lang,
@@ -147,10 +153,10 @@ export function pressDocument(kit: PressKit): PdfDocument {
     subtitle: subtitle[lang],
     subtitleLang: untranslated(subtitle, lang),
     meta: [],
-    footer: [...warnings, worded(all.drawn, { day: civilDay(at) }, lang)].join(' '),
+    footer: worded(all.drawn, { day: civilDay(at) }, lang),
     blocks: [
       ...introductionBlocks(kit),
-      ...headline,
+      { kind: 'figures', items: network.figures ? [] : items },
       ...contactBlocks(known.settings, lang),
       ...recentBlocks(kit),
       ...sourceBlocks(kit),

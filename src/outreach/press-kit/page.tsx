@@ -3,8 +3,10 @@ import { findCohort, listCohorts } from '#champions/public.ts';
 import { DocumentBlocks } from '#council/parts.tsx';
 import { MethodLink } from '#evidence/parts.tsx';
 import type { MethodSection } from '#evidence/public.ts';
+import { withAnyMandate } from '#funding/public.ts';
 import { addressIn, inLang, languages } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -12,20 +14,32 @@ import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderHandout } from '#kit/pdf/handout.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownSites, programmeLetterhead } from '#people/public.ts';
 import { headlineFigures, LargeFigures } from '#register/parts.tsx';
 import { brochureLetterhead } from '#register/public.ts';
-import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
+import { missionPath, outreachPermissions, pressPath, runsMission } from '../core/access.rules.ts';
 import { missionCrumbs } from '../core/display.component.tsx';
+import type { Mission } from '../core/model.rules.ts';
+import { checksNotice } from '../missions/checks.page.tsx';
+import { readDelegateCards } from '../missions/delegation.queries.ts';
 import { pressWords } from '../missions/messages.ts';
+import { missionPreview } from '../missions/mission.page.tsx';
 import { findMission, listTerritories } from '../missions/queries.ts';
-import { resultFigures } from '../missions/result-figures.component.ts';
+import { missionFigures } from '../missions/result-figures.component.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import { all } from './blocks.component.ts';
-import { introductionBlocks, type PressKit, pressDocument, sourceBlocks } from './document.component.ts';
+import {
+  delegationName,
+  introductionBlocks,
+  type PressKit,
+  pressDocument,
+  sourceBlocks,
+  territoryIntroduction,
+} from './document.component.ts';
+import { missionPressDocument } from './mission-document.page.ts';
 import { readNetworkPress, withEveryMember } from './network.component.ts';
 import { CohortPicker } from './picker.component.tsx';
 import { readPressFacts, recentMission } from './queries.ts';
@@ -57,23 +71,24 @@ async function load(visit: Visit) {
     ...(cohort ? [['cohorte', cohort.slug], ...picked.map((slug) => ['entreprise', slug])] : []),
   ]);
   const href = (path: string): string => addressIn(visit.lang, scopedPath('territory', territory, path));
-  const results = mission
-    ? resultFigures(mission.results, visit.lang, `${visit.href(missionPath(mission))}#sources`)
-    : [];
+  const ofMission =
+    mission &&
+    missionFigures(mission, civilDay(visit.ctx.now()), visit.lang, visit.href(missionPath(mission)));
   const kit: PressKit = {
-    results,
     recent: mission || cohort ? null : await recentMission(visit.ctx, isNational, presented?.id),
     visit,
     known: facts,
     network,
     territoryName: territory?.name,
     label: presented && (await visit.site.labelMention?.(visit.ctx, presented.id)),
-    figures: network.figures
-      ? network.figures
-          .flatMap((block) => (block.kind === 'figures' ? block.items : []))
-          .slice(0, 4)
-          .map((one) => ({ ...one, href: visit.href('/reseau') }))
-      : await headlineFigures({ ...visit, ctx: scoped, href }),
+    figures:
+      ofMission ??
+      (network.figures
+        ? network.figures
+            .flatMap((block) => (block.kind === 'figures' ? block.items : []))
+            .slice(0, 4)
+            .map((one) => ({ ...one, href: visit.href('/reseau') }))
+        : await headlineFigures({ ...visit, ctx: scoped, href })),
   };
   return {
     mission,
@@ -107,9 +122,14 @@ function Downloads({ visit, query }: { visit: Visit; query: string }): VNode {
   );
 }
 
-function methodSectionOf({ results, network }: PressKit): MethodSection {
-  if (results.length > 0) return 'missions';
+function methodSectionOf({ known, network }: PressKit): MethodSection {
+  if (known.mission) return 'missions';
   return network.figures ? 'network' : 'territory';
+}
+
+async function teamChecks(visit: Visit, mission: Mission): Promise<VNode | null> {
+  if (!withAnyMandate(actionContextOf(visit), (context) => runsMission(context, mission))) return null;
+  return checksNotice({ visit, mission, cards: await readDelegateCards(visit.ctx, mission) });
 }
 
 export const showPressKit: Screen = async (visit) => {
@@ -117,10 +137,11 @@ export const showPressKit: Screen = async (visit) => {
   const { mission, kit, query, others, cohorts, facts, territory, shown } = await load(visit);
   const mayEdit = territory && mayWithAny(visit.viewer, outreachPermissions, 'press.edit', territory.id);
   const w = inLang(all, lang);
-  const subject = mission?.name ?? facts.cohort?.title;
+  const subject = mission ? delegationName(kit, mission) : facts.cohort?.title[lang];
   return page(visit, {
-    title: w.title,
-    heading: { kicker: subject?.[lang] ?? (kit.network.figures ? w.network : territory?.name) },
+    title: mission ? `${w.title} · ${mission.name[lang]}` : w.title,
+    ...(mission && missionPreview(visit, mission)),
+    heading: { kicker: subject ?? (kit.network.figures ? w.network : territory?.name) },
     ...(mission && {
       crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
     }),
@@ -134,15 +155,17 @@ export const showPressKit: Screen = async (visit) => {
       visit.url.searchParams.has('enregistre') && { kind: 'success', text: pressSettingsWords.saved[lang] },
     body: (
       <>
+        {mission && (await teamChecks(visit, mission))}
         <div class="lead">
           <DocumentBlocks blocks={introductionBlocks(kit)} />
         </div>
-        <LargeFigures lang={lang} figures={kit.results.length > 0 ? kit.results : kit.figures} />
+        <LargeFigures lang={lang} figures={kit.figures} />
         <MethodLink visit={visit} section={methodSectionOf(kit)} />
         <PressContact kit={kit} />
         <Downloads visit={visit} query={query} />
         <RecentMission kit={kit} />
         <PressCompanies kit={kit} />
+        {mission && <DocumentBlocks blocks={territoryIntroduction(kit)} />}
         <Fold title={<h2>{w.sources}</h2>}>
           <p>{worded(all.drawn, { day: civilDay(visit.ctx.now()) }, lang)}</p>
           <div class="prose">
@@ -168,12 +191,12 @@ export const showPressKit: Screen = async (visit) => {
 };
 
 export const showPressKitPdf: Screen = async (visit) => {
-  const { kit, issuerId } = await load(visit);
-  const document = pressDocument(kit);
+  const { kit, issuerId, mission } = await load(visit);
+  const document = mission ? await missionPressDocument(kit, mission) : pressDocument(kit);
   const letterhead = await (issuerId ? brochureLetterhead(visit, issuerId) : programmeLetterhead(visit.ctx));
   return download(
-    await renderPdf(document, letterhead),
-    `${slugOf(`${document.title} ${document.subtitle}`)}.pdf`,
+    await renderHandout(document, letterhead),
+    `${slugOf(`${all.title[visit.lang]} ${mission ? document.title : document.subtitle}`)}.pdf`,
     'application/pdf',
   );
 };

@@ -6,9 +6,10 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import { addressFaults } from '#register/public.ts';
 import { outreachPermissions, pressPath } from '../core/access.rules.ts';
-import { savePressSettings } from './actions.ts';
+import { englishCheckField } from '../core/forms.page.ts';
+import { type PressEdit, savePressSettings } from './actions.ts';
 import { pressSettingsWords as w } from './messages.ts';
-import { type PressSettings, readPressSettings } from './queries.ts';
+import { isPressEnglishOutdated, readPressSettings } from './queries.ts';
 
 const introMax = 3000;
 
@@ -24,27 +25,31 @@ const contactFields = {
   phone: ask.text(w.phone, { autocomplete: 'off', width: 'medium', max: 40 }).or(''),
 };
 
-const fields: FormField<PressSettings> = ask
-  .group<PressSettings>({
-    introFr: ask.long(w.introFr, { max: introMax }).or(''),
-    introEn: ask.long(w.introEn, { hint: w.introEnHint, max: introMax }).or(''),
-    ...ask.section(w.contact, contactFields, { kind: 'group' }),
-  })
-  .check(
-    ({ name, email, phone }) =>
-      name + email + phone !== '' &&
-      addressFaults(email, null).length > 0 && { field: 'email', code: 'ADDRESS_INVALID' },
-  );
+const fields = (isOutdated: boolean): FormField<PressEdit> =>
+  ask
+    .group<PressEdit>({
+      introFr: ask.long(w.introFr, { max: introMax }).or(''),
+      introEn: ask.long(w.introEn, { hint: w.introEnHint, max: introMax }).or(''),
+      isEnglishChecked: englishCheckField(isOutdated),
+      ...ask.section(w.contact, contactFields, { kind: 'group' }),
+    })
+    .check(
+      ({ name, email, phone }) =>
+        name + email + phone !== '' &&
+        addressFaults(email, null).length > 0 && { field: 'email', code: 'ADDRESS_INVALID' },
+    );
 
 /** /territoire/presse/modifier */
 export const pressSettingsForm: ActScreens = fieldScreens({
   load: async ({ ctx, viewer }) => {
     const { id } = found(ctx.territory);
     return found(
-      may(viewer, outreachPermissions, 'press.edit', id) ? { id, saved: await readPressSettings(ctx) } : null,
+      may(viewer, outreachPermissions, 'press.edit', id)
+        ? { id, saved: await readPressSettings(ctx), isOutdated: await isPressEnglishOutdated(ctx) }
+        : null,
     );
   },
-  fields,
+  fields: (_, { isOutdated }) => fields(isOutdated),
   page: ({ lang }, { saved }) => ({
     title: w.edit[lang],
     lead: w.lead[lang],

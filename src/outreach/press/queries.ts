@@ -18,3 +18,12 @@ export async function readPressSettings({
     where territory_id = ${territory.id}`.execute(db);
   return rows[0] ?? blank;
 }
+
+export async function isPressEnglishOutdated({
+  db,
+  territory,
+}: Pick<Ctx, 'db' | 'territory'>): Promise<boolean> {
+  const { rows } = await sql`select from outreach.press_introduction
+    where territory_id = ${territory?.id ?? null}::uuid and is_english_outdated`.execute(db);
+  return rows.length > 0;
+}

@@ -68,6 +68,11 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
     .join(', ');
   const boxes = {
     changes: textBoxes(id, offer.changes, lang),
+    logo: ask
+      .tick(w.logo, { hint: offer.logo?.filename })
+      .map((isTicked) => (isTicked ? offer.logo : null), Boolean)
+      .named(`logo-${id}`)
+      .askedIf(offer.logo !== null),
     notes: ask.each(offer.refused, ({ field, code, text }) =>
       ask
         .note(`${w.refused(answerLabel(field, lang), text)} ${profileFaultText(code, lang)}`)
@@ -114,7 +119,7 @@ function fields(
 function proposed(winner: WinnerOffer): WinnerOffer {
   const { offer } = winner;
   return offer.hasManager || offer.strangers.length > 0
-    ? { ...winner, offer: { ...offer, changes: [], figures: [], newcomers: [] } }
+    ? { ...winner, offer: { ...offer, changes: [], logo: null, figures: [], newcomers: [] } }
     : winner;
 }
 

@@ -6,7 +6,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { companyFieldNames } from '#kit/questionnaire/messages.ts';
-import { factTypes, type ProfileOffer } from '#register/public.ts';
+import { domains, factTypes, type ProfileOffer } from '#register/public.ts';
 import { profileWords } from './profiles.messages.ts';
 
 type Changes = ProfileOffer['changes'];
@@ -24,7 +24,8 @@ export function answerLabel(field: string, lang: Lang): string {
 
 export function textBoxes(id: string, changes: Changes, lang: Lang): FormField<Changes> {
   return ask.ticked(changes, ({ field, after }) => {
-    const hint = typeof after === 'string' ? after : 'name' in after ? after.name : '';
+    const sector = Object.entries(domains).find(([code]) => field === 'domains' && code === after);
+    const hint = typeof after === 'string' ? (sector?.[1][lang] ?? after) : 'name' in after ? after.name : '';
     return ask.tick(answerLabel(field, lang), { hint }).named(`${field}-${id}`);
   });
 }

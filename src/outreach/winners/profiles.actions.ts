@@ -1,5 +1,5 @@
 import type { JournalEvent } from '#journal/record.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { updateRow } from '#kit/fields/sql.ts';
@@ -17,7 +17,7 @@ export type FillProfile = (
   visit: Visit,
   application: LinkedApplication,
   ticked: ProfileOffer,
-) => Promise<JournalEvent[]>;
+) => Promise<Result<JournalEvent[], 'LOGO_UNREADABLE'>>;
 
 export interface Completion {
   readonly links: readonly ({ readonly id: string; readonly actorId: string } | null)[];
@@ -33,8 +33,11 @@ export function completeProfiles(
 ): Done {
   return changeCall(actionContextOf(visit), loaded, key, async (tx, call) => {
     const events = [callEvent(call, 'profiles_completed')];
-    for (const { application, offer } of values.offers)
-      events.push(...(await fill(tx, visit, application, offer)));
+    for (const { id, application, offer } of values.offers) {
+      const filled = await fill(tx, visit, application, offer);
+      if (!filled.ok) return refuse({ field: `logo-${id}`, code: 'LOGO_UNREADABLE' });
+      events.push(...filled.value);
+    }
     const links = values.links.filter((one) => one !== null);
     for (const { id, actorId } of links)
       await updateRow(tx, 'outreach.application', id, { actor_id: actorId, is_outside: false });

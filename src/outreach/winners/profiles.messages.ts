@@ -1,4 +1,5 @@
 export const profileWords = {
+  logo: { fr: 'Logo', en: 'Logo' },
   title: { fr: 'Compléter les fiches des lauréats', en: 'Complete the winners’ profiles' },
   offered: {
     fr: 'Les réponses d’une candidature retenue peuvent compléter la fiche de l’entreprise, et son auteur y avoir accès.',
@@ -55,6 +56,10 @@ export const profileWords = {
 } as const;
 
 export const profileRefusals = {
+  LOGO_UNREADABLE: {
+    fr: 'Ce fichier n’est pas une image lisible sur fond blanc. Décochez-le, et demandez-en un autre à l’entreprise.',
+    en: 'This file is not a picture that shows on white. Untick it, and ask the company for another.',
+  },
   NOTHING_TICKED: { fr: 'Cochez au moins une réponse.', en: 'Tick at least one answer.' },
   OFFER_CHANGED: {
     fr: 'Une candidature ou une fiche a changé. Relisez cette page, puis renvoyez-la.',

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import {
   type CompanyItem,
   type CompanySource,
+  type CompanyVisit,
   companyPath,
   introductionsTab,
 } from '../companies/company.rules.ts';
@@ -27,3 +28,15 @@ export const introductionItems: CompanySource = async ({ ctx, lang, company }) =
   const details = [teamWords.count[lang](rows.length)];
   return [...todo, { section: 'ongoing', title: introductionWords.title[lang], details, path }];
 };
+
+/** How many requests a company has received for one mission, and where it reads them. */
+export async function meetingRequests(
+  { ctx, company }: CompanyVisit,
+  mission: string,
+): Promise<{ readonly count: number; readonly path: string }> {
+  const rows = (await introductionsSentTo(ctx, company.ids)).filter(isForCompany);
+  return {
+    count: rows.filter((row) => row.mission === mission).length,
+    path: companyPath(company, introductionsTab),
+  };
+}

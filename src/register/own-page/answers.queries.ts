@@ -16,12 +16,13 @@ import { changedFigures, figureTexts } from './figure-answers.queries.ts';
 import { withPitchInItsLanguage } from './pitch.rules.ts';
 import { waitingChanges } from './queries.ts';
 import type { OwnCorrection } from './rules.ts';
+import { withSectorCode, withSectorName } from './sector.rules.ts';
 
 /** What the page shows, or what the company has asked it to show, with the figures that this reader may read. */
 export async function companyTexts(visit: CompanyVisit): Promise<CompanyTexts> {
   const manager = await representativeOf(visit);
   return {
-    ...(await pageTexts(visit)),
+    ...withSectorName(await pageTexts(visit)),
     ...(await figureTexts(visit)),
     ...(manager && { representative: [manager.name, manager.jobTitle].filter(Boolean).join(', ') }),
   };
@@ -60,7 +61,7 @@ export async function changedAnswers(
   const { ctx, company } = visit;
   if (company.sirens.length > 0 && !company.sirens.includes(siret?.slice(0, 9) ?? '')) return null;
   const held = await companyTexts(visit);
-  const texts = withPitchInItsLanguage(answers, held, visit.lang);
+  const texts = withSectorCode(withPitchInItsLanguage(answers, held, visit.lang));
   const changed = new Map<string, string>(
     companyFields.map((field) => [field, texts[field] === held[field] ? '' : (texts[field] ?? '')]),
   );

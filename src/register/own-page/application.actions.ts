@@ -1,5 +1,6 @@
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
@@ -10,6 +11,8 @@ import { linkApplicant } from '../companies/applicants.writes.ts';
 import { companiesOfApplicants } from '../companies/company.queries.ts';
 import { lockCompany } from '../companies/people.writes.ts';
 import { storeFacts } from '../company-facts/facts.actions.ts';
+import { insertLogo, storeLogoBytes } from '../logos/actions.ts';
+import { logoBytes } from '../logos/queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { declarationSource } from '../updates/corrections.rules.ts';
 import { type LinkedApplication, type ProfileOffer, readProfileOffer } from './application.queries.ts';
@@ -64,18 +67,34 @@ async function giveAccess(
     await linkApplicant(tx, { organisationId, actorId: company.id }, 'confirmed', at);
 }
 
+/** Null if the attached file cannot be a logo. */
+async function copyLogo(
+  tx: Tx,
+  { ctx }: Visit,
+  actorId: string,
+  sha256: string,
+): Promise<JournalEvent[] | null> {
+  const bytes = await logoBytes(ctx, sha256);
+  const logo = bytes && (await storeLogoBytes(ctx, bytes));
+  if (!logo?.ok) return null;
+  await insertLogo(tx, actorId, logo.value, ctx.now());
+  return [{ event: 'logo.set', subject: `register/actor/${actorId}`, data: { sha256: logo.value.sha256 } }];
+}
+
 /** Stores the ticked parts of an offer that are still missing. The caller has checked that the viewer is of the territory's team. */
 export async function fillProfile(
   tx: Tx,
   visit: Visit,
   application: LinkedApplication,
   ticked: ProfileOffer,
-): Promise<JournalEvent[]> {
+): Promise<Result<JournalEvent[], 'LOGO_UNREADABLE'>> {
   const { company } = ticked;
   await holdValues(tx);
   await lockCompany(tx, company);
   const open = await readProfileOffer({ ...visit, ctx: { ...visit.ctx, db: readOnly(tx) } }, application);
-  if (!open) return [];
+  if (!open) return ok([]);
+  const logoEvents = ticked.logo && open.logo ? await copyLogo(tx, visit, company.id, open.logo.sha256) : [];
+  if (!logoEvents) return refuse('LOGO_UNREADABLE');
   const changes = ticked.changes.filter(({ field }) => open.changes.some((one) => one.field === field));
   const figures = ticked.figures.filter(({ type, date }) =>
     open.figures.some((one) => one.type === type && one.date === date),
@@ -90,8 +109,9 @@ export async function fillProfile(
     subject: `register/actor/${company.id}`,
     data: { fields: changes.map((one) => one.field) },
   };
-  return [
+  return ok([
+    ...logoEvents,
     ...(changes.length + figures.length > 0 ? [edited] : []),
     ...(newcomers.length > 0 ? [{ event: 'company_access.answered', subject: 'register/contacts' }] : []),
-  ];
+  ]);
 }

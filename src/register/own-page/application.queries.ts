@@ -17,13 +17,20 @@ import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { type AskedChange, type CorrectionFault, readCorrection } from '../updates/corrections.rules.ts';
 import { readYearly } from './figure-answers.queries.ts';
 import { withPitchInItsLanguage } from './pitch.rules.ts';
+import { withSectorCode } from './sector.rules.ts';
 import { isStranger } from './strangers.rules.ts';
+
+interface AttachedLogo {
+  readonly sha256: string;
+  readonly filename: string;
+}
 
 export interface LinkedApplication {
   readonly actorId: string;
   /** The applicant's account. Null when the team filed. */
   readonly organisationId: string | null;
   readonly answers: CompanyTexts;
+  readonly logo: AttachedLogo | null;
   readonly filedAt: Date;
   readonly emails: readonly string[];
 }
@@ -31,6 +38,7 @@ export interface LinkedApplication {
 export interface ProfileOffer {
   readonly company: ListedCompany;
   readonly changes: readonly AskedChange[];
+  readonly logo: AttachedLogo | null;
   /** The answers that the directory does not accept. */
   readonly refused: readonly (CorrectionFault & { readonly field: string; readonly text: string })[];
   /** All confidential, since an application is private. The company can publish them. */
@@ -53,7 +61,7 @@ async function newTexts(
     select field from register.field_value where actor_id = any(${company.ids}::uuid[])
     union select field from register.correction_field join register.correction as c on c.id = correction_id
       where c.actor_id = any(${company.ids}::uuid[])`.execute(ctx.db);
-  const texts = new Map(Object.entries(withPitchInItsLanguage(answers, {})));
+  const texts = new Map(Object.entries(withSectorCode(withPitchInItsLanguage(answers, {}))));
   for (const field of [...facts.keys(), ...rows.map((row) => row.field)]) texts.delete(field);
   const { changes, faults } = readCorrection(
     (field) => texts.get(field) ?? '',
@@ -65,6 +73,13 @@ async function newTexts(
     field ? [{ field, code, text: texts.get(field) ?? '' }] : [],
   );
   return { changes, refused };
+}
+
+async function everHadLogo({ ctx }: Visit, { ids }: ListedCompany): Promise<boolean> {
+  const { rows } = await sql`select from register.logo where actor_id = any(${ids}::uuid[]) limit 1`.execute(
+    ctx.db,
+  );
+  return rows.length > 0;
 }
 
 /** Only for years that have no figure. */
@@ -125,7 +140,8 @@ export async function readProfileOffer(
   const { changes, refused } = await newTexts(visit, company, application.answers);
   const figures = await newFigures(visit, company, application);
   const newcomers = await newcomersAmong(visit, company, application.emails);
-  if (changes.length + refused.length + figures.length + newcomers.length === 0) return null;
+  const logo = application.logo && !(await everHadLogo(visit, company)) ? application.logo : null;
+  if (!logo && changes.length + refused.length + figures.length + newcomers.length === 0) return null;
   const people = (await readPeople(ctx, [company])).get(company.id) ?? [];
   // An applicant who is listed only through an application proves nothing.
   const contacts = people
@@ -136,6 +152,7 @@ export async function readProfileOffer(
     strangers: await strangersAmong(visit, company, contacts, application),
     company,
     changes,
+    logo,
     refused,
     figures,
     newcomers,

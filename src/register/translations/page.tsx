@@ -17,7 +17,13 @@ import { summaryRefusals, summaryWords } from './messages.ts';
 import { readSummaries, waitingSummaries } from './queries.ts';
 import { originalKey, type Summary, summariesPerPage, type Translation } from './rules.ts';
 
+/** Links to the other modules' texts whose French changed after they were translated. */
+export type FindOutdated = (
+  visit: Visit,
+) => Promise<readonly { readonly path: string; readonly label: string }[]>;
+
 interface Shown {
+  readonly outdated: Awaited<ReturnType<FindOutdated>>;
   readonly summaries: readonly Summary[];
   /** Those of the posted form. */
   readonly originals: readonly string[];
@@ -27,7 +33,11 @@ interface Shown {
 }
 
 /** A posted form keeps its own rows, even if the list has changed since. */
-async function load(visit: Visit, firsts: readonly FindCohorts[]): Promise<Shown> {
+async function load(
+  visit: Visit,
+  firsts: readonly FindCohorts[],
+  findOutdated: FindOutdated,
+): Promise<Shown> {
   actingOf(visit);
   const { ctx, lang } = visit;
   const waiting = await waitingSummaries(ctx, firsts);
@@ -41,6 +51,7 @@ async function load(visit: Visit, firsts: readonly FindCohorts[]): Promise<Shown
   return {
     summaries: await readSummaries(ctx, posted.length > 0 ? posted : rows),
     originals,
+    outdated: await findOutdated(visit),
     total: waiting.length,
     nameCount: (await untranslatedNames(ctx)).length,
     links,
@@ -111,13 +122,13 @@ function SpreadsheetSteps({ visit: { href, lang } }: { visit: Visit }): VNode {
 }
 
 /** /territoire/traductions. `firsts` name the organisations that are read abroad. */
-export function summariesForm(firsts: readonly FindCohorts[]): ActScreens {
+export function summariesForm(firsts: readonly FindCohorts[], findOutdated: FindOutdated): ActScreens {
   return fieldScreens({
-    load: (visit) => load(visit, firsts),
+    load: (visit) => load(visit, firsts, findOutdated),
     fields: ({ lang }: Visit, { summaries }: Shown) => ({
       translations: ask.each(summaries, (one) => summaryField(one, lang)),
     }),
-    page: (visit, { summaries, total, nameCount, links }) => {
+    page: (visit, { summaries, total, nameCount, links, outdated }) => {
       const w = inLang({ ...translationWords, ...summaryWords }, visit.lang);
       return {
         title: w.title,
@@ -125,6 +136,11 @@ export function summariesForm(firsts: readonly FindCohorts[]): ActScreens {
         crumbs: [],
         before: (
           <>
+            {outdated.map(({ path, label }) => (
+              <p key={path}>
+                <a href={visit.href(path)}>{label}</a>
+              </p>
+            ))}
             {nameCount > 0 && (
               <p>
                 <a href={visit.href(translationsPath)}>

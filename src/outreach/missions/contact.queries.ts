@@ -1,0 +1,11 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import { letterheadAt } from '#people/public.ts';
+import type { NamedTerritory } from '../core/model.rules.ts';
+import { readPressSettings } from '../press/queries.ts';
+
+/** The address that a team has made public: its letterhead's, or else its press contact's. */
+export async function publicAddressOf(ctx: Ctx, territory: NamedTerritory): Promise<string | null> {
+  const { contact } = await letterheadAt(ctx, territory.id);
+  const [address] = /[\p{L}\d._+-]+@[\p{L}\d-]+(\.[\p{L}\d-]+)+/u.exec(contact) ?? [];
+  return address ?? ((await readPressSettings({ db: ctx.db, territory })).email || null);
+}

@@ -1,0 +1,91 @@
+// A mission's press kit as a PDF: its booklet, with figures, sources and the press contact.
+import { inLang } from '#kit/base/i18n.ts';
+import type { Brochure, BrochureBlock, NoteGroup, Story } from '#kit/pdf/brochure.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import type { Mission } from '../core/model.rules.ts';
+import { missionBooklet } from '../missions/booklet.page.ts';
+import { readDelegateCards } from '../missions/delegation.queries.ts';
+import { pressSettingsWords } from '../press/messages.ts';
+import { all } from './blocks.component.ts';
+import { delegationName, type PressKit, sourceBlocks, territoryIntroduction } from './document.component.ts';
+
+function factLines(block: PdfBlock, colon: string): readonly string[] {
+  if (block.kind === 'facts') return block.rows.map(({ label, value }) => label + colon + value);
+  if (block.kind === 'table') return block.rows.map((row) => row.join(colon));
+  if (block.kind === 'figures')
+    return block.items.map(({ label, value, note }) => `${label}${colon}${value} (${note})`);
+  return block.kind === 'list' ? block.items : [];
+}
+
+/** One note for each heading of the page's sources: its facts, and beside them its sentences. */
+function sourceNotes(kit: PressKit, firstNumber: number): NoteGroup[] {
+  const colon = kit.visit.lang === 'fr' ? '\u00a0: ' : ': ';
+  const parts: { label: string; blocks: PdfBlock[] }[] = [];
+  for (const block of sourceBlocks(kit)) {
+    if (block.kind === 'heading') parts.push({ label: block.text, blocks: [] });
+    else parts.at(-1)?.blocks.push(block);
+  }
+  return parts
+    .filter(({ blocks }) => blocks.length > 0)
+    .map(({ label, blocks }, rank) => ({
+      notes: [
+        {
+          label,
+          number: firstNumber + rank,
+          text: ['', ...blocks.flatMap((one) => factLines(one, colon))].join('\n'),
+        },
+      ],
+      shared: blocks.flatMap((one) => (one.kind === 'paragraph' ? one.text : [])).join('\n'),
+    }));
+}
+
+function territoryStories(kit: PressKit): Story[] {
+  const { lang } = kit.visit;
+  return territoryIntroduction(kit).flatMap((block) =>
+    block.kind === 'paragraph'
+      ? { title: '', titleLang: lang, paragraphs: [block.text], lang: block.lang ?? lang, picture: null }
+      : [],
+  );
+}
+
+function withPressContact(
+  { visit, known }: PressKit,
+  block: Extract<BrochureBlock, { kind: 'contact' }>,
+): BrochureBlock {
+  const { name, email, phone } = known.settings;
+  if (!email) return block;
+  const lines = [
+    { text: name, link: null },
+    { text: email, link: `mailto:${email}` },
+    { text: phone, link: null },
+  ];
+  return {
+    ...block,
+    title: pressSettingsWords.contact[visit.lang],
+    lines: [...lines.filter((one) => one.text), ...block.lines],
+  };
+}
+
+export async function missionPressDocument(kit: PressKit, mission: Mission): Promise<Brochure> {
+  const { visit, figures } = kit;
+  const w = inLang(all, visit.lang);
+  const booklet = await missionBooklet({
+    visit,
+    mission,
+    cards: await readDelegateCards(visit.ctx, mission),
+  });
+  const items = figures.map(({ value, label, note }) => ({ value, label, details: [note], number: 1 }));
+  const source = { notes: [{ label: booklet.title, number: 1, text: booklet.coverLink ?? '' }], shared: '' };
+  return {
+    ...booklet,
+    subtitle: `${w.title} · ${booklet.subtitle}`,
+    blocks: [
+      { kind: 'heading', level: 1, text: delegationName(kit, mission) },
+      ...(items.length > 0 ? [{ kind: 'keyFigures', large: false, items } as const] : []),
+      ...booklet.blocks.filter(({ kind }) => kind === 'stories' || kind === 'profiles'),
+      { kind: 'stories', items: territoryStories(kit) },
+      { kind: 'notes', title: w.sources, lead: '', groups: [source, ...sourceNotes(kit, 2)] },
+      ...booklet.blocks.flatMap((block) => (block.kind === 'contact' ? withPressContact(kit, block) : [])),
+    ],
+  };
+}
