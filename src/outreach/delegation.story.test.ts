@@ -126,10 +126,9 @@ async function showDelegation(world: World, team: Visitor): Promise<void> {
   const identity = (await team.get('/territoire/identite')).form(settingsWords.save);
   await team.send(identity, { name: 'Armor', files: new File([logo.bytes], logo.name) });
   const branded = (await visitor.get(`${mission}/livret.pdf`)).body;
-  assert.deepEqual(
-    [plain, branded].map((pdf) => /\/Subtype ?\/Image/.test(pdf)),
-    [false, true],
-  );
+  const pictures = (pdf: string): number => pdf.match(/\/Subtype ?\/Image/g)?.length ?? 0;
+  assert.ok(pictures(plain) > 0, 'a winner’s logo');
+  assert.ok(pictures(branded) > pictures(plain), 'the site’s logo');
   (await visitor.get(`/en${mission}`)).shows('Lisbon, Portugal');
   (await visitor.get('/en/recherche?q=Lisbon')).shows('Lisbon, Portugal');
   (await visitor.get(meeting)).shows(filled(requestWords.meetAt, missionPlan.nameFr));

@@ -62,7 +62,8 @@ async function newTexts(
     union select field from register.correction_field join register.correction as c on c.id = correction_id
       where c.actor_id = any(${company.ids}::uuid[])`.execute(ctx.db);
   const texts = new Map(Object.entries(withSectorCode(withPitchInItsLanguage(answers, {}))));
-  for (const field of [...facts.keys(), ...rows.map((row) => row.field)]) texts.delete(field);
+  const filled = [...facts].filter(([, values]) => values.length > 0).map(([field]) => field);
+  for (const field of [...filled, ...rows.map((row) => row.field)]) texts.delete(field);
   const { changes, faults } = readCorrection(
     (field) => texts.get(field) ?? '',
     facts,
