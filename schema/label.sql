@@ -35,6 +35,16 @@ CREATE TABLE label.advice_version (
 CREATE TRIGGER advice_version_final BEFORE INSERT ON label.advice_version FOR EACH ROW EXECUTE FUNCTION label.refuse_given_advice();
 CREATE TRIGGER advice_version_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.advice_version FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE label.announcement (
+  candidature_id uuid NOT NULL,
+  draft jsonb NOT NULL,
+  published jsonb,
+  published_at timestamptz,
+  PRIMARY KEY (candidature_id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK ((published IS NULL) = (published_at IS NULL))
+);
+
 CREATE TABLE label.answer (
   candidature_id uuid NOT NULL,
   question text NOT NULL,
@@ -767,12 +777,15 @@ CREATE TABLE label.letter (
   sha256 text NOT NULL,
   signed_at timestamptz NOT NULL,
   origin jsonb,
+  file_sha256 text,
+  added_by uuid,
   PRIMARY KEY (id),
   CONSTRAINT letter_version_once UNIQUE (invitation_id, version),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   FOREIGN KEY (invitation_id) REFERENCES label.letter_invitation(id),
   CHECK ((promise_kind IS NULL) = (promise_wording IS NULL)),
   CHECK (promise_kind IS NOT NULL OR promise_amount_cents IS NULL AND promise_due IS NULL),
+  CHECK (file_sha256 ~ '^[0-9a-f]{64}$'),
   CHECK (lang IN ('fr', 'en')),
   CHECK (promise_amount_cents >= 0),
   CHECK (promise_kind IN ('cash', 'in_kind', 'result')),
@@ -795,6 +808,8 @@ CREATE TABLE label.letter_invitation (
   at timestamptz NOT NULL,
   person_id uuid NOT NULL,
   mandate_id uuid NOT NULL,
+  signatory_lists boolean,
+  team_lists boolean,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (actor_slug ~ '^[a-z0-9-]{1,120}$'),
@@ -816,6 +831,31 @@ CREATE TABLE label.letter_link (
 );
 CREATE INDEX letter_link_invitation ON label.letter_link (invitation_id);
 CREATE TRIGGER letter_link_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.letter_link FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE label.letter_model (
+  candidature_id uuid NOT NULL,
+  content jsonb NOT NULL,
+  PRIMARY KEY (candidature_id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id)
+);
+
+CREATE TABLE label.letter_offer (
+  id uuid NOT NULL,
+  candidature_id uuid NOT NULL,
+  state text NOT NULL,
+  email text NOT NULL,
+  content jsonb NOT NULL,
+  pdf bytea,
+  token_hash text,
+  at timestamptz NOT NULL,
+  confirmed_at timestamptz,
+  PRIMARY KEY (id),
+  UNIQUE (token_hash),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK (email = lower(email)),
+  CHECK (state IN ('unconfirmed', 'waiting', 'accepted', 'declined'))
+);
+CREATE INDEX letter_offer_candidature ON label.letter_offer (candidature_id, at);
 
 CREATE TABLE label.letter_opening (
   invitation_id uuid NOT NULL,

@@ -44,6 +44,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { showJob } from '#kit/jobs/job-page.tsx';
 import { jobsPath } from '#kit/jobs/job-request.ts';
+import { letterRequestRoutes } from '#label/campaign/routes.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
 import { guarded } from '#label/candidatures/route-guards.page.ts';
@@ -97,6 +98,7 @@ import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { visitorGuidePath } from '#register/shortlist-links/rules.ts';
 import { tableSelection } from '#register/table/bulk.page.tsx';
+import { selectionTable } from '#register/table/list.page.tsx';
 import { translationRoutes } from '#register/translations/routes.ts';
 import { reportRoutes } from '#reports/routes.ts';
 import { labelMeasures } from '#results/parts.tsx';
@@ -140,6 +142,7 @@ const fixedRoutes: readonly Route[] = [
   ...showcaseRoutes(credentialLink, networkChampionsLink),
   ...callListRoutes(callKinds),
   ...labelRoutes,
+  ...letterRequestRoutes(selectionTable),
   ...guarded(deskRoutes(labelDeskKind)),
   ...councilRoutes({
     dossiers: agendaCandidatures,

@@ -18,7 +18,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'it only confirms a sealed choice': 'people.organisation.published_groups',
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message
-    label.letter_signatory label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
+    label.letter_signatory label.letter_offer label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
     register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
@@ -137,7 +137,7 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
 /** Tables whose `sha256` is that of their own text, or of a file that another row owns or that is not kept. */
 const ownNoFile =
   `council.convened_piece council.convocation council.minutes_submission council.minutes_version label.advice
-  label.deposit label.letter funding.past_import label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
+  label.deposit funding.past_import label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
     /\s+/,
   );
 

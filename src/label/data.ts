@@ -3,6 +3,7 @@ import { assignmentData } from './assignment/data.ts';
 import { auditsData } from './audits/data.ts';
 import { auditMeasureData } from './audits/measure.data.ts';
 import { callEditorData } from './call-editor/data.ts';
+import { campaignData } from './campaign/data.ts';
 import { candidaturesData } from './candidatures/data.ts';
 import { committeeData } from './committee/data.ts';
 import { conflictsData } from './conflicts/data.ts';
@@ -46,6 +47,7 @@ export const labelData: readonly DataDeclaration[] = [
   externalData,
   writingData,
   draftingData,
+  campaignData,
   dossierImportData,
   auditsData,
   pastData,

@@ -3,6 +3,7 @@ import { assignmentRoutes } from './assignment/routes.ts';
 import { auditsRoutes } from './audits/routes.ts';
 import { callEditorRoutes } from './call-editor/routes.ts';
 import { callsRoutes } from './calls/routes.ts';
+import { campaignRoutes } from './campaign/routes.ts';
 import { guarded } from './candidatures/route-guards.page.ts';
 import { committeeRoutes } from './committee/routes.ts';
 import { conflictsRoutes } from './conflicts/routes.ts';
@@ -36,6 +37,7 @@ const routes: readonly Route[] = [
   ...auditsRoutes,
   ...callEditorRoutes,
   ...callsRoutes,
+  ...campaignRoutes,
   ...committeeRoutes,
   ...conflictsRoutes,
   ...correctionsRoutes,

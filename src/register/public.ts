@@ -99,6 +99,7 @@ export { otherPlaces, readPresentations } from './completion/queries.ts';
 export { completionAddress, type PresentationGap, presentationGaps } from './completion/rules.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
+export { closedAmong } from './core/closure.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
 export { type Counting, countingChoices } from './core/counting.rules.ts';
 export { placeText } from './core/country.rules.ts';

@@ -103,7 +103,7 @@ export async function outsiderSignsALetter(street: Street): Promise<void> {
   await outsider.opens('/boite-locale');
   const message = outsider.page.getByRole('article').filter({ hasText: 'signataire-1@exemple.invalid' });
   await message.getByRole('link').first().click();
-  await outsider.heading('Expéditeur de la demande');
+  await outsider.heading(/^Lettre de soutien/);
   await outsider.writes('Votre fonction', 'Directrice générale');
   await outsider.writes('Votre nom', 'Signataire 1 (fictive)');
   await outsider.writes('Texte de la lettre', 'Nous soutenons cette candidature.');

@@ -26,6 +26,7 @@ export function isOfLabel(pattern: string): boolean {
 const kinds: Readonly<Record<string, string>> = {
   deliberations: 'piece',
   notes: 'note',
+  propositions: 'offer',
   constats: 'finding',
   reunions: 'meeting',
   hypotheses: 'what-if',

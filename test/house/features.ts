@@ -234,6 +234,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'follow-up',
     'external',
     'drafting',
+    'campaign',
     'audits',
     'import',
     'network',

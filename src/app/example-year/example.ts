@@ -4,6 +4,7 @@ import { record, recordAsOne } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { announceRehearsal } from '#label/example/announcement.example.ts';
 import { sendRehearsalNote } from '#label/example/council-note.example.ts';
 import { illustrateRehearsal } from '#label/example/dossier.example.ts';
 import { sentNote } from '#label/parts.tsx';
@@ -60,6 +61,9 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   added += await loadOnce(loader, 'network/example/labels', (joined) => addLabels({ ...year, ctx: joined }));
   added += await loadOnce(ctx, 'register/example-year/dossier', (joined) =>
     illustrateRehearsal(joined, lead),
+  );
+  added += await loadOnce(ctx, 'register/example-year/announcement', (joined) =>
+    announceRehearsal(joined, lead),
   );
   added += await loadOnce(ctx, 'register/example-year/council-note', async (joined) => {
     const papers = await sendRehearsalNote(joined, sentNote);

@@ -37,7 +37,13 @@ const meetingRoles = ['council_secretariat', 'council_president', 'council_membe
 const missions = ['/international/missions', '/international/nouvelle-mission', '/integrer/missions'];
 // Every kind of call is on one list. The addresses below it are the label's.
 const callList = ['/appels', '/nouvel-appel'];
-const applications = ['/candidatures', '/lettres', '/lectures', '/engagements'];
+const applications = [
+  '/candidatures',
+  '/lettres',
+  '/lectures',
+  '/engagements',
+  '/territoire/acteurs/selection/soutien',
+];
 
 export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   programme: {

@@ -43,6 +43,8 @@ export interface Entry extends InArea {
   readonly listedOn?: readonly string[];
   /** The hash of a stored image, for its preview. */
   readonly picture?: string | undefined;
+  /** Its preview is in the site's colour, with this tag, and its picture is a photograph that may be cropped. */
+  readonly poster?: { readonly tag: string } | undefined;
   readonly flag?: 'restricted' | 'rehearsal' | 'closed' | 'cancelled' | null;
 }
 

@@ -59,6 +59,43 @@ export async function drawPreview({ title, detail, siteName, colour, picture }: 
     .toBuffer();
 }
 
+const photoWidth = 480;
+
+/** The same in white on the site's colour, beside a photograph that takes the whole height. */
+export async function drawPoster(
+  { title, detail, siteName, colour, picture }: Preview,
+  tag: string,
+): Promise<Buffer> {
+  const { default: sharp } = await import('sharp');
+  const { width, height } = previewSize;
+  const gap = 30;
+  const style = {
+    weight: 'Bold',
+    colour: '#ffffff',
+    width: width - 2 * margin - (picture ? photoWidth : 0),
+  } as const;
+  const lines = [
+    await drawText(siteName, { ...style, size: 28, height: 60 }),
+    await drawText(title, { ...style, size: title.length > 45 ? 54 : 76, height: 230 }),
+    await drawText(detail, { ...style, weight: 'Regular', size: 30, height: 140 }),
+    await drawText(tag, { ...style, colour: '#ffe29a', size: 48, height: 60 }),
+  ];
+  const layers: OverlayOptions[] = [];
+  let top = Math.round((height - lines.reduce((sum, line) => sum + line.height + gap, -gap)) / 2);
+  for (const line of lines) {
+    layers.push({ input: line.png, left: margin, top });
+    top += line.height + gap;
+  }
+  if (picture) {
+    const input = await sharp(picture).resize(photoWidth, height, { fit: 'cover' }).png().toBuffer();
+    layers.push({ input, left: width - photoWidth, top: 0 });
+  }
+  return sharp({ create: { width, height, channels: 3, background: colour } })
+    .composite(layers)
+    .png()
+    .toBuffer();
+}
+
 interface TextStyle {
   readonly weight: 'Regular' | 'Bold';
   readonly size: number;

@@ -174,8 +174,8 @@ export const openingWords = {
     en: 'This step has already been completed or is not available at this stage.',
   },
   onlyYou: {
-    fr: 'Cette page n’est pas encore publique. Elle le sera au premier dépôt du dossier.',
-    en: 'This page is not public yet. It becomes public when the application is first submitted.',
+    fr: 'Cette page n’est pas encore publique. Elle le sera au premier dépôt du dossier, ou dès que l’équipe annonce la candidature.',
+    en: 'This page is not public yet. It becomes public when the application is first submitted, or when its team announces it.',
   },
   asksFor: { fr: 'Label demandé :', en: 'Label applied for:' },
   sameCity: { fr: 'même ville', en: 'same city' },

@@ -207,6 +207,7 @@ export const dossierNavWords = {
   sending: { fr: 'Vérifier et déposer', en: 'Check and submit' },
   afterwards: { fr: 'Après le dépôt', en: 'After submission' },
   cover: { fr: 'Couverture', en: 'Cover' },
+  publicPage: { fr: 'Page publique', en: 'Public page' },
   wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
   owners: { fr: 'Répartir les questions', en: 'Assign questions' },
   councilNote: { fr: 'Note pour le conseil', en: 'Note for the council' },

@@ -12,6 +12,8 @@ import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts
 import { originWords } from '../core/origin.messages.ts';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
+import { fileWords } from '../letters/files/messages.ts';
+import { letterFile, shownBody } from '../letters/files/rules.ts';
 import type { LetterPromise } from '../letters/letter.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import type { SignedLetter } from '../letters/queries.ts';
@@ -123,11 +125,20 @@ function chapters<Block>(
   ];
 }
 
-/** The attached files, numbered as in the document and in the archive. */
-export function attachmentsOf({ pieces }: Frozen): (DepositPiece & { readonly number: string })[] {
-  return pieces
-    .flatMap(({ piece }) => ('given' in piece ? piece.given : []))
-    .map((piece, rank) => ({ ...piece, number: String(rank + 1).padStart(2, '0') }));
+interface NumberedFile extends Pick<DepositPiece, 'filename' | 'sha256'> {
+  readonly number: string;
+  readonly slot?: string;
+  readonly letter?: SignedLetter;
+}
+
+/** The attached files, then the letters' PDFs, numbered as in the document and in the archive. */
+export function attachmentsOf({ content, letters }: PrintedDossier): NumberedFile[] {
+  const pieces = content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []));
+  const signed = letters.flatMap((letter) => {
+    const file = letterFile(letter);
+    return file ? { ...file, letter } : [];
+  });
+  return [...pieces, ...signed].map((file, rank) => ({ ...file, number: String(rank + 1).padStart(2, '0') }));
 }
 
 function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {
@@ -283,8 +294,12 @@ function pledgeParagraph({ kind, wording, amountCents, due }: LetterPromise, lan
 }
 
 function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const numbers = new Map(attachmentsOf(dossier).map(({ letter, number }) => [letter, number]));
   return dossier.letters.flatMap((letter): PdfBlock[] => {
-    const { structureName, body, signatoryName, capacity, signedAt } = letter;
+    const number = numbers.get(letter);
+    const where = number ? fileWords.attachedAs[lang](number) : fileWords.erased[lang];
+    const body = letter.fileSha256 ? `${shownBody(letter)} ${where}` : letter.body;
+    const { structureName, signatoryName, capacity, signedAt } = letter;
     const pledge = printedPledge(dossier, letter);
     return [
       { kind: 'heading', level: 2, text: structureName },
@@ -306,11 +321,16 @@ function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): Pdf
   ]);
 }
 
-function attachmentBlocks({ call, content }: PrintedDossier, lang: Lang): PdfBlock[] {
+function attachmentBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const { call, content } = dossier;
   const w = inLang(downloadWords, lang);
   const nameOf = (slot: string): string =>
     call.content.pieces.find((one) => one.slot === slot)?.name[lang] ?? w.annex;
-  const rows = attachmentsOf(content).map(({ number, slot, filename }) => [number, nameOf(slot), filename]);
+  const rows = attachmentsOf(dossier).map(({ number, slot = '', letter, filename }) => [
+    number,
+    letter ? `${fileWords.file[lang]}, ${letter.structureName}` : nameOf(slot),
+    filename,
+  ]);
   const table: PdfBlock = {
     kind: 'table',
     caption: w.attachmentsCaption,

@@ -8,6 +8,7 @@ import { perimeterText, territoryPerimeter } from '#register/public.ts';
 import { ownAddress } from '../candidatures/own-address.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findQuestionnaire } from '../dossier/questionnaire/queries.ts';
+import { letterFile } from '../letters/files/rules.ts';
 import type { SignedLetter } from '../letters/queries.ts';
 import { slotName } from '../model/completeness.rules.ts';
 import type { Filled } from '../model/deposit-content.rules.ts';
@@ -17,6 +18,7 @@ import {
   type FileFigure,
   type FileLetter,
   type FileVote,
+  signedLettersKey,
 } from './dossier-file.rules.ts';
 import type { PrintedDossier } from './queries.ts';
 
@@ -48,12 +50,15 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
       text: 'given' in answer ? answer.given : '',
     })),
     figures: await readFigures(ctx, dossier),
-    documents: content.pieces.map(({ slot: key, piece }) => ({
-      key,
-      name: slotName(call.content, key),
-      blankReason: reasonOf(piece),
-      files: 'given' in piece ? piece.given.map(({ filename, sha256 }) => ({ filename, sha256 })) : [],
-    })),
+    documents: [
+      ...content.pieces.map(({ slot: key, piece }) => ({
+        key,
+        name: slotName(call.content, key),
+        blankReason: reasonOf(piece),
+        files: 'given' in piece ? piece.given.map(({ filename, sha256 }) => ({ filename, sha256 })) : [],
+      })),
+      ...signedLetters(dossier),
+    ],
     questionnaire: await readQuestionnaire(ctx, dossier),
     governance: content.governance ? { ...content.governance, seats: [...content.governance.seats] } : null,
     commitments: content.commitments.map((one) => ({
@@ -64,6 +69,12 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     letters: dossier.letters.map(letterOf),
     votes: await readVotes(ctx, dossier),
   };
+}
+
+function signedLetters({ letters }: PrintedDossier): DossierFile['documents'] {
+  const files = letters.flatMap((one) => letterFile(one) ?? []);
+  const name = { fr: 'Lettres de soutien', en: 'Letters of support' };
+  return files.length === 0 ? [] : [{ key: signedLettersKey, name, blankReason: null, files }];
 }
 
 function reasonOf(filled: Filled<unknown>): string | null {
@@ -136,6 +147,7 @@ function letterOf({
   candidatureId,
   structureKey,
   hashHolds,
+  addedBy,
   promise,
   signedAt,
   ...letter

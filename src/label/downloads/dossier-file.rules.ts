@@ -7,6 +7,7 @@ import { questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { commitmentKinds } from '../commitments/commitment-form.rules.ts';
 import { answerMax, reasonMax } from '../dossier/answers/rules.ts';
 import { seatGroupsMax } from '../dossier/governance/form.rules.ts';
+import { letterFile } from '../letters/files/rules.ts';
 import { letterBodyMax } from '../letters/letter-form.rules.ts';
 import { measureKeys } from '../model/call-content.rules.ts';
 import { promiseKinds } from '../model/deposit-content.rules.ts';
@@ -110,22 +111,25 @@ const commitment = z
   })
   .refine((one) => one.amountCents === null || one.kind === 'cash' || one.kind === 'in_kind');
 
-const letter = z.object({
-  id,
-  invitationId: id,
-  version: count.min(1),
-  structureName: line(200).refine((name) => structureKey(name) !== ''),
-  capacity: line(200),
-  signatoryName: line(200).nullable(),
-  body: line(letterBodyMax),
-  promise: z
-    .object({ kind: z.enum(promiseKinds), wording: line(1000), amountCents: cents, due: date })
-    .nullable(),
-  publication: z.enum(['published', 'withheld']),
-  lang,
-  signedAt: instant,
-  sha256: hash,
-});
+const letter = z
+  .object({
+    id,
+    invitationId: id,
+    version: count.min(1),
+    structureName: line(200).refine((name) => structureKey(name) !== ''),
+    capacity: line(200),
+    signatoryName: line(200).nullable(),
+    body: line(letterBodyMax),
+    promise: z
+      .object({ kind: z.enum(promiseKinds), wording: line(1000), amountCents: cents, due: date })
+      .nullable(),
+    publication: z.enum(['published', 'withheld']),
+    lang,
+    signedAt: instant,
+    sha256: hash,
+    fileSha256: hash.exactOptional(),
+  })
+  .refine((one) => one.body.includes(one.fileSha256 ?? ''));
 
 const vote = z.object({
   id,
@@ -196,9 +200,12 @@ export type FileLetter = z.output<typeof letter>;
 export type FileVote = z.output<typeof vote>;
 export type Attachment = z.output<typeof attachment>;
 
+/** The key of the entry of `documents` that gives release 0.7 the letters' PDFs. Later releases skip it. */
+export const signedLettersKey = 'totem-signed-letters';
+
 /** Those that the team attached. */
 export function documentsIn({ documents }: DossierFile): DossierFile['documents'] {
-  return documents.filter(({ key }) => key !== typesetKey);
+  return documents.filter(({ key }) => key !== typesetKey && key !== signedLettersKey);
 }
 
 /** Every file that must be in the archive. */
@@ -206,6 +213,7 @@ export function attachmentsIn(file: DossierFile): Attachment[] {
   return [
     ...documentsIn(file).flatMap((one) => one.files),
     ...file.votes.flatMap((one) => one.file ?? []),
+    ...file.letters.flatMap((one) => letterFile(one) ?? []),
     ...picturesIn(file.illustrations),
   ];
 }

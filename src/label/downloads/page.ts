@@ -110,7 +110,7 @@ async function fileOf(
     { path: [`${name}.pdf`], content: pdf },
     { path: [`${name}.docx`], content: await renderDocx(document, head) },
   ];
-  const files: Attachment[] = attachmentsOf(content).map(({ number, filename, sha256 }) => ({
+  const files: Attachment[] = attachmentsOf(printed).map(({ number, filename, sha256 }) => ({
     filename: `${number}-${filename}`,
     sha256,
   }));

@@ -3,6 +3,8 @@ import type { Tool } from '#kit/http/workspace.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
 import { dossierNavWords as w } from '../core/dossier.messages.ts';
+import { fileWords } from '../letters/files/messages.ts';
+import { modelWords } from '../letters/model/messages.ts';
 
 const steps = [
   ['', w.writing, 'candidature label rédiger question'],
@@ -11,7 +13,10 @@ const steps = [
   ['/gouvernance', w.governance, 'board'],
   ['/equipe', w.people, 'inviter rédacteur relecteur writer reader'],
   ['/responsables', w.owners, 'attribuer responsable owner'],
-  ['/lettres', w.letters, 'demander signataire signatory'],
+  ['/lettres', w.letters, 'demander solliciter relancer signataire ask remind signatory'],
+  ['/lettres/ajout', fileWords.add, 'soutien téléverser scan support upload'],
+  ['/lettres/modele', modelWords.title, 'template'],
+  ['/annonce', w.publicPage, 'annoncer publier partager soutenir candidature hashtag announce publish share'],
   ['/engagements', w.commitments, 'promesse pledge'],
   ['/notes', w.councilNote, 'explicative synthèse projet délibération vote élus draft resolution'],
   ['/deliberations', w.vote, 'vote conseil métropole élu'],

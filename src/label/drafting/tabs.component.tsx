@@ -30,6 +30,7 @@ const pages: readonly DossierPage[] = [
   { tab: 'people', name: 'owners', path: 'dossier/responsables' },
   { tab: 'support', name: 'letters', path: 'dossier/lettres' },
   { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
+  { tab: 'support', name: 'publicPage', path: 'dossier/annonce' },
   { tab: 'support', name: 'councilNote', path: 'dossier/notes', covers: ['dossier/assemblee'] },
   { tab: 'support', name: 'vote', path: 'dossier/deliberations' },
   { tab: 'sending', name: 'check', path: 'dossier/verification', covers: ['depots', 'dossier/retrait'] },
@@ -64,7 +65,9 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
   const offered = pages
     .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
     .filter(({ name }) => name !== 'cover' || isOpen)
-    .filter(({ name }) => name !== 'councilNote' || candidature.standing !== 'historical')
+    .filter(
+      ({ name }) => !['councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
+    )
     .map((one) => ({ ...one, path: base + one.path }))
     .filter(({ path }) => opensPage(visit, path));
   const groups = Map.groupBy(offered, (one) => one.tab);

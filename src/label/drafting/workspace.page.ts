@@ -5,6 +5,9 @@ import { writesDossier } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readTeamwork } from '../dossier/writing/queries.ts';
 import { newCommentsFor, questionAddress } from '../dossier/writing/rules.ts';
+import { offerWords } from '../letters/offers/messages.ts';
+import { countWaitingOffers } from '../letters/offers/queries.ts';
+import { offersPath } from '../letters/paths.rules.ts';
 import { draftDeadline } from './deadline.queries.ts';
 import { finishedQuestions, openDrafts } from './drafts.queries.ts';
 import { draftingWords as w } from './messages.ts';
@@ -28,10 +31,16 @@ export const draftingWorkspace: WorkspaceSource = {
     if (!acting || !writesDossier(acting.role)) return [];
     const tasks: Task[] = [];
     for (const draft of await openDrafts(ctx, acting.organisationId))
-      tasks.push(...(await draftTasks(ctx, viewer, draft)));
+      tasks.push(...(await draftTasks(ctx, viewer, draft)), ...(await offerTasks(ctx, viewer, draft)));
     return tasks;
   },
 };
+
+async function offerTasks(ctx: Ctx, { acting }: Viewer, { id, slug, title }: Candidature): Promise<Task[]> {
+  const count = acting?.role === 'territory_writer' ? 0 : await countWaitingOffers(ctx, id);
+  const label = { fr: offerWords.toRead.fr(count), en: offerWords.toRead.en(count) };
+  return count === 0 ? [] : [{ path: offersPath(slug), label, detail: title, due: null, count }];
+}
 
 async function draftTasks(ctx: Ctx, viewer: Viewer, draft: Candidature): Promise<Task[]> {
   const { id, slug, title, call, state } = draft;

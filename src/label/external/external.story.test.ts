@@ -15,6 +15,8 @@ import { findCandidature } from '../candidatures/queries.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
 import { followUpWords } from '../follow-up/messages.ts';
+import { listingWords } from '../letters/listing.messages.ts';
+import { pledgeWords } from '../letters/pledge.messages.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
 import { agendaCandidatures, listCalls, territoryCommitments } from '../public.ts';
 import { externalRefusals, externalWords as w } from './messages.ts';
@@ -219,8 +221,15 @@ story('nothing of an external call shows outside its team', async (world) => {
   const [asked, signed] = [await world.visitor().get(link), await signLetter(world.visitor(), link)];
   assert.ok(asked.text.includes(letterSigningWords.dataExternal.fr));
   assert.ok(signed.text.includes(letterSigningWords.signedTitle.fr));
-  for (const { root } of [asked, signed])
-    assert.doesNotMatch(root.querySelector('main')?.text ?? '', /publi|experts|la Mission/i);
+  // The signatory may choose to be listed, or to make a pledge. Nothing else may speak of publication.
+  const choices = [listingWords.agree, listingWords.unlisted, pledgeWords.willBeFollowed];
+  for (const { root } of [asked, signed]) {
+    const rest = choices.reduce(
+      (text, { fr }) => text.replace(fr, ''),
+      plain(root.querySelector('main')?.text ?? ''),
+    );
+    assert.doesNotMatch(rest, /publi|experts|la Mission/i);
+  }
   await send(lead, `${file}/dossier/engagements`, commitmentWords.add.fr, {
     wording: 'Zéphyr',
     owner: 'Zéphyr',

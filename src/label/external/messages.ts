@@ -56,7 +56,10 @@ export const externalWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   saved: { fr: 'Modifications enregistrées.', en: 'Changes saved.' },
-  private: { fr: 'Visible par votre équipe uniquement.', en: 'Visible to your team only.' },
+  private: {
+    fr: 'Seule votre équipe voit ce dossier.',
+    en: 'Only your team can see this application’s content.',
+  },
   draft: { fr: 'Brouillon', en: 'Draft' },
   filed: { fr: 'Déposé', en: 'Submitted' },
   awarded: { fr: 'Retenu', en: 'Successful' },

@@ -28,6 +28,7 @@ import { order } from '../../../test/harness/network-site.ts';
 import { accepted } from '../../../test/harness/own-council.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import { serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
@@ -413,5 +414,23 @@ atOffice(
         },
       ],
     },
+  },
+);
+
+atOffice(
+  'a letter’s PDF comes with the dossier, and the office gets it once it is filed',
+  async (world, home, sites) => {
+    const { applicant, lead, office, rival, dossier } = sites;
+    await uploadLetter(lead, dossier, 'Criée');
+    const zip = await writeDossier(home, sites);
+    const preview = await uploadZip(applicant, zip);
+    preview.lacks(w.leftOut, w.moved);
+    const filing = await applicant.send(preview.form(w.confirm), place);
+    const { id } = await storedRow(world, 'label.letter', { structure_name: 'Criée' });
+    const pdf = `${imported}/dossier/lettres/${id}/lettre.pdf`;
+    (await office.get(pdf)).withStatus(404);
+    await applicant.send(filing.form(filingWords.button), { attests: true });
+    assert.match((await office.get(pdf)).body, /%Criée/);
+    (await rival.get(pdf)).withStatus(404);
   },
 );

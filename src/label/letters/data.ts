@@ -1,6 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseSignatoryByName, removeErasedPdfs } from './files/erasure.actions.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { letterTopic } from './mail-topic.queries.ts';
+import { deleteUnconfirmedOffers } from './offers/actions.ts';
+import { offerWords } from './offers/messages.ts';
+import { offerLimits, offerLinkKind } from './offers/rules.ts';
 
 const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
@@ -10,8 +14,28 @@ export const lettersData: DataDeclaration = {
   mail: [letterTopic],
   tables: {
     'label.letter': {
-      plain: 'promise_kind promise_due publication lang sha256 origin',
+      plain: 'promise_kind promise_due publication lang sha256 origin file_sha256',
       text: 'structure_name structure_key capacity body promise_wording',
+      authors: { label: 'added_by' },
+      files: {
+        hashes: ['file_sha256'],
+        where:
+          'file_sha256 is not null and id in (select letter_id from label.letter_signatory where name is not null)',
+        name: {
+          fr: ['lettre de soutien', 'lettres de soutien'],
+          en: ['letter of support', 'letters of support'],
+        },
+      },
+    },
+    'label.letter_model': { text: 'content' },
+    'label.letter_offer': {
+      plain: 'state token_hash',
+      personal: 'content pdf',
+      people: { email: { kind: 'outside', erase: 'delete', exported: 'rows', omit: 'pdf' } },
+      addressFrom: 'owner',
+      address: { email: 'email', name: `content ->> 'signatoryName'` },
+      expires: { from: 'at', days: offerLimits.keptDays, erase: 'delete', about: offerWords.title },
+      download: { none: 'An accepted offer is among the letters' },
     },
     'label.letter_invitation': {
       plain: 'actor_slug lang',
@@ -44,5 +68,11 @@ export const lettersData: DataDeclaration = {
     },
     'label.letter_structure': { text: 'structure_key' },
   },
-  links: [letterLinkKind],
+  links: [letterLinkKind, offerLinkKind],
+  erase: eraseSignatoryByName,
+  afterErasure: removeErasedPdfs,
+  retention: [
+    { name: 'letter-offers', run: deleteUnconfirmedOffers },
+    { name: 'letter-files', run: removeErasedPdfs },
+  ],
 };

@@ -1,23 +1,41 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { may } from '#kit/context/viewer.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { personName } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
-import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, supportPermissions } from '../core/permissions.ts';
+import { letterCrumbs, type ManagedLetter, managedLetter } from './access.page.ts';
+import { eraseSignatory } from './files/erasure.actions.ts';
+import { fileWords } from './files/messages.ts';
+import { letterPdf } from './files/page.tsx';
+import { teamMayReplace } from './files/rules.ts';
 import { LetterProof, LetterSheet } from './letter.component.tsx';
-import { lettersPath } from './list.page.tsx';
+import { listingWords } from './listing.messages.ts';
+import { teamListing } from './listing.page.ts';
 import { letterWords } from './messages.ts';
-import { letterVersions } from './queries.ts';
+import { lettersPath } from './paths.rules.ts';
+import { letterVersions, type SignedLetter } from './queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
 
-/** GET /candidatures/:slug/dossier/lettres/:id: a signed letter, whole, with its earlier versions. For the team; what was filed, for those who examine. */
-export const showLetter: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
+interface Readable {
+  readonly candidature: Candidature;
+  readonly ours: boolean;
+  readonly current: SignedLetter;
+  readonly earlier: readonly SignedLetter[];
+}
+
+/** Every version for the team; what was filed, for those who examine. */
+async function readable(visit: Visit): Promise<Readable> {
   const id = visit.params['id'] ?? '';
   const candidature = await knownCandidature(visit);
   const ours = may(visit.viewer, supportPermissions, 'letter.manage', candidature.organisationId);
@@ -29,23 +47,86 @@ export const showLetter: Screen = async (visit) => {
     // Those who examine read what was filed, and nothing of the draft.
     .filter((letter) => ours || filed.has(letter.id));
   if (!current) throw new Stop('NOT_FOUND');
+  return { candidature, ours, current, earlier };
+}
+
+export const downloadLetter: Screen = async (visit) => {
+  const { current, earlier } = await readable(visit);
+  return letterPdf(visit, earlier.find(({ id }) => id === visit.params['id']) ?? current);
+};
+
+export const signatoryErasure: DeclaredForm<ManagedLetter> = fieldForm({
+  load: async (visit) => {
+    const managed = await managedLetter(visit);
+    if (managed.request.email !== null) throw new Stop('NOT_FOUND');
+    return managed;
+  },
+  form: ({ lang }, { path }) => ({
+    path: `${path}/effacement`,
+    folded: fileWords.erase[lang],
+    intro: fileWords.eraseMeans[lang],
+    button: { label: fileWords.eraseNow[lang], kind: 'danger' },
+  }),
+  act: ({ ctx }, { letter }) => eraseSignatory(ctx, letter),
+  refusals: {},
+  back: (_, { path }) => path,
+});
+
+function TeamForms({ visit, managed }: { visit: Visit; managed: ManagedLetter }): VNode {
+  const w = inLang(listingWords, visit.lang);
+  const { request, letter } = managed;
+  return (
+    <>
+      {request.refusesListing && (
+        <p>
+          {w.unlisted} {w.refused}
+        </p>
+      )}
+      {!request.refusesListing && request.state === 'signed' && (
+        <teamListing.Form visit={visit} thing={managed} />
+      )}
+      {request.email === null && letter.signatoryName !== null && (
+        <signatoryErasure.Form visit={visit} thing={managed} />
+      )}
+    </>
+  );
+}
+
+/** GET /candidatures/:slug/dossier/lettres/:id: a signed letter, whole, with its earlier versions. */
+export const showLetter: Screen = async (visit) => {
+  const { candidature, ours, current, earlier } = await readable(visit);
+  const { slug } = candidature;
+  const managed = ours ? await managedLetter(visit) : null;
+  const names = await personName(
+    visit.ctx,
+    [current, ...earlier].flatMap((one) => one.addedBy ?? []),
+  );
+  const sheet = (letter: SignedLetter): VNode => (
+    <>
+      <LetterSheet visit={visit} letter={letter} folder={`${lettersPath(slug)}/${letter.id}`} />
+      {letter.addedBy && <p>{fileWords.addedBy[visit.lang](names.get(letter.addedBy) ?? null)}.</p>}
+    </>
+  );
   const w = inLang(letterSigningWords, visit.lang);
   const { title } = inLang(letterWords, visit.lang);
   return page(visit, {
     title: current.structureName,
-    crumbs: ours
-      ? [...dossierFrame(visit.lang, candidature).crumbs, { path: lettersPath(slug), label: title }]
-      : publicCrumbs(visit.lang, slug, candidature.title),
+    crumbs: ours ? letterCrumbs(visit, candidature) : publicCrumbs(visit.lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: title },
+    actions: [
+      managed?.request.state === 'signed' &&
+        teamMayReplace(current) && { path: `${managed.path}/pdf`, label: fileWords.correct[visit.lang] },
+    ],
     body: (
       <>
-        <LetterSheet visit={visit} letter={current} />
+        {sheet(current)}
         {!candidature.isExternal && (
           <p>{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
         )}
         <LetterProof visit={visit} letter={current} />
         {current.hashHolds === 'no' && <Notice kind="error" text={w.hashBroken} />}
+        {managed && <TeamForms visit={visit} managed={managed} />}
         {earlier.length > 0 && (
           <section class="stack">
             <h2>{w.earlier}</h2>
@@ -54,7 +135,7 @@ export const showLetter: Screen = async (visit) => {
                 <summary>
                   {w.version} {letter.version}
                 </summary>
-                <LetterSheet visit={visit} letter={letter} />
+                {sheet(letter)}
                 <LetterProof visit={visit} letter={letter} />
               </details>
             ))}

@@ -1,4 +1,5 @@
 // What is asked to invite a signatory, and to sign a letter of support.
+
 import { structureKey } from '#kit/base/structure-key.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
@@ -8,10 +9,12 @@ import { amountField, dateField } from '../commitments/fields.component.ts';
 import { promiseKinds, type TextPublication } from '../model/deposit-content.rules.ts';
 import type { LetterPromise } from './letter.rules.ts';
 import { type InvitationDraft, type LetterDraft, letterBodyMax } from './letter-form.rules.ts';
+import { listingWords } from './listing.messages.ts';
 import { letterWords } from './messages.ts';
+import { pledgeWords } from './pledge.messages.ts';
 import { letterSigningWords as w } from './signing.messages.ts';
 
-function lineField(label: Label, required: string, look: Look): FormField<string> {
+export function lineField(label: Label, required: string, look: Look): FormField<string> {
   return ask
     .text(label, { ...look, max: 200 })
     .codes({ REQUIRED: required })
@@ -19,8 +22,8 @@ function lineField(label: Label, required: string, look: Look): FormField<string
 }
 
 /** A name made of signs alone names nothing. */
-function structureField(label: Label, hint?: Label): FormField<string> {
-  return lineField(label, 'STRUCTURE_REQUIRED', { hint, autocomplete: 'organization' }).check(
+function structureField(label: Label): FormField<string> {
+  return lineField(label, 'STRUCTURE_REQUIRED', { autocomplete: 'organization' }).check(
     (name) => structureKey(name) === '' && 'STRUCTURE_REQUIRED',
   );
 }
@@ -84,22 +87,33 @@ const promiseField: FormField<LetterPromise | null> = ask
     (promise) => ({ kind: 'none', wording: '', amountCents: null, due: null, hasDetails: null, ...promise }),
   );
 
-/** Who signs, each datum with what becomes of it; the text; what is promised, if anything; whether the text is published. */
-export function letterFields(isExternal: boolean): FormFields<LetterDraft> {
+export const foldedPromise: FormField<LetterPromise | null> = ask.section(
+  w.addPromise,
+  { promiseField },
+  { folded: 'always', hint: pledgeWords.willBeFollowed },
+).promiseField;
+
+export const signerFields = {
+  structureName: structureField(w.structure).named('structure'),
+  signatoryName: lineField(w.name, 'NAME_REQUIRED', { autocomplete: 'name' }).named('name'),
+  capacity: lineField(w.capacity, 'CAPACITY_REQUIRED', { autocomplete: 'organization-title' }),
+} as const;
+
+export const bodyField: FormField<string> = ask
+  .long(w.body, { hint: w.bodyHint, lines: 8, max: letterBodyMax })
+  .codes({ REQUIRED: 'BODY_REQUIRED', TOO_LONG: 'BODY_TOO_LONG' });
+
+export const listingField: FormField<boolean> = ask.tick(listingWords.agree).named('listed');
+
+export type TypedLetter = Omit<LetterDraft, 'fileSha256'> & { readonly isListed: boolean };
+
+/** The text, who signs, what is promised if anything, and what may be published. */
+export function letterFields(isExternal: boolean): FormFields<TypedLetter> {
   return {
-    structureName: structureField(w.structure, w.structureHint).named('structure'),
-    capacity: lineField(w.capacity, 'CAPACITY_REQUIRED', {
-      hint: isExternal ? undefined : w.capacityHint,
-      autocomplete: 'organization-title',
-    }),
-    signatoryName: lineField(w.name, 'NAME_REQUIRED', {
-      hint: isExternal ? undefined : w.nameHint,
-      autocomplete: 'name',
-    }).named('name'),
-    body: ask
-      .long(w.body, { hint: w.bodyHint, lines: 14, max: letterBodyMax })
-      .codes({ REQUIRED: 'BODY_REQUIRED', TOO_LONG: 'BODY_TOO_LONG' }),
-    promise: promiseField,
+    ...signerFields,
+    body: bodyField,
+    promise: foldedPromise,
+    isListed: listingField,
     // Only `yes` publishes.
     publication: ask
       .tick(w.publish, { hint: w.publishHint })

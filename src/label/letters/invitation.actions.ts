@@ -17,6 +17,7 @@ import type { InvitationDraft } from './letter-form.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { letterTopic } from './mail-topic.queries.ts';
 import { letterMessage } from './messages.ts';
+import { withOrganisation } from './model/rules.ts';
 import { withdrawPledge } from './pledge.actions.ts';
 
 export type InviteLetterRefusal = 'FILE_CLOSED';
@@ -34,7 +35,12 @@ export interface LetterInvited {
 export async function inviteLetter(
   ctx: Ctx,
   viewer: Viewer,
-  input: InvitationDraft & { slug: string | undefined; once: string; linkTo: (secret: string) => string },
+  input: InvitationDraft & {
+    message?: string;
+    slug: string | undefined;
+    once: string;
+    linkTo: (secret: string) => string;
+  },
 ): Promise<Result<LetterInvited, InviteLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
@@ -73,6 +79,7 @@ export async function inviteLetter(
         structure: input.structure,
         until: formatDay(expiresAt, input.lang),
         link: input.linkTo(secret),
+        message: withOrganisation(input.message ?? '', input.structure),
       });
       const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
       await addMessage(tx, { recipient: input.email, ...mail, about, usefulUntil: expiresAt }, at);

@@ -10,6 +10,7 @@ export interface LetterDraft {
   readonly body: string;
   readonly promise: LetterPromise | null;
   readonly publication: TextPublication;
+  readonly fileSha256?: string;
 }
 
 /** The longest letter, in characters: about eight pages. */

@@ -160,6 +160,7 @@ story('somebody invited in English reads, is refused and signs in English', asyn
   assert.match(page.text, /How your data is used/);
   const refused = await outsider.submit(page, 'Preview before signing', {
     'Your name': 'Signatory 1 (fictitious)',
+    'Text of the letter': '',
   });
   assert.match(refused.text, /Enter your job title\..*Enter the text of the letter\./);
   const preview = await outsider.submit(refused, 'Preview before signing', {

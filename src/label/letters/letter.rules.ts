@@ -3,15 +3,15 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { LetterOrigin, PromiseKind, TextPublication } from '../model/deposit-content.rules.ts';
 
 /** What the team sees of an invitation. One word per invitation, from records only. */
-const letterStates = ['invited', 'opened', 'signed', 'expired', 'revoked'] as const;
+const letterStates = ['awaited', 'invited', 'opened', 'signed', 'expired', 'revoked'] as const;
 export type LetterState = (typeof letterStates)[number];
 
 export interface LetterRecords {
   readonly revokedAt: Date | null;
   readonly signedAt: Date | null;
   readonly openedAt: Date | null;
-  /** End of the last link sent (half-open: at this moment it no longer opens). */
-  readonly linksEndAt: Date;
+  /** End of the last link sent (half-open: at this moment it no longer opens). Null if none was sent. */
+  readonly linksEndAt: Date | null;
 }
 
 /**
@@ -21,6 +21,7 @@ export interface LetterRecords {
 export function letterState(records: LetterRecords, now: Date): LetterState {
   if (records.revokedAt !== null) return 'revoked';
   if (records.signedAt !== null) return 'signed';
+  if (records.linksEndAt === null) return 'awaited';
   if (records.linksEndAt.getTime() <= now.getTime()) return 'expired';
   return records.openedAt === null ? 'invited' : 'opened';
 }
@@ -49,6 +50,10 @@ export interface LetterContent {
   readonly lang: 'fr' | 'en';
   readonly signedAt: Date;
   readonly origin?: LetterOrigin;
+  /** Its signed PDF. */
+  readonly fileSha256?: string;
+  /** The member of the team who added it in its signatory's place. */
+  readonly addedBy?: string;
 }
 
 export interface StoredLetter extends Omit<LetterContent, 'signatoryName'> {
@@ -92,4 +97,9 @@ export function letterParagraphs(body: string): string[] {
     .split(/\n\s*\n/)
     .map((paragraph) => paragraph.trim())
     .filter((paragraph) => paragraph !== '');
+}
+
+/** A supporter is named on the public page if one side recorded its agreement, and neither hid it. */
+export function isListed(signatory: boolean | null, team: boolean | null): boolean {
+  return (signatory ?? team) === true && team !== false;
 }

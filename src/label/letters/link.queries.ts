@@ -6,6 +6,8 @@ import { isNotDeleted } from '../candidatures/queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
+import { readModel } from './model/queries.ts';
+import type { LetterModel } from './model/rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
 
 /** What an open link shows: who asks, for what, and what may be done. */
@@ -17,6 +19,8 @@ export interface OpenLetterLink {
     readonly structureName: string;
     readonly openedAt: Date | null;
     readonly expiresAt: Date;
+    /** The signatory's agreement to be on the public page, or else the one that the team recorded. */
+    readonly isListed: boolean;
   };
   readonly candidature: {
     readonly title: { readonly fr: string; readonly en: string };
@@ -26,6 +30,7 @@ export interface OpenLetterLink {
     readonly call: { readonly fr: string; readonly en: string };
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
   };
+  readonly model: LetterModel;
   readonly window: LetterWindow;
   /** Every version signed so far, the current one first. */
   readonly letters: readonly SignedLetter[];
@@ -51,6 +56,12 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
         'isExternal',
       ),
     )
+    .select([
+      'candidature.about_fr',
+      'candidature.about_en',
+      'invitation.signatory_lists',
+      'invitation.team_lists',
+    ])
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where(hasSecret(letterLinkKind, secret))
     .where(isNotDeleted)
@@ -60,17 +71,21 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
   if (door !== 'open') return { door };
   const letters = await letterVersions(ctx, row.id);
   const filed = await filedLetters(ctx.db, row.candidature_id);
+  const title = { fr: row.title_fr, en: row.title_en };
+  const about = { fr: row.about_fr, en: row.about_en };
   return {
     door,
+    model: await readModel(ctx, { id: row.candidature_id, title, about, carrier: row.carrier }),
     invitation: {
       id: row.id,
       candidatureId: row.candidature_id,
       structureName: row.structure_name,
       openedAt: row.openedAt,
       expiresAt: row.expires_at,
+      isListed: row.signatory_lists ?? row.team_lists ?? false,
     },
     candidature: {
-      title: { fr: row.title_fr, en: row.title_en },
+      title,
       carrier: row.carrier,
       isExternal: row.isExternal,
       call: { fr: row.name_fr, en: row.name_en },

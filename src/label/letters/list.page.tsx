@@ -1,34 +1,44 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
+import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { MailNotice } from '#people/parts.tsx';
-import { findScope, mayInvite } from '#people/public.ts';
+import type { PageAction } from '#kit/ui/page-head.tsx';
+import { findScope, personName } from '#people/public.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { namedActors, slugInLink } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
-import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { invitationFields } from './fields.component.ts';
+import { fileWords } from './files/messages.ts';
 import { inviteLetter, remindLetter, revokeLetter } from './invitation.actions.ts';
 import { AlsoSupports } from './letter.component.tsx';
 import type { LetterState } from './letter.rules.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './link-cookie.page.ts';
 import { letterRefusals, letterWords } from './messages.ts';
-import { type TeamLetter, teamLetters } from './queries.ts';
-
-export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
+import { mergedText } from './model/fields.component.ts';
+import { modelWords } from './model/messages.ts';
+import { offerWords } from './offers/messages.ts';
+import { countWaitingOffers } from './offers/queries.ts';
+import { directoryTablePath, lettersPath, offersPath } from './paths.rules.ts';
+import { type TeamLetter, visibleLetters } from './queries.ts';
+import { bulkWithdrawal, loadRequests } from './requests/forms.page.ts';
+import { requestRefusals, requestWords } from './requests/messages.ts';
+import { RequestProgress } from './requests/progress.page.tsx';
+import { isAwaited } from './requests/rules.ts';
 
 /** Invites a signatory; each personal datum says what it is for. */
 export const invitation = fieldForm({
@@ -43,18 +53,29 @@ export const invitation = fieldForm({
       viewer: { acting },
     } = visit;
     const territory = acting && { slug: acting.organisationSlug, main: false };
-    return invitationFields({
+    const invited = invitationFields({
       suggestions: actorSuggestions({ lang, href: (path) => href(scopedPath('territory', territory, path)) }),
       slugOf: (typed) => slugOfTyped(visit, typed),
     });
+    const message = mergedText(requestWords.message, { lines: 4 })
+      .or('')
+      .askedIf(visit.site.mail !== 'none');
+    return ask.group({ message, invited }).folding(letterWords.more, ['message', 'lang', 'actor']);
   },
-  form: ({ lang }, slug) => ({ path: lettersPath(slug), values: { lang }, button: letterWords.invite[lang] }),
+  form: ({ lang, site }, slug) => ({
+    path: lettersPath(slug),
+    texts: { values: { lang } },
+    button: {
+      label: (site.mail === 'none' ? requestWords.recordOne : letterWords.invite)[lang],
+      kind: 'secondary',
+    },
+  }),
   mails: toOne,
-  act: (visit, slug, { values, key }) => {
-    const linkTo = (secret: string): string => letterAddress(visit, secret, values.lang);
-    return inviteLetter(visit.ctx, visit.viewer, { ...values, slug, once: key, linkTo });
+  act: (visit, slug, { values: { invited, message }, key }) => {
+    const linkTo = (secret: string): string => letterAddress(visit, secret, invited.lang);
+    return inviteLetter(visit.ctx, visit.viewer, { ...invited, message, slug, once: key, linkTo });
   },
-  refusals: letterRefusals,
+  refusals: requestRefusals,
   next: ({ secret }, visit, slug) =>
     redirect(visit, lettersPath(slug), carryLetterLink(visit, lettersPath(slug), secret)),
   back: (_, slug) => lettersPath(slug),
@@ -123,7 +144,10 @@ const revocation = fieldForm({
 
 export const postLetterRevocation: Screen = revocation.postOn(showLetters);
 
+type Names = ReadonlyMap<string, string | null>;
+
 const tones: Readonly<Record<LetterState, string>> = {
+  awaited: 'todo',
   invited: 'todo',
   opened: 'info',
   signed: 'success',
@@ -137,19 +161,22 @@ export function LetterTable({
   path,
   letters,
   changes,
+  names,
 }: {
   visit: Visit;
+  names: Names;
   /** `/candidatures/:slug/dossier/lettres` */
   path: string;
   letters: readonly TeamLetter[];
   changes: 'possible' | 'closed';
 }) {
   const w = inLang(letterWords, visit.lang);
+  const hasOthers = letters.some((one) => one.elsewhere.length > 0);
   return (
     <DataTable
       caption={w.title}
       id="letters-caption"
-      note={w.elsewhereHint}
+      note={hasOthers ? w.elsewhereHint : undefined}
       rows={letters}
       rowAttributes={(letter) => ({ id: `lettre-${letter.invitationId}` })}
       columns={[
@@ -166,7 +193,7 @@ export function LetterTable({
           head: w.state,
           cell: (letter) => (
             <span class="badge" data-tone={tones[letter.state]}>
-              {w[letter.state]}
+              {w[letter.state === 'invited' && visit.site.mail === 'none' ? 'awaited' : letter.state]}
             </span>
           ),
         },
@@ -176,13 +203,8 @@ export function LetterTable({
             <time datetime={letter.since.toISOString()}>{formatDay(letter.since, visit.lang)}</time>
           ),
         },
-        {
-          head: w.linkEnds,
-          cell: (letter) => (
-            <time datetime={letter.linksEndAt.toISOString()}>{formatDay(letter.linksEndAt, visit.lang)}</time>
-          ),
-        },
-        {
+        { head: w.details, cell: (letter) => detailOf(visit, letter, names) },
+        hasOthers && {
           head: w.elsewhere,
           cell: (letter) =>
             letter.elsewhere.length === 0 ? (
@@ -214,7 +236,7 @@ function LetterActs({
   const w = inLang(letterWords, visit.lang);
   const named = <span class="visually-hidden">{w.forStructure(letter.structureName)}</span>;
   const row = { slug: visit.params['slug'] ?? '', invitationId: letter.invitationId };
-  const waiting = letter.state !== 'signed' && letter.state !== 'revoked';
+  const waiting = changes === 'possible' && isAwaited(letter);
   return (
     <div class="row">
       {letter.version > 0 && (
@@ -223,8 +245,14 @@ function LetterActs({
           {named}
         </a>
       )}
-      {changes === 'possible' && waiting && (
-        <reminder.Form visit={visit} thing={row} about={letter.structureName} />
+      {waiting && (
+        <a href={visit.href(`${path}/${letter.invitationId}/pdf`)}>
+          {fileWords.addHere[visit.lang]}
+          {named}
+        </a>
+      )}
+      {waiting && visit.site.mail !== 'none' && (
+        <reminder.Form mails={null} visit={visit} thing={row} about={letter.structureName} />
       )}
       {changes === 'possible' && letter.state !== 'revoked' && (
         <revocation.Form visit={visit} thing={row} about={letter.structureName} />
@@ -233,50 +261,89 @@ function LetterActs({
   );
 }
 
-/** The invitations, without the addresses that a demo visitor may not see. */
-export async function visibleLetters(visit: Visit, candidatureId: string): Promise<TeamLetter[]> {
-  const letters: TeamLetter[] = [];
-  for (const one of await teamLetters(visit.ctx, candidatureId))
-    letters.push(
-      one.email === null || (await mayInvite(visit, one.email.toLowerCase())) ? one : { ...one, email: null },
-    );
-  return letters;
+function detailOf({ lang, site }: Visit, letter: TeamLetter, names: Names): string {
+  if (letter.addedBy) return fileWords.addedBy[lang](names.get(letter.addedBy) ?? null);
+  if (letter.isPdf) return fileWords.bySignatory[lang];
+  if (site.mail === 'none' || !['invited', 'opened'].includes(letter.state)) return '';
+  if (letter.remindedAt) return requestWords.remindedOn[lang](formatDay(letter.remindedAt, lang));
+  return `${letterWords.linkEnds[lang]} ${formatDay(letter.linksEndAt, lang)}`;
+}
+
+function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): PageAction[] {
+  const path = lettersPath(slug);
+  const table = scopedPath(
+    'territory',
+    acting && { slug: acting.organisationSlug, main: false },
+    directoryTablePath,
+  );
+  return [
+    { path: table, label: requestWords.choose[lang], main: true },
+    <a key="add" class="button" data-kind="secondary" href={href(`${path}/ajout`)}>
+      {fileWords.add[lang]}
+    </a>,
+    { path: `${path}/modele`, label: modelWords.title[lang] },
+    { path: `${path}/modele.docx`, label: modelWords.download[lang] },
+    { path: offersPath(slug), label: offerWords.title[lang] },
+  ];
+}
+
+/** Received letters first, withdrawn ones last. */
+function inReadingOrder(letters: readonly TeamLetter[], lang: Lang): TeamLetter[] {
+  const rank = (one: TeamLetter): number => Number(one.state === 'revoked') - Number(one.state === 'signed');
+  const { compare } = new Intl.Collator(lang, { numeric: true });
+  return letters.toSorted((a, b) => rank(a) - rank(b) || compare(a.structureName, b.structureName));
 }
 
 /** GET /candidatures/:slug/dossier/lettres: who was invited, who opened, who signed. */
 export async function showLetters(visit: Visit): Promise<Response> {
-  const w = inLang(letterWords, visit.lang);
-  const slug = visit.params['slug'] ?? '';
-  const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
-  const candidature = found(await findCandidature(visit.ctx, slug));
-  const letters = await visibleLetters(visit, own.id);
-  const changes = mayStillChange(candidature.state) ? 'possible' : 'closed';
+  const { ctx, lang } = visit;
+  const w = inLang(letterWords, lang);
+  const requests = await loadRequests(visit);
+  const { candidature, letters } = requests;
+  const { slug } = candidature;
+  const isOpen = mayStillChange(candidature.state);
+  const changes = isOpen ? 'possible' : 'closed';
   const path = lettersPath(slug);
   const link = takeLetterLink(visit, path);
-  const { oneSignatoryPerStructure } = candidature.call.content.parameters;
+  const names = await personName(
+    ctx,
+    letters.flatMap((one) => one.addedBy ?? []),
+  );
+  const offers = isOpen ? await countWaitingOffers(ctx, candidature.id) : 0;
   return page(visit, {
     title: w.title,
-    ...dossierFrame(visit.lang, candidature),
+    ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
-    heading: { kicker: candidature.title[visit.lang], lead: w.lead },
+    heading: { kicker: candidature.title[lang], lead: isOpen && w.lead },
+    actions: isOpen ? pageActions(visit, slug) : [],
     body: (
       <>
-        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        {link && (
-          <Notice kind="success" title={w.linkOnce}>
+        <MissingMail visit={visit} advice={requestWords.withoutMail[lang]}>
+          <p>
+            <a href={visit.href(`${path}/modele.docx`)}>{modelWords.download[lang]}</a>
+          </p>
+        </MissingMail>
+        {link && <DemoLink visit={visit} secret={link.secret} />}
+        {offers > 0 && (
+          <Notice kind="info">
             <p>
-              <a href={`/lettres/${link.secret}`}>{letterAddress(visit, link.secret, 'fr')}</a>
+              <a href={visit.href(offersPath(slug))}>{offerWords.toRead[lang](offers)}</a>
             </p>
-            <p>{w.linkOnceHint}</p>
           </Notice>
         )}
-        <p>{oneSignatoryPerStructure === 'yes' ? w.ruleOne : w.ruleAny}</p>
+        {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}
         {letters.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
-          <LetterTable visit={visit} path={path} letters={letters} changes={changes} />
+          <>
+            <RequestProgress visit={visit} requests={requests} />
+            <LetterTable {...{ visit, path, changes, names }} letters={inReadingOrder(letters, lang)} />
+          </>
         )}
-        {changes === 'possible' ? (
+        {isOpen && letters.filter(isAwaited).length > 1 && (
+          <bulkWithdrawal.Form visit={visit} thing={requests} />
+        )}
+        {isOpen ? (
           <section aria-labelledby="invite-title">
             <h2 id="invite-title">{w.inviteTitle}</h2>
             <invitation.Form visit={visit} thing={slug} />
@@ -287,4 +354,15 @@ export async function showLetters(visit: Visit): Promise<Response> {
       </>
     ),
   });
+}
+
+function DemoLink({ visit, secret }: { visit: Visit; secret: string }): VNode {
+  return (
+    <Notice kind="success" title={letterWords.linkOnce[visit.lang]}>
+      <p>
+        <a href={`/lettres/${secret}`}>{letterAddress(visit, secret, 'fr')}</a>
+      </p>
+      <p>{letterWords.linkOnceHint[visit.lang]}</p>
+    </Notice>
+  );
 }

@@ -1,20 +1,17 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { withGreeting } from '#kit/base/mail-text.ts';
 
 /** What the letters of support say to the team, to the public, and in the e-mail. */
 export const letterWords = {
   title: { fr: 'Lettres de soutien', en: 'Letters of support' },
   lead: {
-    fr: 'Invitez une organisation à soutenir la candidature. Son signataire reçoit un lien personnel pour écrire et signer sa lettre, sans créer de compte.',
-    en: 'Invite an organisation to support the application. Its signatory gets a personal link to write and sign the letter, with no account needed.',
+    fr: 'Dans le tableau de vos organisations, cochez celles à solliciter, puis choisissez « Demander une lettre de soutien ».',
+    en: 'In your table of organisations, tick those you want to ask, then choose “Ask for a letter of support”.',
   },
   ruleOne: {
     fr: 'Cet appel accepte une seule lettre par organisation.',
     en: 'This call accepts one letter per organisation.',
-  },
-  ruleAny: {
-    fr: 'Cet appel accepte plusieurs lettres d’une même organisation.',
-    en: 'This call accepts several letters from the same organisation.',
   },
   none: { fr: 'Aucune lettre pour l’instant', en: 'No letters yet' },
   noneHint: {
@@ -44,6 +41,9 @@ export const letterWords = {
     en: 'An organisation may support several applications. Only public ones are counted.',
   },
   actions: { fr: 'Actions', en: 'Actions' },
+  awaited: { fr: 'Attendue', en: 'Expected' },
+  details: { fr: 'Détail', en: 'Details' },
+  more: { fr: 'Message, langue et page dans l’annuaire', en: 'Message, language and page in the directory' },
   invited: { fr: 'Invitée', en: 'Invited' },
   opened: { fr: 'Lien ouvert', en: 'Link opened' },
   signed: { fr: 'Signée', en: 'Signed' },
@@ -98,9 +98,9 @@ export const letterWords = {
   },
   mailBody: {
     fr: (m: LetterMail) =>
-      `Bonjour,\n\nL’équipe de la candidature « ${m.candidature} » (${m.carrier}) invite ${m.structure} à la soutenir.\n\nVoici votre lien personnel, valable jusqu’au ${m.until}. Aucun compte n’est nécessaire :\n\n${m.link}\n\nLa page explique comment vos données sont utilisées. Si ce message ne vous concerne pas, ignorez-le : rien ne sera signé.\n`,
+      `L’équipe de la candidature « ${m.candidature} » (${m.carrier}) invite ${m.structure} à la soutenir.\n\nVoici votre lien personnel, valable jusqu’au ${m.until}. Aucun compte n’est nécessaire :\n\n${m.link}\n\nLa page explique comment vos données sont utilisées. Si ce message ne vous concerne pas, ignorez-le : rien ne sera signé.\n`,
     en: (m: LetterMail) =>
-      `Hello,\n\nThe team behind the application “${m.candidature}” (${m.carrier}) invites ${m.structure} to support it.\n\nHere is your personal link, valid until ${m.until}. You do not need an account:\n\n${m.link}\n\nThe page explains how your data is used. If this message is not meant for you, you can ignore it. Nothing will be signed.\n`,
+      `The team behind the application “${m.candidature}” (${m.carrier}) invites ${m.structure} to support it.\n\nHere is your personal link, valid until ${m.until}. You do not need an account:\n\n${m.link}\n\nThe page explains how your data is used. If this message is not meant for you, you can ignore it. Nothing will be signed.\n`,
   },
 } as const;
 
@@ -142,6 +142,9 @@ export interface LetterMail {
   readonly candidature: string;
   readonly until: string;
   readonly link: string;
+  /** The team's own words, which come first. */
+  readonly message?: string;
+  readonly signature?: string;
 }
 
 /** The message that carries a personal link, in the language the team chose for its recipient. */
@@ -152,5 +155,8 @@ export function letterMessage(
 ): { readonly subject: string; readonly body: string } {
   const w = inLang(letterWords, lang);
   const subject = kind === 'first' ? w.mailSubject : w.mailReminderSubject;
-  return { subject: subject(mail.candidature), body: w.mailBody(mail) };
+  const body = [mail.message && `${mail.message}\n`, w.mailBody(mail), mail.signature]
+    .filter(Boolean)
+    .join('\n');
+  return { subject: subject(mail.candidature), body: withGreeting(body, lang) };
 }

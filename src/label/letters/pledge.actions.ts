@@ -26,8 +26,9 @@ export async function recordPledge(tx: Tx, letter: LetterContent): Promise<void>
   const commitments = await commitmentsOf(reader, `label/candidature/${candidatureId}`);
   const isCounted = commitments.some((one) => one.id === id);
   if (draft && !isCounted && commitments.some((one) => resembles(draft, one))) return;
-  const reason = pledgeWords.corrected[letter.lang];
-  await reviseCommitment(tx, { candidatureId, id, draft, reason, at, addedBy: `link/${invitationId}` });
+  const reason = pledgeWords[letter.addedBy ? 'added' : 'corrected'][letter.lang];
+  const addedBy = letter.addedBy ? `person/${letter.addedBy}` : `link/${invitationId}`;
+  await reviseCommitment(tx, { candidatureId, id, draft, reason, at, addedBy });
 }
 
 export async function withdrawPledge(tx: Tx, viewer: Viewer, invitationId: string, at: Date): Promise<void> {

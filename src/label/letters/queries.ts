@@ -1,10 +1,14 @@
+import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { uninvitableAmong } from '#people/public.ts';
 import { isKnownTo, publicEyes } from '../candidatures/queries.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
 import {
+  isListed,
   type LetterPromise,
   type LetterState,
   letterHash,
@@ -85,6 +89,8 @@ function readLetter(row: Row): SignedLetter {
     lang: row.lang,
     signedAt: row.signed_at,
     ...(row.origin && { origin: row.origin }),
+    ...(row.file_sha256 && { fileSha256: row.file_sha256 }),
+    ...(row.added_by && { addedBy: row.added_by }),
   };
   const { signatoryName } = row;
   const again = signatoryName === null ? null : letterHash({ ...content, signatoryName });
@@ -177,6 +183,13 @@ export interface TeamLetter {
   /** End of the last link sent. */
   readonly linksEndAt: Date;
   readonly version: number;
+  readonly lang: 'fr' | 'en';
+  readonly remindedAt: Date | null;
+  readonly isPdf: boolean;
+  readonly addedBy: string | null;
+  readonly isListed: boolean;
+  /** The signatory did not agree to be listed. */
+  readonly refusesListing: boolean;
   /** The other candidatures, publicly known, that the same structure supports (LBL-14). */
   readonly elsewhere: readonly AlsoSupported[];
 }
@@ -191,6 +204,13 @@ export async function teamLetters(
     .selectFrom('label.letter_invitation as invitation')
     .leftJoin('label.letter_opening as opening', 'opening.invitation_id', 'invitation.id')
     .leftJoin('label.letter_revocation as revocation', 'revocation.invitation_id', 'invitation.id')
+    .leftJoin('label.letter as letter', (join) =>
+      join
+        .onRef('letter.invitation_id', '=', 'invitation.id')
+        .on(
+          sql<boolean>`letter.version = (select max(version) from label.letter where invitation_id = invitation.id)`,
+        ),
+    )
     .select((of) => [
       'invitation.id',
       'invitation.structure_name',
@@ -205,22 +225,19 @@ export async function teamLetters(
         .select((link) => link.fn.max('link.expires_at').as('ends'))
         .as('linksEndAt'),
       of
-        .selectFrom('label.letter as letter')
-        .whereRef('letter.invitation_id', '=', 'invitation.id')
-        .orderBy('letter.version', 'desc')
-        .limit(1)
-        .select('letter.structure_name')
-        .as('signedName'),
-      of
-        .selectFrom('label.letter as letter')
-        .whereRef('letter.invitation_id', '=', 'invitation.id')
-        .select((letter) => letter.fn.max('letter.signed_at').as('last'))
-        .as('signedAt'),
-      of
-        .selectFrom('label.letter as letter')
-        .whereRef('letter.invitation_id', '=', 'invitation.id')
-        .select((letter) => letter.fn.max('letter.version').as('last'))
-        .as('version'),
+        .selectFrom('label.letter_link as link')
+        .whereRef('link.invitation_id', '=', 'invitation.id')
+        .whereRef('link.at', '>', 'invitation.at')
+        .select((link) => link.fn.max('link.at').as('last'))
+        .as('remindedAt'),
+      'invitation.lang',
+      'invitation.signatory_lists',
+      'invitation.team_lists',
+      'letter.structure_name as signedName',
+      'letter.signed_at as signedAt',
+      'letter.version',
+      'letter.file_sha256',
+      'letter.added_by',
     ])
     .where('invitation.candidature_id', '=', candidatureId)
     .orderBy('invitation.at', 'desc')
@@ -230,24 +247,35 @@ export async function teamLetters(
   const elsewhere = await knownLetters(ctx, candidatureId, names);
   return rows.map((row, rank) => {
     const linksEndAt = row.linksEndAt ?? row.at;
-    const state = letterState({ ...row, linksEndAt }, ctx.now());
-    const since = {
-      invited: row.at,
-      opened: row.openedAt,
-      signed: row.signedAt,
-      expired: linksEndAt,
-      revoked: row.revokedAt,
-    };
+    const state = letterState(row, ctx.now());
     return {
       invitationId: row.id,
       structureName: row.signedName ?? row.structure_name,
       actorSlug: row.actor_slug,
       email: row.recipient_email,
       state,
-      since: since[state] ?? row.at,
+      since: row.revokedAt ?? row.signedAt ?? (state === 'expired' ? linksEndAt : (row.openedAt ?? row.at)),
       linksEndAt,
       version: row.version ?? 0,
+      lang: row.lang,
+      remindedAt: row.remindedAt,
+      isPdf: row.file_sha256 !== null,
+      addedBy: row.added_by,
+      isListed: isListed(row.signatory_lists, row.team_lists),
+      refusesListing: row.signatory_lists === false,
       elsewhere: elsewhere.get(names[rank] ?? '') ?? [],
     };
   });
+}
+
+/** The invitations, without the addresses that a demo visitor may not see. */
+export async function visibleLetters(visit: Visit, candidatureId: string): Promise<TeamLetter[]> {
+  const all = await teamLetters(visit.ctx, candidatureId);
+  const hidden = new Set(
+    await uninvitableAmong(
+      visit,
+      all.flatMap((one) => one.email ?? []),
+    ),
+  );
+  return all.map((one) => (hidden.has(one.email ?? '') ? { ...one, email: null } : one));
 }

@@ -14,6 +14,7 @@ import type { SupportTables } from '../model/tables.ts';
 import { type LetterContent, letterHash, type StoredLetter } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
+import { storeListing } from './listing.actions.ts';
 import { recordPledge } from './pledge.actions.ts';
 
 /**
@@ -61,7 +62,7 @@ export interface LetterSigned {
 export async function signLetter(
   ctx: Ctx,
   secret: string,
-  input: { draft: LetterDraft; basedOn: number; once: string; lang: 'fr' | 'en' },
+  input: { draft: LetterDraft; basedOn: number; once: string; lang: 'fr' | 'en'; isListed?: boolean },
 ): Promise<Result<LetterSigned, SignLetterRefusal | Repeated>> {
   const link = await linkOf(ctx, secret);
   const at = ctx.now();
@@ -76,37 +77,43 @@ export async function signLetter(
       data: { invitation: link.invitationId, version, sha256: hash },
     }),
     work: async (tx) => {
-      const held = await holdCandidature(tx, link.candidatureId);
-      const invitation = await holdInvitation(tx, link.candidatureId, link.invitationId);
-      if (!invitation || invitation.revokedAt !== null) return refuse('LINK_GONE');
-      const filed = await filedLetters(tx, held.id);
-      const window = letterWindow({
-        state: held.state,
-        signed: invitation.version > 0 ? 'yes' : 'no',
-        filed: invitation.letterIds.some((id) => filed.has(id)) ? 'yes' : 'no',
-      });
-      if (window === 'frozen' || window === 'closed') return refuse('FILE_CLOSED');
-      if (invitation.version !== input.basedOn) return refuse('STALE');
-      const { draft } = input;
-      const letter: LetterContent = {
-        ...draft,
-        id: newId(at),
-        candidatureId: held.id,
-        invitationId: invitation.id,
-        version: invitation.version + 1,
-        lang: input.lang,
-        signedAt: at,
-      };
-      const sha256 = letterHash(letter);
-      await storeLetter(tx, { ...letter, sha256 });
-      await recordPledge(tx, letter);
-      return ok({ version: letter.version, sha256 });
+      const { candidatureId, invitationId } = link;
+      const letter = { ...input.draft, candidatureId, invitationId, lang: input.lang, signedAt: at };
+      const added = await addVersion(tx, letter, input.basedOn);
+      if (added.ok) await storeListing(tx, invitationId, 'signatory', input.isListed ?? false);
+      return added;
     },
-    constraints: {
-      letter_version_once: 'STALE',
-      letter_one_per_structure: 'STRUCTURE_ALREADY_SIGNED',
-    },
+    constraints: letterConstraints,
   });
+}
+
+export const letterConstraints = {
+  letter_version_once: 'STALE',
+  letter_one_per_structure: 'STRUCTURE_ALREADY_SIGNED',
+} as const;
+
+/** Adds a letter or its correction, however it came. Its action needs `letterConstraints`. */
+export async function addVersion(
+  tx: Tx,
+  given: Omit<LetterContent, 'id' | 'version'>,
+  basedOn: number,
+): Promise<Result<LetterSigned, SignLetterRefusal>> {
+  const held = await holdCandidature(tx, given.candidatureId);
+  const invitation = await holdInvitation(tx, held.id, given.invitationId);
+  if (!invitation || invitation.revokedAt !== null) return refuse('LINK_GONE');
+  const filed = await filedLetters(tx, held.id);
+  const window = letterWindow({
+    state: held.state,
+    signed: invitation.version > 0 ? 'yes' : 'no',
+    filed: invitation.letterIds.some((id) => filed.has(id)) ? 'yes' : 'no',
+  });
+  if (window === 'frozen' || window === 'closed') return refuse('FILE_CLOSED');
+  if (invitation.version !== basedOn) return refuse('STALE');
+  const letter: LetterContent = { ...given, id: newId(given.signedAt), version: basedOn + 1 };
+  const sha256 = letterHash(letter);
+  await storeLetter(tx, { ...letter, sha256 });
+  await recordPledge(tx, letter);
+  return ok({ version: letter.version, sha256 });
 }
 
 async function linkOf(ctx: Ctx, secret: string) {
@@ -167,6 +174,8 @@ export async function storeLetter(tx: Tx, letter: StoredLetter): Promise<void> {
       sha256: letter.sha256,
       origin: letter.origin ? JSON.stringify(letter.origin) : null,
       signed_at: letter.signedAt,
+      file_sha256: letter.fileSha256 ?? null,
+      added_by: letter.addedBy ?? null,
     })
     .execute();
   await db

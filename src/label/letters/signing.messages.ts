@@ -5,14 +5,12 @@ export const letterSigningWords = {
     fr: (candidature: string) => `Lettre de soutien : ${candidature}`,
     en: (candidature: string) => `Letter of support: ${candidature}`,
   },
-  whoAsks: { fr: 'Expéditeur de la demande', en: 'Request from' },
   whoAsksText: {
     fr: (candidature: string, structure: string) =>
       `L’équipe de la candidature « ${candidature} » invite ${structure} à la soutenir.`,
     en: (candidature: string, structure: string) =>
       `The team behind the application “${candidature}” invites ${structure} to support it.`,
   },
-  whatFor: { fr: 'Objet', en: 'Purpose' },
   whatForText: {
     fr: (carrier: string, call: string) =>
       `La candidature, portée par ${carrier}, répond à l’appel « ${call} ». Votre lettre sera jointe au dossier déposé.`,
@@ -33,8 +31,8 @@ export const letterSigningWords = {
     en: 'The team sees your letter, name and job title, and sends them to the call’s organiser with its application. Visitors to this site cannot see them.',
   },
   dataKept: {
-    fr: 'Vos données sont conservées aussi longtemps que le dossier. Pour les consulter, les corriger ou faire effacer votre nom, répondez à la personne qui vous a invité.',
-    en: 'Your data is kept for as long as the application is kept. To see or correct your data, or have your name erased, reply to the person who invited you.',
+    fr: 'Vos données sont conservées aussi longtemps que le dossier. Pour les consulter, les corriger ou faire effacer votre nom, écrivez à l’équipe de la candidature.',
+    en: 'Your data is kept for as long as the application is kept. To see or correct your data, or have your name erased, write to the application’s team.',
   },
   linkUntil: {
     fr: (day: string) => `Ce lien est personnel et valable jusqu’au ${day}.`,
@@ -46,24 +44,16 @@ export const letterSigningWords = {
     en: 'The content no longer matches the checksum recorded when the letter was signed. It was changed outside Totem.',
   },
   otherVersion: { fr: 'Version signée entre-temps', en: 'Version signed while you were editing' },
-  yourLetter: { fr: 'Votre lettre', en: 'Your letter' },
   structure: { fr: 'Organisation', en: 'Organisation' },
-  structureHint: { fr: 'Le nom qui figurera sur la lettre.', en: 'The name that will appear on the letter.' },
   capacity: { fr: 'Votre fonction', en: 'Your job title' },
-  capacityHint: {
-    fr: 'Par exemple « directrice générale ». Votre fonction est publiée avec le nom de l’organisation.',
-    en: 'For example “managing director”. Published with the organisation’s name.',
-  },
   name: { fr: 'Votre nom', en: 'Your name' },
-  nameHint: {
-    fr: 'Votre nom sert à identifier le signataire. Il n’est pas publié.',
-    en: 'Your name identifies you as the signatory. It is not published.',
-  },
   body: { fr: 'Texte de la lettre', en: 'Text of the letter' },
-  bodyHint: {
-    fr: 'Expliquez ce que vous soutenez et pourquoi. Laissez une ligne vide entre les paragraphes.',
-    en: 'Explain what you support and why. Leave an empty line between paragraphs.',
+  bodyHint: { fr: 'Adaptez ce texte avec vos propres mots.', en: 'Edit this text to make it your own.' },
+  addPromise: {
+    fr: 'Engagement : argent, moyens ou résultat',
+    en: 'Commitment: money, resources or a target',
   },
+  project: { fr: 'Le projet', en: 'The project' },
   promise: { fr: 'Engagement de l’organisation', en: 'Your organisation’s commitment' },
   promiseHint: {
     fr: 'Un apport financier, un apport en nature (locaux, personnel, matériel, temps) ou un résultat. Vous pouvez aussi apporter votre soutien sans engagement.',

@@ -12,36 +12,44 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { letterFields } from './fields.component.ts';
-import { LetterProof, LetterSheet } from './letter.component.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { linkPath } from './access.page.ts';
+import { letterFields, type TypedLetter } from './fields.component.ts';
+import { fileWords } from './files/messages.ts';
+import { DataUse, LetterProof, LetterSheet } from './letter.component.tsx';
 import type { LetterDraft } from './letter-form.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
+import { listingWords } from './listing.messages.ts';
+import { ownListing } from './listing.page.ts';
 import { letterWords } from './messages.ts';
+import { langOf, textIn, withOrganisation } from './model/rules.ts';
+import { privateHeaders } from './paths.rules.ts';
 import { pledgeWords } from './pledge.messages.ts';
 import { openLetter, signLetter } from './signing.actions.ts';
 import { letterSigningWords, signingRefusals } from './signing.messages.ts';
 
-/** Before anything is typed: who asks, for what, what is done with the data (LBL-25), until when the link opens. */
+/** Before anything is typed: who asks, for which project, and the way to send a PDF instead. */
 export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink }) {
   const w = inLang(letterSigningWords, visit.lang);
   const { ruleOne } = inLang(letterWords, visit.lang);
-  const { candidature, invitation } = link;
+  const { lang } = visit;
+  const { candidature, invitation, model } = link;
   return (
-    <div class="columns">
-      <section class="panel">
-        <h2 class="panel-title">{w.whoAsks}</h2>
-        <p>{w.whoAsksText(candidature.title[visit.lang], invitation.structureName)}</p>
-        <h2 class="panel-title">{w.whatFor}</h2>
-        <p>{w.whatForText(candidature.carrier, candidature.call[visit.lang])}</p>
-        {candidature.oneSignatoryPerStructure === 'yes' && <p>{ruleOne}</p>}
-        <p class="muted">{w.linkUntil(formatDay(invitation.expiresAt, visit.lang))}</p>
-      </section>
-      <section class="panel">
-        <h2 class="panel-title">{w.yourData}</h2>
-        <p>{candidature.isExternal ? w.dataExternal : w.dataNames}</p>
-        {!candidature.isExternal && <p>{w.dataPublic}</p>}
-        <p>{w.dataKept}</p>
-      </section>
+    <div class="prose">
+      <p>
+        {w.whoAsksText(candidature.title[lang], invitation.structureName)}{' '}
+        {w.whatForText(candidature.carrier, candidature.call[lang])}{' '}
+        {candidature.oneSignatoryPerStructure === 'yes' && ruleOne}
+      </p>
+      {model.summary.fr !== '' && (
+        <section class="panel">
+          <h2 class="panel-title">{w.project}</h2>
+          <TypedText text={textIn(model.summary, lang)} lang={langOf(model.summary, lang)} />
+        </section>
+      )}
+      <p>
+        {fileWords.onPaper[lang]} <a href={visit.href(`${linkPath(visit)}/pdf`)}>{fileWords.send[lang]}</a>
+      </p>
     </div>
   );
 }
@@ -51,7 +59,7 @@ interface Writing {
   readonly link: OpenLetterLink;
   /** The signed version that the signatory has read; 0 for none. */
   readonly version: number;
-  readonly values: Shown<LetterDraft>;
+  readonly values: Shown<TypedLetter>;
   /** `stale` when another version was signed meanwhile. */
   readonly stage: 'form' | 'stale' | 'preview';
 }
@@ -103,7 +111,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
     const typed = { ...writing, values: draft };
     if (step === 'edit') return ok(letterFormPage(visit, typed));
     if (step !== 'sign') return ok(letterPreviewPage(visit, typed, draft));
-    const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang };
+    const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang, isListed: draft.isListed };
     const done = await signLetter(visit.ctx, visit.params['token'] ?? '', input);
     if (done.ok) return ok(redirect(visit, visit.path));
     return done.refusals.includes('LINK_GONE') ? ok(await showLetterLink(visit)) : done;
@@ -113,12 +121,6 @@ const letter: DeclaredForm<Writing> = fieldForm({
   next: (answer) => answer,
   back: (visit) => visit.path,
 });
-
-// A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
-const discreet = {
-  'cache-control': 'private, no-store',
-  'x-robots-tag': 'noindex',
-};
 
 /** The form, empty, corrected or refused. */
 function letterFormPage(visit: Visit, writing: Writing): Response {
@@ -133,7 +135,11 @@ function letterFormPage(visit: Visit, writing: Writing): Response {
         <LetterSheet visit={visit} letter={current} />
       </section>
     ),
-    <letter.Form key="form" visit={visit} thing={writing} intro={<h2>{w.yourLetter}</h2>} />,
+    <letter.Form key="form" visit={visit} thing={writing} />,
+    <DataUse key="data" visit={visit} isExternal={link.candidature.isExternal} />,
+    <p key="until" class="muted">
+      {w.linkUntil(formatDay(link.invitation.expiresAt, visit.lang))}
+    </p>,
   ]);
 }
 
@@ -148,6 +154,7 @@ function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): 
       {!writing.link.candidature.isExternal && (
         <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
       )}
+      <p>{listingWords[writing.values.isListed ? 'listed' : 'unlisted'][visit.lang]}</p>
       {draft.promise && <p>{pledgeWords.willBeFollowed[visit.lang]}</p>}
       <letter.Form visit={visit} thing={{ ...writing, stage: 'preview' }} intro={w.signMeans} />
     </section>,
@@ -168,9 +175,14 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
     !link.candidature.isExternal && (
       <p key="publication">{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
     ),
+    <ownListing.Form key="listing" visit={visit} thing={link} />,
     link.window === 'may_correct' ? (
       <div key="correct" class="blocked">
-        <a class="button" data-kind="secondary" href={visit.href(`${visit.path}?corriger=1`)}>
+        <a
+          class="button"
+          data-kind="secondary"
+          href={visit.href(linkPath(visit) + (current.fileSha256 ? '/pdf' : '?corriger=1'))}
+        >
           {w.correct}
         </a>
         <p class="blocked-reason">{w.correctHint}</p>
@@ -187,7 +199,7 @@ export function letterNoticePage(visit: Visit, why: 'unknown' | 'expired' | 'rev
   return page(visit, {
     title: w[`${why}Title`],
     status: why === 'unknown' ? 404 : 410,
-    headers: discreet,
+    headers: privateHeaders,
     heading: {},
     body: <Notice kind="warning" text={w[`${why}Text`]} />,
   });
@@ -195,7 +207,7 @@ export function letterNoticePage(visit: Visit, why: 'unknown' | 'expired' | 'rev
 
 function letterPage(visit: Visit, link: OpenLetterLink, body: ComponentChildren): Response {
   const title = letterSigningWords.askTitle[visit.lang](link.candidature.title[visit.lang]);
-  return page(visit, { title, heading: {}, headers: discreet, body });
+  return page(visit, { title, heading: {}, headers: privateHeaders, body });
 }
 
 /** GET /lettres/:token: an outsider reads who asks and what for, writes, or finds the letter signed. No account. */
@@ -206,21 +218,14 @@ export const showLetterLink: Screen = async (visit) => {
   if (window === 'closed') return letterNoticePage(visit, 'closed');
   if (invitation.openedAt === null) await openLetter(visit.ctx, invitation);
   const [current] = letters;
-  if (!current)
-    return letterFormPage(visit, {
-      link,
-      version: 0,
-      values: { structureName: invitation.structureName },
-      stage: 'form',
-    });
   const correcting = window === 'may_correct' && visit.url.searchParams.get('corriger') === '1';
-  if (!correcting) return letterSignedPage(visit, link);
-  return letterFormPage(visit, {
-    link,
-    version: current.version,
-    values: current,
-    stage: 'form',
-  });
+  if (current && !correcting) return letterSignedPage(visit, link);
+  const body =
+    current && !current.fileSha256
+      ? current.body
+      : withOrganisation(textIn(link.model.body, visit.lang), invitation.structureName);
+  const values = { ...invitation, ...current, body };
+  return letterFormPage(visit, { link, version: current?.version ?? 0, values, stage: 'form' });
 };
 
 /** POST /lettres/:token. */

@@ -215,6 +215,8 @@ export type SupportTables = {
     actor_slug: string | null;
     recipient_email: string | null;
     lang: 'fr' | 'en';
+    signatory_lists: boolean | null;
+    team_lists: boolean | null;
   };
   'label.letter_link': { token_hash: string; invitation_id: string; at: Date; expires_at: Date };
   'label.letter_opening': { invitation_id: string; at: Date };
@@ -237,6 +239,8 @@ export type SupportTables = {
     sha256: string;
     signed_at: Date;
     origin: Jsonb<LetterOrigin | null> | null;
+    file_sha256: string | null;
+    added_by: string | null;
   };
   'label.letter_signatory': { letter_id: string; name: string | null };
   'label.letter_structure': { invitation_id: string; candidature_id: string; structure_key: string };

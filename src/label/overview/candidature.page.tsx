@@ -15,10 +15,12 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { auditWords, noticeWords } from '../audits/messages.ts';
 import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
+import { campaignWords } from '../campaign/messages.ts';
+import { announcedAt, announcedPage } from '../campaign/public.page.tsx';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
 import { onTheMap } from '../candidatures/competitors.queries.ts';
 import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
@@ -62,12 +64,14 @@ import { PublicCommitments } from '../follow-up/commitment.component.tsx';
 import { isFollowed } from '../follow-up/follow-up-form.rules.ts';
 import { engagementWords, followUpWords } from '../follow-up/messages.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
+import { announcementPath } from '../letters/paths.rules.ts';
 import type { CallParameters } from '../model/call-content.rules.ts';
 import type { Step } from '../model/candidature-states.rules.ts';
 import type { HistoryItem } from '../model/known-history.rules.ts';
 import { labelYears } from '../model/label-deadlines.rules.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
+import { publicStates } from '../model/support-window.rules.ts';
 import { LabelToday } from '../network/label-today.component.tsx';
 import { correctionPath } from '../past/paths.rules.ts';
 import { Case, teamSection } from './case.component.tsx';
@@ -241,10 +245,55 @@ export function LifeLinks({
 
 /** GET /candidatures/:slug: what everybody may know. The content of a draft, and of a filed version, is not here. */
 export const showCandidature: Screen = async (visit) => {
-  const { ctx, lang } = visit;
-  const w = inLang(labelWords, lang);
+  const announced = await announcedAt(visit);
+  if (announced) {
+    const known = await findKnownCandidature(visit.ctx, eyesOf(visit.viewer), announced.slug);
+    if (!known || known.isExternal) return announcedPage(visit, announced);
+    const { actions, body } = await recordPage(visit, known, true);
+    if (publicStates.includes(known.state)) return announcedPage(visit, announced, { actions, body });
+    const votes = await citedDeliberations(visit.ctx, `label/candidature/${known.id}`);
+    const council = votes.length > 0 && <CouncilSupport visit={visit} deliberations={votes} />;
+    return announcedPage(visit, announced, { actions, body: council });
+  }
   const candidature = await knownCandidature(visit);
   if (candidature.isExternal) return redirect(visit, `/candidatures/${candidature.slug}/dossier`);
+  return page(visit, await recordPage(visit, candidature, false));
+};
+
+async function pageActions(
+  visit: Visit,
+  candidature: Candidature,
+  isLabelled: boolean,
+  isAnnounced: boolean,
+): Promise<PageAction[]> {
+  const { lang, viewer } = visit;
+  const { slug, organisationId, standing, state } = candidature;
+  const ours = may(viewer, labelPermissions, 'candidature.edit', organisationId);
+  if (isAnnounced && !ours && !publicStates.includes(state)) return [];
+  return [
+    await correctionAction(visit, candidature),
+    ours && { path: `/candidatures/${slug}/dossier`, label: labelWords.openDossier[lang], main: true },
+    ours &&
+      standing !== 'historical' && {
+        path: announcementPath(slug),
+        label: campaignWords[isAnnounced ? 'edit' : 'announce'][lang],
+      },
+    isLabelled && {
+      path: `/programme/territoires/${candidature.renews ?? slug}`,
+      label: caseWords.results[lang],
+      main: true,
+    },
+    { path: `/candidatures/${slug}/fil`, label: dossierNavWords.thread[lang] },
+  ];
+}
+
+async function recordPage(
+  visit: Visit,
+  candidature: Candidature,
+  isAnnounced: boolean,
+): Promise<PageOptions> {
+  const { ctx, lang } = visit;
+  const w = inLang(labelWords, lang);
   const isPublic = (await findKnownCandidature(ctx, publicEyes, candidature.slug)) !== null;
   const map = await onTheMap(ctx, candidature, eyesOf(visit.viewer));
   const history = await candidatureHistory(ctx, candidature.id);
@@ -262,7 +311,7 @@ export const showCandidature: Screen = async (visit) => {
   const council = <CouncilSupport visit={visit} deliberations={deliberations} />;
   const pledges = <PublicCommitments visit={visit} published={commitments} />;
   const decided = <PublicDecisions {...{ visit, candidature, decisions, ours }} />;
-  return page(visit, {
+  return {
     title: candidature.title[lang],
     description: candidature.about[lang] || candidature.title[lang],
     crumbs: [{ path: '/candidatures', label: w.candidatures }],
@@ -273,19 +322,10 @@ export const showCandidature: Screen = async (visit) => {
         </AreaLink>
       ),
     },
-    actions: [
-      await correctionAction(visit, candidature),
-      ours && { path: `/candidatures/${candidature.slug}/dossier`, label: w.openDossier, main: true },
-      isLabelled && {
-        path: `/programme/territoires/${candidature.renews ?? candidature.slug}`,
-        label: caseWords.results[lang],
-        main: true,
-      },
-      { path: `/candidatures/${candidature.slug}/fil`, label: dossierNavWords.thread[lang] },
-    ],
+    actions: await pageActions(visit, candidature, isLabelled, isAnnounced),
     body: (
       <>
-        {!isPast && <StandingNotice visit={visit} candidature={candidature} />}
+        {!isPast && !isAnnounced && <StandingNotice visit={visit} candidature={candidature} />}
         {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
         <div class="columns">
           <Case visit={visit} candidature={candidature} map={map} />
@@ -294,6 +334,7 @@ export const showCandidature: Screen = async (visit) => {
               visit,
               candidature,
               steps.flatMap((one) => dayOf(one) ?? []),
+              isAnnounced,
             )
           }
         </div>
@@ -321,8 +362,8 @@ export const showCandidature: Screen = async (visit) => {
         {deliberations.length > 0 && <MarksKey visit={visit} />}
       </>
     ),
-  });
-};
+  };
+}
 
 function dayOf(step: RecordedStep): string | null {
   return step.at === null ? step.knownDate : civilDay(step.at);

@@ -1,12 +1,15 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
+import { AnnouncedCard } from '../campaign/public.page.tsx';
+import { listAnnounced } from '../campaign/queries.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { openingWords } from '../candidatures/messages.ts';
-import { listCandidatures } from '../candidatures/queries.ts';
+import { type Candidature, listCandidatures } from '../candidatures/queries.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { AreaLink } from '../core/area-link.component.tsx';
 import { labelWords } from '../core/messages.ts';
@@ -20,6 +23,9 @@ export const showCandidatures: Screen = async (visit) => {
   const w = inLang(labelWords, lang);
   const candidatures = (await listCandidatures(visit.ctx, eyesOf(visit.viewer))).filter(
     (one) => !one.isExternal,
+  );
+  const announced = (await listAnnounced(visit.ctx)).filter(
+    ({ id }) => !candidatures.some((one) => one.id === id),
   );
   // Those whose carrier nobody knows are facts read elsewhere: they have a line, not a card.
   const [ours, others] = [
@@ -41,28 +47,15 @@ export const showCandidatures: Screen = async (visit) => {
     ],
     body: (
       <>
-        {candidatures.length === 0 && <EmptyState title={w.noCandidature} text={w.noCandidatureHint} />}
+        {candidatures.length + announced.length === 0 && (
+          <EmptyState title={w.noCandidature} text={w.noCandidatureHint} />
+        )}
         <ul class="cards">
+          {announced.map((one) => (
+            <AnnouncedCard key={one.id} visit={visit} announced={one} />
+          ))}
           {ours.map((one) => (
-            <li key={one.id} class="card">
-              <h2 class="card-title">
-                <a href={visit.href(`/candidatures/${one.slug}`)}>{one.title[lang]}</a>
-              </h2>
-              <p class="row">
-                <StateBadge visit={visit} candidature={one} />{' '}
-                <StandingBadge visit={visit} candidature={one} />
-              </p>
-              <p class="card-meta">
-                {w.carriedBy} {one.carrier}
-              </p>
-              {one.call.slug !== noCallSlug && (
-                <p>
-                  <AreaLink visit={visit} path={`/appels/${one.call.slug}`}>
-                    {w.kicker(one.call.name[lang])}
-                  </AreaLink>
-                </p>
-              )}
-            </li>
+            <Card key={one.id} visit={visit} one={one} />
           ))}
         </ul>
         {others.length > 0 && (
@@ -81,3 +74,28 @@ export const showCandidatures: Screen = async (visit) => {
     ),
   });
 };
+
+function Card({ visit, one }: { visit: Visit; one: Candidature }): VNode {
+  const { lang } = visit;
+  const w = inLang(labelWords, lang);
+  return (
+    <li class="card">
+      <h2 class="card-title">
+        <a href={visit.href(`/candidatures/${one.slug}`)}>{one.title[lang]}</a>
+      </h2>
+      <p class="row">
+        <StateBadge visit={visit} candidature={one} /> <StandingBadge visit={visit} candidature={one} />
+      </p>
+      <p class="card-meta">
+        {w.carriedBy} {one.carrier}
+      </p>
+      {one.call.slug !== noCallSlug && (
+        <p>
+          <AreaLink visit={visit} path={`/appels/${one.call.slug}`}>
+            {w.kicker(one.call.name[lang])}
+          </AreaLink>
+        </p>
+      )}
+    </li>
+  );
+}

@@ -85,11 +85,13 @@ export async function teamSection(
   visit: Visit,
   candidature: Candidature,
   stepDates: readonly PartialDate[],
+  isAnnounced: boolean,
 ): Promise<VNode> {
   const { ctx, lang } = visit;
   const { id, slug, carrier, state, organisationId } = candidature;
   const people = Map.groupBy(await publicTeam(ctx, candidature, stepDates), (one) => one.personId);
-  const letters = publicStates.includes(state) ? await publicLetters(ctx, id) : [];
+  // An announcement names only the supporters who agreed.
+  const letters = publicStates.includes(state) && !isAnnounced ? await publicLetters(ctx, id) : [];
   const supporters = [...new Set(letters.map((one) => one.structureName))];
   const site = await ownSiteLink(visit, organisationId);
   return (

@@ -2,6 +2,7 @@ import { piecesOf } from '#evidence/public.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { jsonText } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { campaignFiles } from '../campaign/download.page.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { decisionSubject, externalCall } from '../candidatures/external.queries.ts';
@@ -16,7 +17,8 @@ import { pictureName } from '../model/rich-answer-text.rules.ts';
 
 /** The documents, the draft, the submitted versions and the signed decisions of the territory's own applications. */
 export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<ZipEntry> {
-  for (const { id, slug, organisationId, isExternal, call } of await listCandidatures(ctx, eyesOf(viewer))) {
+  for (const candidature of await listCandidatures(ctx, eyesOf(viewer))) {
+    const { id, slug, organisationId, isExternal, call } = candidature;
     if (organisationId !== ctx.territory?.id) continue;
     const pieces = [
       ...(await piecesOf(ctx, `label/candidature/${id}`)),
@@ -38,6 +40,7 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       const content = JSON.stringify({ call, ...(await externalCall(ctx, id)) }, null, 2);
       yield { path: ['candidatures', slug, 'appel-externe.json'], content };
     }
+    yield* campaignFiles(ctx, candidature);
     const pictures = filesOfAssets(await readAssets(ctx, id));
     for (const { number } of await listDeposits(ctx, id)) {
       const stored = (await findDeposit(ctx, id, number))?.storedContent;

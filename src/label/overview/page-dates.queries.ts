@@ -12,6 +12,7 @@ export async function applicationChanges({ db }: Pick<Ctx, 'db'>): Promise<PageA
     select '/candidatures/' || c.slug as path, greatest(c.added_at,
       (select max(at) from label.candidature_transition where candidature_id = c.id),
       (select max(at) from label.candidature_identity where candidature_id = c.id),
+      (select published_at from label.announcement where candidature_id = c.id),
       (select max(at) from label.deposit where candidature_id = c.id),
       (select max(greatest(p.published_at, e.added_at, d.at)) from evidence.commitment as promised
         join evidence.commitment_publication as p on p.commitment_id = promised.id

@@ -5,17 +5,30 @@ import {
   rehearsalFlag,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
+import { listAnnounced } from '../campaign/queries.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
+import { textIn } from '../letters/model/rules.ts';
 import { applicationChanges } from './page-dates.queries.ts';
 
 async function applications({ ctx }: SearchReader): Promise<Entry[]> {
-  return (await listCandidatures(ctx)).map((one) => ({
+  const known = (await listCandidatures(ctx)).map((one) => ({
     path: `/candidatures/${one.slug}`,
     title: one.title,
     detail: inBoth(() => one.carrier),
     listedOn: ['/candidatures'],
     flag: rehearsalFlag(one.standing),
   }));
+  const announced = (await listAnnounced(ctx)).map(({ slug, content, standing }) => ({
+    path: `/candidatures/${slug}`,
+    title: content.title,
+    detail: inBoth((lang) => textIn(content.pitch, lang)),
+    text: `${content.carrier} ${content.hashtag ?? ''}`,
+    picture: content.picture?.sha256,
+    poster: { tag: content.hashtag ? `#${content.hashtag}` : '' },
+    listedOn: ['/candidatures'],
+    flag: rehearsalFlag(standing),
+  }));
+  return [...new Map([...known, ...announced].map((one) => [one.path, one])).values()];
 }
 
 export const labelPages: PublicPages = {
@@ -47,6 +60,7 @@ export const labelPages: PublicPages = {
   notIndexed: [
     '/appels/:slug/imprimer',
     '/appels/:slug/inscription',
+    '/candidatures/:slug/soutenir',
     '/candidatures/:slug/suivi/preuves/:id',
     '/sujets/label/candidature/:id',
   ],

@@ -10,8 +10,9 @@ import type { DossierVersion } from '../downloads/queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { letterPdf } from '../letters/files/page.tsx';
 import { LetterSheet } from '../letters/letter.component.tsx';
-import { letterVersions } from '../letters/queries.ts';
+import { letterVersions, type SignedLetter } from '../letters/queries.ts';
 import { entrustedReview } from './review.actions.ts';
 import { type ReviewedFile, ReviewPage, reviewHeading } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
@@ -63,12 +64,21 @@ function draw(visit: Visit, file: ReviewedFile): Response {
   });
 }
 
+async function filedLetter(
+  { ctx, params: { id = '' } }: Visit,
+  deposit: DossierVersion['deposit'],
+): Promise<SignedLetter> {
+  if (!deposit?.content.letters.some((one) => one.id === id)) throw new Stop('NOT_FOUND');
+  return found((await letterVersions(ctx, id)).find((one) => one.id === id));
+}
+
+export const downloadEntrustedLetter: Screen = async (visit) =>
+  letterPdf(visit, await filedLetter(visit, (await entrustedFile(visit)).deposit));
+
 /** GET /expertise/:assignment/lettres/:id: a letter of the version that this expert reads, as it was signed then. */
 export const showEntrustedLetter: Screen = async (visit) => {
   const { deposit, candidature, review } = await entrustedFile(visit);
-  const id = visit.params['id'] ?? '';
-  if (!deposit?.content.letters.some((one) => one.id === id)) throw new Stop('NOT_FOUND');
-  const letter = found((await letterVersions(visit.ctx, id)).find((one) => one.id === id));
+  const letter = await filedLetter(visit, deposit);
   return page(visit, {
     title: letter.structureName,
     crumbs: [{ path: `/expertise/${review.assignmentId}`, label: candidature.title[visit.lang] }],

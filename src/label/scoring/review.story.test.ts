@@ -9,8 +9,10 @@ import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts'
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
+import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { letterWords } from '../letters/messages.ts';
 import { reviewRefusals } from './review.messages.ts';
 
 const one = async (world: World) => {
@@ -256,4 +258,20 @@ story('files and letters of the deposited version open for the expert, and no ot
   assert.equal((await expert.get(`${address}/pieces/${after?.['id']}`)).status, 404);
   assert.equal((await expert.get(`${address}/lettres/${after?.['id']}`)).status, 404);
   assert.equal((await team.get(piece)).status, 404);
+});
+
+story('the expert gets the PDF of a filed letter, and not of a withdrawn one', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const dossier = '/candidatures/digital-grenoble-repetition';
+  await team.send((await uploadLetter(team, dossier, 'Retirée')).form(letterWords.revokeNow));
+  await uploadLetter(team, dossier, 'Déposée');
+  const { expert, address } = await one(world);
+  const letters = await rowsOf(
+    world,
+    'select id from label.letter where file_sha256 is not null order by structure_name',
+  );
+  const statuses: number[] = [];
+  for (const { id } of letters)
+    statuses.push((await expert.get(`${address}/lettres/${id}/lettre.pdf`)).status);
+  assert.deepEqual(statuses, [200, 404]);
 });

@@ -13,6 +13,7 @@ import {
   showJuryResults,
 } from './results.page.tsx';
 import {
+  downloadEntrustedLetter,
   downloadEntrustedPiece,
   entrustedVersion,
   postReview,
@@ -37,6 +38,7 @@ export const scoringRoutes: readonly Route[] = [
   ...versionRoutes('/expertise/:assignment', reviewWriteHidden, entrustedVersion),
   at('GET', '/expertise/:assignment/pieces/:id', reviewWriteHidden, downloadEntrustedPiece),
   at('GET', '/expertise/:assignment/lettres/:id', reviewWriteHidden, showEntrustedLetter),
+  at('GET', '/expertise/:assignment/lettres/:id/lettre.pdf', reviewWriteHidden, downloadEntrustedLetter),
   at('GET', '/jury/:session/resultats', scoresRead, showJuryResults),
   at('GET', '/jury/:session/resultats.xlsx', scoresRead, downloadRanking),
   at('GET', '/jury/:session/resultats.csv', scoresRead, downloadResultsCsv),

@@ -189,6 +189,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
       { path: delegatePickPath, label: w.addToMission },
       inviteAction(tablePath, lang),
       { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
+      { path: `${tablePath}/selection/soutien`, label: w.askForLetter },
       { path: `${tablePath}/selection/invitation`, label: contactWords.inviteToPage[lang] },
       { path: `${tablePath}/selection/mise-en-relation`, label: contactWords.introduce[lang] },
       {

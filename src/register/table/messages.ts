@@ -19,6 +19,7 @@ export const tableWords = {
 
   nameChampions: { fr: 'Nommer champions', en: 'Name as champions' },
   addToMission: { fr: 'Ajouter à une mission', en: 'Add to a mission' },
+  askForLetter: { fr: 'Demander une lettre de soutien', en: 'Ask for a letter of support' },
   setNeeds: { fr: 'Modifier les besoins', en: 'Edit the needs' },
   setVisibility: { fr: 'Changer la visibilité', en: 'Change visibility' },
   setValue: { fr: 'Modifier', en: 'Edit' },

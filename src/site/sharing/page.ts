@@ -5,7 +5,7 @@ import { createQueue } from '#kit/http/in-turn.ts';
 import { found } from '#kit/http/stop.ts';
 import { unbreakable } from '#kit/http/typography.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { drawPreview, type Preview } from '#kit/ui/preview-image.ts';
+import { drawPoster, drawPreview, type Preview } from '#kit/ui/preview-image.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
 import { findPage } from '../pages/queries.ts';
 import { shortened } from '../posts/text.rules.ts';
@@ -32,7 +32,7 @@ export const showSitemap: Screen = async ({ ctx, site, url }) => {
 
 export const defaultColour = '#1c4450';
 
-type Content = Omit<Preview, 'picture'> & { readonly picture: string | undefined };
+type Content = Omit<Preview, 'picture'> & Pick<PreviewSubject, 'picture' | 'poster'>;
 
 /** By content, so that no address can force a new drawing. */
 const drawn = createCache<Buffer | null>(64);
@@ -93,23 +93,27 @@ async function contentOf({ ctx, lang, site, url }: Visit): Promise<Content> {
     siteName: shortened(signature ? `${name} · ${signature[lang]}` : name, 90),
     colour,
     picture: subject.picture,
+    poster: subject.poster,
   };
 }
 
 /** Null while the image decoder is busy: a preview without its picture would stay in the cache. */
 async function draw(visit: Visit, content: Content): Promise<Buffer | null> {
-  const picture = await readPicture(visit, content.picture);
-  return picture === 'busy' ? null : drawPreview({ ...content, picture });
+  const picture = await readPicture(visit, content.picture, content.poster && 1200);
+  if (picture === 'busy') return null;
+  const preview = { ...content, picture };
+  return content.poster ? drawPoster(preview, content.poster.tag) : drawPreview(preview);
 }
 
 export async function readPicture(
   { ctx }: Visit,
   sha256: string | undefined,
+  side = 720,
 ): Promise<Buffer | 'busy' | null> {
   const stream = sha256 ? await ctx.files.get(sha256) : null;
   // The site's logo is stored as it was sent: it may be an SVG, or be damaged.
   const picture =
-    stream && (await resizeImage(await buffer(stream), { width: 720, height: 720, format: 'png' }));
+    stream && (await resizeImage(await buffer(stream), { width: side, height: side, format: 'png' }));
   if (picture && !picture.ok && picture.refusals.includes('IMAGE_BUSY')) return 'busy';
   return picture?.ok ? picture.value.bytes : null;
 }

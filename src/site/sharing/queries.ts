@@ -98,7 +98,7 @@ export async function publicPaths(declared: readonly PublicPages[], ctx: Ctx): P
   };
 }
 
-export type PreviewSubject = Pick<Entry, 'title' | 'detail' | 'picture'>;
+export type PreviewSubject = Pick<Entry, 'title' | 'detail' | 'picture' | 'poster'>;
 
 /** What the public page at this path is about; undefined for the home page and for any other path. */
 export async function previewSubject(
@@ -108,10 +108,11 @@ export async function previewSubject(
 ): Promise<PreviewSubject | undefined> {
   const entry = path !== '/' && isOffered(ctx, { path }) && (await findEntry(declared, ctx, path));
   if (!entry) return undefined;
-  const { title, detail, summary, picture } = entry;
+  const { title, detail, summary, picture, poster } = entry;
   return {
     title,
     picture,
+    poster,
     detail: inBoth((lang) => [detail?.[lang], summary?.[lang]].filter(Boolean).join(' · ')),
   };
 }

@@ -38,6 +38,29 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/questions/:key/ajout':
     '/candidatures/digital-grenoble-repetition/dossier/questions/directeur/ajout',
   '/candidatures/:slug/dossier/blocs/:block': '/candidatures/digital-grenoble-repetition/dossier/blocs/map',
+  '/candidatures/:slug/dossier/annonce': '/candidatures/digital-grenoble-repetition/dossier/annonce',
+  '/candidatures/:slug/dossier/annonce/modification':
+    '/candidatures/digital-grenoble-repetition/dossier/annonce/modification',
+  '/candidatures/:slug/dossier/lettres/ajout':
+    '/candidatures/digital-grenoble-repetition/dossier/lettres/ajout',
+  '/candidatures/:slug/dossier/lettres/modele':
+    '/candidatures/digital-grenoble-repetition/dossier/lettres/modele',
+  '/candidatures/:slug/dossier/lettres/propositions':
+    '/candidatures/digital-grenoble-repetition/dossier/lettres/propositions',
+  // Files, and pages that support-campaign.test.ts checks.
+  '/candidatures/:slug/soutenir': null,
+  '/candidatures/:slug/image.jpg': null,
+  '/candidatures/:slug/dossier/annonce/image.jpg': null,
+  '/candidatures/:slug/dossier/lettres/modele.docx': null,
+  '/candidatures/:slug/dossier/lettres/:id/pdf': null,
+  '/candidatures/:slug/dossier/lettres/:id/lettre.pdf': null,
+  '/candidatures/:slug/dossier/lettres/propositions/:id/lettre.pdf': null,
+  '/lettres/:token/pdf': null,
+  '/lettres/:token/lettre.pdf': null,
+  '/lettres/:token/modele.docx': null,
+  '/lettres/propositions/:token': null,
+  '/lettres/propositions/:token/lettre.pdf': null,
+  '/expertise/:assignment/lettres/:id/lettre.pdf': null,
   '/candidatures/:slug/dossier/couverture': '/candidatures/digital-grenoble-repetition/dossier/couverture',
   // Files.
   '/candidatures/:slug/dossier/images/:image': null,

@@ -1,0 +1,90 @@
+import { storeFiles } from '#intake/writes.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { readOnly } from '#kit/db/database.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { those } from '#kit/http/route-line.ts';
+import { isSameOrganisation } from '#register/public.ts';
+import { holdCandidature } from '../../candidatures/locks.queries.ts';
+import { signature, supportPermissions } from '../../core/permissions.ts';
+import { storeListing } from '../listing.actions.ts';
+import { lettersInForce, letterVersions } from '../queries.ts';
+import { invitationFor, storeAddress } from '../requests/actions.ts';
+import {
+  addVersion,
+  type LetterSigned,
+  letterConstraints,
+  type SignLetterRefusal,
+  signLetter,
+} from '../signing.actions.ts';
+import { pdfLetter, type Signer, teamMayReplace } from './rules.ts';
+
+interface Upload extends Signer {
+  /** Null keeps the current one. */
+  readonly files: IncomingFile | null;
+  readonly fileSha256: string;
+  readonly isListed: boolean;
+  /** The version that the form showed; 0 for none. */
+  readonly version: number;
+  readonly lang: Lang;
+  readonly once: string;
+}
+
+export async function sendSignedPdf(ctx: Ctx, secret: string, upload: Upload): ReturnType<typeof signLetter> {
+  const { files, fileSha256, lang, isListed, once } = upload;
+  if (files) await storeFiles(ctx, [files]);
+  const draft = pdfLetter(upload, fileSha256, 'signatory', lang);
+  return signLetter(ctx, secret, { draft, basedOn: upload.version, once, lang, isListed });
+}
+
+interface TeamUpload extends Upload {
+  readonly candidatureId: string;
+  /** Null for a new letter, which answers the request to its organisation if there is one. */
+  readonly invitationId: string | null;
+  readonly email: string | null;
+}
+
+type Refusal = SignLetterRefusal | 'SIGNED_BY_OTHER' | 'SAME_FILE';
+type Added = LetterSigned & { readonly invitation: string };
+
+export async function addSignedPdf(
+  ctx: Ctx,
+  viewer: Viewer,
+  upload: TeamUpload,
+): Promise<Result<Added, Refusal | Repeated>> {
+  const { candidatureId, files, fileSha256, lang, email } = upload;
+  const { at, person_id: addedBy } = signature(viewer, ctx.now());
+  if (files) await storeFiles(ctx, [files]);
+  return runAction<Added, Refusal>(ctx, {
+    allowed: those(supportPermissions, 'letter.manage'),
+    once: upload.once,
+    events: ({ invitation, version, sha256 }) => ({
+      event: version === 1 ? 'letter.uploaded' : 'letter.corrected',
+      subject: `label/draft/${candidatureId}`,
+      data: { invitation, version, sha256 },
+    }),
+    work: async (tx) => {
+      await holdCandidature(tx, candidatureId);
+      const reader = { db: readOnly(tx) };
+      const invitationId = upload.invitationId ?? (await invitationFor(tx, viewer, { ...upload, at }));
+      const [current] = await letterVersions(reader, invitationId);
+      if (!teamMayReplace(current)) return refuse('SIGNED_BY_OTHER');
+      const copies = (await lettersInForce(reader, candidatureId)).filter(
+        (one) => one.invitationId !== invitationId && one.fileSha256 === fileSha256,
+      );
+      if (copies.some((one) => isSameOrganisation(one.structureName, upload.structureName)))
+        return refuse('SAME_FILE');
+      const draft = pdfLetter(upload, fileSha256, 'team', lang);
+      const letter = { ...draft, candidatureId, invitationId, lang, addedBy, signedAt: at };
+      const added = await addVersion(tx, letter, upload.version);
+      if (!added.ok) return added;
+      await storeListing(tx, invitationId, 'team', upload.isListed || null);
+      if (email) await storeAddress(tx, invitationId, email, at);
+      return ok({ ...added.value, invitation: invitationId });
+    },
+    constraints: letterConstraints,
+  });
+}

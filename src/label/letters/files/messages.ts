@@ -1,0 +1,85 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { signingRefusals } from '../signing.messages.ts';
+
+export const fileWords = {
+  add: { fr: 'Ajouter une lettre signée (PDF)', en: 'Add a signed letter (PDF)' },
+  addHere: { fr: 'Ajouter le PDF', en: 'Add the PDF' },
+  lead: {
+    fr: 'La lettre compte parmi les soutiens et sera jointe au dossier. Le PDF n’est jamais publié.',
+    en: 'The letter counts as support and goes with the application. The PDF is never published.',
+  },
+  correct: { fr: 'Corriger la lettre', en: 'Correct the letter' },
+  send: { fr: 'Envoyer un PDF signé', en: 'Send a signed PDF' },
+  onPaper: { fr: 'Vous préférez votre papier à en-tête ?', en: 'Prefer your own letterhead?' },
+  file: { fr: 'Lettre signée', en: 'Signed letter' },
+  fileHint: { fr: 'Un PDF de 20 Mo au plus.', en: 'A PDF of up to 20 MB.' },
+  keepHint: { fr: 'Laissez vide pour garder le PDF actuel.', en: 'Leave empty to keep the current PDF.' },
+  name: { fr: 'Nom du signataire', en: 'Signatory’s name' },
+  capacity: { fr: 'Fonction du signataire', en: 'Signatory’s job title' },
+  emailHint: {
+    fr: 'Rien ne lui est envoyé. Elle sert à retrouver ses données à sa demande.',
+    en: 'Nothing is sent to it. It is used to find their data if they ask.',
+  },
+  save: { fr: 'Enregistrer la lettre', en: 'Save the letter' },
+  download: { fr: 'Télécharger la lettre (PDF)', en: 'Download the letter (PDF)' },
+  addedBy: {
+    fr: (name: string | null) => `Ajoutée par ${name ?? 'l’équipe'}`,
+    en: (name: string | null) => `Added by ${name ?? 'the team'}`,
+  },
+  addedOn: { fr: (moment: string) => `Ajoutée le ${moment}.`, en: (moment: string) => `Added on ${moment}.` },
+  bySignatory: { fr: 'PDF envoyé par le signataire', en: 'PDF sent by the signatory' },
+  attachedAs: {
+    fr: (number: string) => `Voir la pièce jointe ${number}.`,
+    en: (number: string) => `See attachment ${number}.`,
+  },
+  erased: {
+    fr: 'Le PDF a été effacé avec les données de son signataire.',
+    en: 'The PDF was erased with its signatory’s data.',
+  },
+  erase: {
+    fr: 'Le signataire demande l’effacement de ses données',
+    en: 'The signatory asks for their data to be erased',
+  },
+  eraseMeans: {
+    fr: 'Son nom et le PDF seront supprimés, y compris des dossiers déposés sur ce site. Cette action est définitive.',
+    en: 'Their name and the PDF will be deleted, including from applications submitted on this site. This cannot be undone.',
+  },
+  eraseNow: { fr: 'Effacer le nom et le PDF', en: 'Erase the name and the PDF' },
+} as const;
+
+export const fileRefusals: Readonly<Record<string, Said>> = {
+  ...signingRefusals,
+  FILE_MISSING: { fr: 'Choisissez le PDF de la lettre.', en: 'Choose the letter’s PDF.' },
+  FILE_TOO_LARGE: {
+    fr: 'Ce PDF dépasse 20 Mo. Numérisez la lettre en qualité réduite.',
+    en: 'This PDF is over 20 MB. Scan the letter at a lower quality.',
+  },
+  FILE_TYPE_NOT_ALLOWED: {
+    fr: 'Choisissez un PDF. Pour convertir une photo ou un document, ouvrez-le, puis choisissez « Imprimer » et « Enregistrer en PDF ».',
+    en: 'Choose a PDF. To convert a photo or a document, open it, then choose “Print” and “Save as PDF”.',
+  },
+  STALE: {
+    fr: 'Cette lettre a changé pendant votre saisie. Relisez-la avant de la remplacer.',
+    en: 'This letter changed while you were typing. Check it before you replace it.',
+  },
+  LINK_GONE: {
+    fr: 'Cette demande a été retirée ou a expiré.',
+    en: 'This request was withdrawn or has expired.',
+  },
+};
+
+export const teamFileRefusals: Readonly<Record<string, Said>> = {
+  ...fileRefusals,
+  STRUCTURE_ALREADY_SIGNED: {
+    fr: 'Cette organisation a déjà une lettre, et cet appel n’en accepte qu’une. Retirez d’abord l’autre.',
+    en: 'This organisation already has a letter, and this call accepts only one. Withdraw the other first.',
+  },
+  SIGNED_BY_OTHER: {
+    fr: 'Seul son signataire peut corriger cette lettre. Vous pouvez la retirer et en ajouter une autre.',
+    en: 'Only its signatory can correct this letter. You can withdraw it and add another.',
+  },
+  SAME_FILE: {
+    fr: 'Ce PDF est déjà enregistré pour cette organisation.',
+    en: 'This PDF is already recorded for this organisation.',
+  },
+};

@@ -1,0 +1,47 @@
+// Whether a supporter's name and logo are on the public page: the signatory's button, and the team's.
+
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import type { FormSpec } from '#kit/forms/form-spec.ts';
+import { found } from '#kit/http/stop.ts';
+import { linkPath, type ManagedLetter, managedLetter, openLink } from './access.page.ts';
+import type { OpenLetterLink } from './link.queries.ts';
+import { changeListing } from './listing.actions.ts';
+import { listingWords as w } from './listing.messages.ts';
+
+const fields = { listed: ask.hidden() };
+
+function toggle(
+  lang: Lang,
+  path: string,
+  isListed: boolean,
+  show: Said,
+): Pick<FormSpec, 'path' | 'intro' | 'hidden' | 'button'> {
+  return {
+    path: `${path}/affichage`,
+    intro: (isListed ? w.listed : w.unlisted)[lang],
+    hidden: { listed: isListed ? 'no' : 'yes' },
+    button: { label: (isListed ? w.hide : show)[lang], kind: 'secondary' },
+  };
+}
+
+export const ownListing: DeclaredForm<OpenLetterLink> = fieldForm({
+  load: openLink,
+  fields,
+  form: (visit, { invitation }) => toggle(visit.lang, linkPath(visit), invitation.isListed, w.show),
+  act: ({ ctx }, { letters }, { values }) =>
+    changeListing(ctx, found(letters[0]), 'signatory', values.listed === 'yes'),
+  refusals: {},
+  back: linkPath,
+});
+
+export const teamListing: DeclaredForm<ManagedLetter> = fieldForm({
+  load: managedLetter,
+  fields,
+  form: ({ lang }, { path, request }) => toggle(lang, path, request.isListed, w.showAgreed),
+  act: ({ ctx }, { letter }, { values }) => changeListing(ctx, letter, 'team', values.listed === 'yes'),
+  refusals: {},
+  back: (_, { path }) => path,
+});

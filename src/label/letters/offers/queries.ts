@@ -1,0 +1,41 @@
+import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { hasSecret } from '#people/public.ts';
+import { type Offer, offerLimits, offerLinkKind } from './rules.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+async function readOffers(ctx: Reader, which: RawBuilder<unknown>): Promise<Offer[]> {
+  const { rows } = await sql<Offer>`
+    select id, candidature_id as "candidatureId", state, email, content, at, confirmed_at as "confirmedAt"
+    from label.letter_offer as link where ${which} order by at, id`.execute(ctx.db);
+  return rows;
+}
+
+/** Those that the team can accept. It never sees an unconfirmed one. */
+export function openOffers(ctx: Reader, candidatureId: string): Promise<Offer[]> {
+  return readOffers(ctx, sql`candidature_id = ${candidatureId} and state in ('waiting', 'declined')`);
+}
+
+export async function countWaitingOffers(ctx: Reader, candidatureId: string): Promise<number> {
+  const { rows } = await sql<{ count: number }>`select count(*)::int as count from label.letter_offer
+    where candidature_id = ${candidatureId} and state = 'waiting'`.execute(ctx.db);
+  return rows[0]?.count ?? 0;
+}
+
+export function isExpiredOffer(now: Date): RawBuilder<boolean> {
+  return sql`(state = 'unconfirmed' and at <= ${now}::timestamptz - make_interval(days => ${offerLimits.unconfirmedDays}))`;
+}
+
+export async function findOffer(ctx: Pick<Ctx, 'db' | 'now'>, secret: string): Promise<Offer | undefined> {
+  return (
+    await readOffers(ctx, sql`${hasSecret(offerLinkKind, secret)} and not ${isExpiredOffer(ctx.now())}`)
+  )[0];
+}
+
+export async function offerPdf(ctx: Reader, { id }: Offer): Promise<Uint8Array | null> {
+  const { rows } = await sql<{
+    pdf: Uint8Array | null;
+  }>`select pdf from label.letter_offer where id = ${id}`.execute(ctx.db);
+  return rows[0]?.pdf ?? null;
+}

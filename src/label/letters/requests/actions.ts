@@ -1,0 +1,201 @@
+// Asks, reminds or withdraws many organisations at once.
+import { sql } from 'kysely';
+import { type Repeated, runAction, runForEach } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { aboutLink, addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
+import { holdCandidature } from '../../candidatures/locks.queries.ts';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { signature, supportPermissions } from '../../core/permissions.ts';
+import { mayStillChange } from '../../model/support-window.rules.ts';
+import type { SupportTables } from '../../model/tables.ts';
+import { type RevokeLetterRefusal, revokeLetter } from '../invitation.actions.ts';
+import { letterLinkKind } from '../link-kind.rules.ts';
+import { letterTopic } from '../mail-topic.queries.ts';
+import { letterMessage } from '../messages.ts';
+import { storeModel } from '../model/actions.ts';
+import { type LetterModel, withOrganisation } from '../model/rules.ts';
+import { teamLetters } from '../queries.ts';
+import { type Addressee, isAwaited, isSameSupporter, wasAsked } from './rules.ts';
+
+const allowed = those(supportPermissions, 'letter.manage');
+
+interface Invitation extends Addressee {
+  readonly invitationId: string;
+  readonly lang: Lang;
+}
+
+async function storeInvitations(
+  tx: Tx,
+  viewer: Viewer,
+  candidatureId: string,
+  invitations: readonly Invitation[],
+  at: Date,
+): Promise<void> {
+  const rows = invitations.map((one) => ({
+    id: one.invitationId,
+    candidature_id: candidatureId,
+    structure_name: one.structureName,
+    actor_slug: one.actorSlug,
+    recipient_email: one.email,
+    lang: one.lang,
+    ...signature(viewer, at),
+  }));
+  await tx.withTables<SupportTables>().insertInto('label.letter_invitation').values(rows).execute();
+}
+
+interface Arrival extends Omit<Addressee, 'actorSlug'> {
+  readonly candidatureId: string;
+  readonly lang: Lang;
+  readonly at: Date;
+}
+
+/** For a letter that came without a link: the request that it answers, or else a new one. The candidature is locked. */
+export async function invitationFor(tx: Tx, viewer: Viewer, arrival: Arrival): Promise<string> {
+  const { candidatureId, structureName, email, lang, at } = arrival;
+  const fresh = { invitationId: newId(at), structureName, actorSlug: null, email, lang };
+  const requests = await teamLetters({ db: readOnly(tx), now: () => at }, candidatureId);
+  const same = requests.filter((one) => isAwaited(one) && isSameSupporter(one, fresh));
+  const answered = same.length === 1 ? same[0] : same.find((one) => email !== null && one.email === email);
+  if (!answered) await storeInvitations(tx, viewer, candidatureId, [fresh], at);
+  return (answered ?? fresh).invitationId;
+}
+
+export interface Mailing {
+  readonly message: string;
+  readonly signature: Said;
+  readonly publicUrl: string;
+}
+
+/** Answers the ids of those that were mailed: an address that gets no mailings is left out. */
+async function mailRequests(
+  tx: Tx,
+  { title, carrier }: Candidature,
+  invitations: readonly Invitation[],
+  mailing: Mailing & { readonly kind: 'first' | 'reminder'; readonly at: Date },
+): Promise<string[]> {
+  const { publicUrl, at } = mailing;
+  const mailingId = newId(at);
+  const mails = invitations.flatMap(({ invitationId, structureName, email, lang }) => {
+    if (email === null) return [];
+    const link = newLink(letterLinkKind, at);
+    const text = letterMessage(lang, mailing.kind, {
+      carrier,
+      candidature: title[lang],
+      structure: structureName,
+      until: formatDay(link.expiresAt, lang),
+      link: publicUrl + addressIn(lang, `/lettres/${link.secret}`),
+      message: withOrganisation(mailing.message, structureName),
+      signature: mailing.signature[lang],
+    });
+    const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
+    const message = { ...text, recipient: email, lang, about, mailingId, usefulUntil: link.expiresAt };
+    return { invitationId, link, message };
+  });
+  const queued = await addBulkMessages(
+    tx,
+    mails.map((one) => one.message),
+    { publicUrl, lang: 'fr', at },
+  );
+  const sent = mails.filter((one) => queued.has(one.message));
+  await storeLinks(
+    tx,
+    sent.map(({ link, invitationId }) => ({ link, invitation_id: invitationId, at })),
+  );
+  return sent.map((one) => one.invitationId);
+}
+
+function eventsFor(event: string, { id }: Candidature): (ids: string[]) => JournalEvent[] {
+  return (ids) => ids.map((invitation) => ({ event, subject: `label/draft/${id}`, data: { invitation } }));
+}
+
+type Refusal = 'FILE_CLOSED' | 'NOBODY';
+type Done = Promise<Result<string[], Refusal | Repeated>>;
+
+interface Requests {
+  readonly addressees: readonly Addressee[];
+  readonly model: LetterModel;
+  readonly lang: Lang;
+  /** Null on a site without mail: the requests are only recorded. */
+  readonly mailing: Mailing | null;
+  readonly once: string;
+}
+
+export function requestLetters(
+  ctx: Ctx,
+  viewer: Viewer,
+  candidature: Candidature,
+  { addressees, model, lang, mailing, once }: Requests,
+): Done {
+  const at = ctx.now();
+  return runAction<string[], Refusal>(ctx, {
+    allowed,
+    once,
+    events: eventsFor('letter.invited', candidature),
+    work: async (tx) => {
+      if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
+      const earlier = await teamLetters({ db: readOnly(tx), now: ctx.now }, candidature.id);
+      const invitations = addressees
+        .filter((one) => !wasAsked(one, earlier))
+        .map((one) => ({ ...one, invitationId: newId(at), lang }));
+      if (invitations.length === 0) return refuse('NOBODY');
+      await storeModel(tx, candidature.id, model);
+      await storeInvitations(tx, viewer, candidature.id, invitations, at);
+      if (mailing) await mailRequests(tx, candidature, invitations, { ...mailing, kind: 'first', at });
+      return ok(invitations.map((one) => one.invitationId));
+    },
+  });
+}
+
+export function remindRequests(
+  ctx: Ctx,
+  candidature: Candidature,
+  ids: ReadonlySet<string>,
+  mailing: Mailing,
+  once: string,
+): Done {
+  return runAction<string[], Refusal>(ctx, {
+    allowed,
+    once,
+    events: eventsFor('letter.reminded', candidature),
+    work: async (tx) => {
+      if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
+      const requests = await teamLetters({ db: readOnly(tx), now: ctx.now }, candidature.id);
+      const chosen = requests.filter((one) => isAwaited(one) && ids.has(one.invitationId));
+      const sent = await mailRequests(tx, candidature, chosen, {
+        ...mailing,
+        kind: 'reminder',
+        at: ctx.now(),
+      });
+      return sent.length > 0 ? ok(sent) : refuse('NOBODY');
+    },
+  });
+}
+
+export async function withdrawRequests(
+  ctx: Ctx,
+  viewer: Viewer,
+  slug: string,
+  ids: readonly string[],
+): Promise<Result<number, RevokeLetterRefusal>> {
+  const done = await runForEach(ctx, ids, (joined, invitationId) =>
+    revokeLetter(joined, viewer, { slug, invitationId }),
+  );
+  return done.ok ? done : refuse(...new Set(done.refusals.map((one) => one.refusal)));
+}
+
+/** Records the signatory's address. If somebody else was asked, their links stop opening the letter. */
+export async function storeAddress(tx: Tx, invitationId: string, email: string, at: Date): Promise<void> {
+  const moved = await sql`update label.letter_invitation set recipient_email = ${email}
+    where id = ${invitationId} and recipient_email is distinct from ${email}`.execute(tx);
+  if (moved.numAffectedRows)
+    await revokeLinksWhere(tx, letterLinkKind, sql`invitation_id = ${invitationId}`, at);
+}

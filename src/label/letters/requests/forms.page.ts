@@ -1,0 +1,101 @@
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { signatureOf } from '#people/parts.tsx';
+import { findScope, unsubscribedAmong } from '#people/public.ts';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { supportedCandidature } from '../access.page.ts';
+import { mergedText } from '../model/fields.component.ts';
+import { lettersPath } from '../paths.rules.ts';
+import { type TeamLetter, visibleLetters } from '../queries.ts';
+import { type Mailing, remindRequests, withdrawRequests } from './actions.ts';
+import { requestRefusals, requestWords as w } from './messages.ts';
+import { isAwaited, unanswered } from './rules.ts';
+
+export interface Requests {
+  readonly candidature: Candidature;
+  readonly letters: readonly TeamLetter[];
+  /** Those who have not answered, and to whom the team may write. */
+  readonly remindable: readonly TeamLetter[];
+}
+
+export async function loadRequests(visit: Visit): Promise<Requests> {
+  const candidature = await supportedCandidature(visit);
+  const letters = await visibleLetters(visit, candidature.id);
+  const silent = unanswered(letters);
+  const territory = (await findScope(visit.ctx, 'territory', candidature.organisationId)) ?? undefined;
+  const barred = await unsubscribedAmong(
+    { ...visit.ctx, territory },
+    silent.flatMap((one) => one.email ?? []),
+  );
+  return {
+    candidature,
+    letters,
+    remindable: silent.filter(({ email }) => email !== null && !barred.has(email)),
+  };
+}
+
+export const messageField: FormField<string> = mergedText(w.message, { hint: w.messageHint, lines: 4 }).or(
+  '',
+);
+
+export async function mailingOf(visit: Visit, message: string): Promise<Mailing> {
+  return { message, signature: await signatureOf(visit), publicUrl: visit.site.publicUrl };
+}
+
+function requestsField(letters: readonly TeamLetter[]): FormField<readonly TeamLetter[]> {
+  return ask.several(w.organisations, letters, (one) => ({
+    value: one.invitationId,
+    label: one.structureName,
+  }));
+}
+
+export const bulkReminder: DeclaredForm<Requests> = fieldForm({
+  load: loadRequests,
+  // Somebody who signed since the page was drawn is skipped, not refused.
+  fields: (_: Visit, { letters, remindable }: Requests) =>
+    ask
+      .group({ reminder: messageField, reminded: requestsField(letters).askedAs(requestsField(remindable)) })
+      .folding(w.reminderOptions, ['reminder', 'reminded']),
+  form: ({ lang }, { candidature, remindable }) => ({
+    path: `${lettersPath(candidature.slug)}/relance`,
+    values: { reminded: remindable },
+    button: { label: w.remindAll[lang], kind: 'secondary' },
+  }),
+  mails: (_, { remindable }) => ({ to: remindable.length, atMost: true }),
+  act: async (visit, { candidature, remindable }, { values, once }) => {
+    const ids = values.reminded.filter((one) => remindable.includes(one)).map((one) => one.invitationId);
+    return remindRequests(
+      visit.ctx,
+      candidature,
+      new Set(ids),
+      await mailingOf(visit, values.reminder),
+      once,
+    );
+  },
+  refusals: requestRefusals,
+  back: (_, { candidature }) => lettersPath(candidature.slug),
+});
+
+export const bulkWithdrawal: DeclaredForm<Requests> = fieldForm({
+  load: loadRequests,
+  fields: (_: Visit, { letters }: Requests) => ({
+    withdrawn: requestsField(letters).askedAs(requestsField(letters.filter(isAwaited))),
+  }),
+  form: ({ lang }, { candidature }) => ({
+    path: `${lettersPath(candidature.slug)}/retrait`,
+    folded: w.withdrawSeveral[lang],
+    button: { label: w.withdraw[lang], kind: 'danger' },
+  }),
+  act: ({ ctx, viewer }, { candidature }, { values }) =>
+    withdrawRequests(
+      ctx,
+      viewer,
+      candidature.slug,
+      values.withdrawn.filter(isAwaited).map((one) => one.invitationId),
+    ),
+  refusals: requestRefusals,
+  back: (_, { candidature }) => lettersPath(candidature.slug),
+});
