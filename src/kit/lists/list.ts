@@ -213,6 +213,8 @@ export interface BulkAction {
   readonly label: string;
   /** Added to the query, where several actions share a path. */
   readonly act?: string;
+  /** Folded under « Autres actions ». */
+  readonly isRare?: true;
   /** Where its path does not tell. */
   readonly area?: Area;
 }

@@ -50,6 +50,7 @@ export const listWords = {
   },
   exportXlsx: { fr: 'Exporter (Excel)', en: 'Export (Excel)' },
   exportCsv: { fr: 'Exporter (CSV)', en: 'Export (CSV)' },
+  otherActions: { fr: 'Autres actions…', en: 'More actions…' },
   exportSelection: { fr: 'Exporter la sélection', en: 'Export selection' },
   selection: { fr: 'Sélection', en: 'Selection' },
   select: { fr: (name: string) => `Sélectionner ${name}`, en: (name: string) => `Select ${name}` },

@@ -26,6 +26,19 @@ export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Ro
   const w = inLang(listWords, visit.lang);
   const actions = bulkActions(list, visit);
   if (!actions[0]) return null;
+  const rare = actions.filter(({ isRare }) => isRare);
+  const button = ({ path, label, act }: BulkAction): VNode => (
+    <button
+      key={label}
+      class="tool"
+      type="submit"
+      name={act && 'act'}
+      value={act}
+      formaction={visit.href(path)}
+    >
+      {label}
+    </button>
+  );
   return (
     <form
       id={selectionForm}
@@ -42,18 +55,7 @@ export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Ro
         <input id="list-all" type="checkbox" name="selection" value="tout" />
         <span>{w.selectAll(formatNumber(total, visit.lang))}</span>
       </label>
-      {actions.map(({ path, label, act }) => (
-        <button
-          key={label}
-          class="tool"
-          type="submit"
-          name={act && 'act'}
-          value={act}
-          formaction={visit.href(path)}
-        >
-          {label}
-        </button>
-      ))}
+      {actions.filter(({ isRare }) => !isRare).map(button)}
       <button class="tool" type="submit" formaction={visit.href(`${list.path}.xlsx`)} data-turbo="false">
         {w.exportSelection}
       </button>
@@ -62,6 +64,12 @@ export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Ro
           {label}
         </button>
       ))}
+      {rare.length > 0 && (
+        <details>
+          <summary class="tool">{w.otherActions}</summary>
+          <div>{rare.map(button)}</div>
+        </details>
+      )}
       <button class="tool" type="reset" aria-label={w.clearSelection}>
         <Icon name="close" />
       </button>
