@@ -1,4 +1,5 @@
-// On an empty instance, a dossier gathers its letters by link, by upload and from its public page, and is filed.
+// On an empty instance, a dossier gathers its letters by link, by upload and from its public page, gets its council's vote, and is filed.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { unzipSync } from 'fflate';
@@ -7,11 +8,13 @@ import { contextOf } from '#app/app.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { campaignWords } from '#label/campaign/messages.ts';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
+import { noteWords } from '#label/council-note/messages.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { fileWords } from '#label/letters/files/messages.ts';
 import { offerWords } from '#label/letters/offers/messages.ts';
 import { requestWords } from '#label/letters/requests/messages.ts';
 import { letterSigningWords } from '#label/letters/signing.messages.ts';
+import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { sendWithSession } from '../harness/http-visitor.ts';
@@ -165,6 +168,29 @@ async function supportFromPublicPage(team: Walker, phone: Walker, dossier: strin
   await team.reads(filled(requestWords.received, 4));
 }
 
+async function winVote(team: Walker): Promise<void> {
+  const council = 'Armor Agglomération (fictive)';
+  await team.follows(dossierNavWords.councilNote);
+  await team.heading(noteWords.title);
+  await team.page.locator('[contenteditable=true]').fill(announcement.pitch);
+  await team.fills({
+    council,
+    'pledges-1-wording': 'Financer un poste',
+    'pledges-1-kind': 'cash',
+    'pledges-1-amount': '45 000',
+  });
+  await team.sends(noteWords.create);
+  await team.reads(/Voilerie du Cap/);
+  await isAccessible(team);
+  await team.follows(noteWords.recordVote);
+  await team.heading(outsideVoteWords.title);
+  await team.fills({ date: '20/11/2026', number: 'D-41', outcome: 'adopted' });
+  await team.page.locator('input[type=file]').setInputFiles(scan);
+  await team.sends(outsideVoteWords.save);
+  await team.follows(filled(noteWords.toSettle, council));
+  await team.sends(noteWords.settle);
+}
+
 async function file(team: Walker, dossier: string): Promise<void> {
   await team.follows(dossierNavWords.sending);
   await team.follows(dossierNavWords.outcome, team.page.locator('.dossier-pages'));
@@ -172,11 +198,12 @@ async function file(team: Walker, dossier: string): Promise<void> {
   await team.follows(externalWords.recordFiling);
   await team.sends(externalWords.save);
   const zip = unzipSync(await (await withoutBrowser(team)).download(`${dossier}/depots/1/dossier.zip`));
-  assert.equal(JSON.parse(new TextDecoder().decode(zip['dossier.json'])).letters.length, 4);
+  const { letters, votes, commitments } = JSON.parse(new TextDecoder().decode(zip['dossier.json']));
+  assert.deepEqual([letters.length, votes.length, commitments.length], [4, 1, 1]);
   assert.equal(Object.keys(zip).filter((name) => name.includes('-lettre-')).length, 2);
 }
 
-test('a dossier gathers its support and is filed', async () => {
+test('a dossier gathers its support and its vote, and is filed', async () => {
   const team = await street.passerBy({ viewport: { width: 1440, height: 900 } });
   const phone = await street.passerBy({ viewport: { width: 320, height: 700 } });
   const dossier = await startDossier(team);
@@ -185,6 +212,7 @@ test('a dossier gathers its support and is filed', async () => {
   await sendPdfs(team, phone);
   await announce(team);
   await supportFromPublicPage(team, phone, dossier);
+  await winVote(team);
   await file(team, dossier);
   assert.deepEqual(complaints, []);
 });

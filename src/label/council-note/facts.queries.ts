@@ -4,7 +4,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { championsId } from '../dossier/embeds/champions.queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { readFiling } from '../filing/queries.ts';
-import { lettersInForce } from '../letters/queries.ts';
+import { teamLetters } from '../letters/queries.ts';
 import { type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
 import type { AnswerBlock } from '../model/rich-answer.rules.ts';
 
@@ -26,8 +26,8 @@ export async function readDraftContent(ctx: Ctx, candidature: Candidature): Prom
 }
 
 export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
-  const letters = await lettersInForce(ctx, candidature.id);
-  const named = letters.filter((one) => one.publication === 'published').map((one) => one.structureName);
+  const letters = (await teamLetters(ctx, candidature.id)).filter(({ state }) => state === 'signed');
+  const named = letters.filter((one) => one.isListed).map((one) => one.structureName);
   return {
     candidature,
     organiser: candidature.isExternal ? (await externalCall(ctx, candidature.id)).organiser : null,
