@@ -97,6 +97,7 @@ export {
 } from './requests/rules.ts';
 export { type KnownIdentity, knownIdentity } from './sign-up/known.queries.ts';
 export { contactOf, pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
+export type { Unclaimed } from './sign-up/rules.ts';
 export {
   type Applicant,
   type Invitee,

@@ -25,6 +25,7 @@ import { pastData } from './past/data.ts';
 import { scoringData } from './scoring/data.ts';
 import { siteVisitsData } from './site-visits/data.ts';
 import { teamData } from './team/data.ts';
+import { territoriesData } from './territories/data.ts';
 
 export const labelData: readonly DataDeclaration[] = [
   callEditorData,
@@ -51,6 +52,7 @@ export const labelData: readonly DataDeclaration[] = [
   dossierImportData,
   auditsData,
   pastData,
+  territoriesData,
   overviewData,
   auditMeasureData,
 ];

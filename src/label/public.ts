@@ -52,8 +52,19 @@ export {
   openingDay,
 } from './network/labels.queries.ts';
 export { labelPlaces } from './network/places.queries.ts';
-export { succeededLabels } from './network/succession.rules.ts';
+export { hasSuccessor, succeededLabels } from './network/succession.rules.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';
-export { listTerritories } from './past/queries.ts';
-export type { ProposedTerritory } from './past/territories.rules.ts';
+export { unclaimedTerritories } from './sign-up/queries.ts';
 export { agendaCandidatures } from './team/council-request.queries.ts';
+export { matchesOf, type ProposedTerritory, territoryKey } from './territories/names.rules.ts';
+export { type Doubts, territoryDoubts } from './territories/proposals.rules.ts';
+export { readTerritories } from './territories/queries.ts';
+export {
+  entryIds,
+  hasCycle,
+  historyPath,
+  type LastingTerritory,
+  lastYearAsPart,
+  predecessorsOf,
+  type Territories,
+} from './territories/rules.ts';

@@ -1,2 +1,9 @@
 export { removeOfficeRecord, storeOfficeRecord } from './external/office-record.writes.ts';
 export { enterTerritories } from './past/territories.writes.ts';
+
+export {
+  addTerritoryLink,
+  lockTerritories,
+  removeTerritoryLinks,
+  replaceTerritoryNames,
+} from './territories/writes.ts';

@@ -18,6 +18,7 @@ export type { Network } from './national/network.rules.ts';
 export { networkFileShape } from './national/network-file.rules.ts';
 export { readNetwork } from './national/queries.ts';
 export { type NetworkProgress, networkProgress } from './progress/national.queries.ts';
+export { nationalLevels } from './progress/national.rules.ts';
 export type { IndicatorProgress, TerritoryProgress } from './progress/progress.rules.ts';
 export { labelChangeLines, labelProgress } from './progress/queries.ts';
 export { ownSummary } from './summary/queries.ts';

@@ -2,9 +2,11 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
+import { historyPath } from '#label/public.ts';
 import { awardsPath } from './awards/attribution.rules.ts';
 import { awardList, showAwards, territoryForm } from './awards/list.page.tsx';
 import { withAcceleratorPage } from './from-office/accelerator.page.tsx';
+import { postHistory, showHistories, showHistory } from './history/page.tsx';
 import { postMembers, showSelection } from './members/forms.page.tsx';
 import { memberList, showMembers } from './members/list.page.tsx';
 import { yearsForm } from './members/years.page.tsx';
@@ -42,6 +44,9 @@ export const networkRoutes: readonly Route[] = [
   at('POST', membersPath, office, postMembers),
   at('GET', selectionPath, office, showSelection),
   ...listRoutes(membersPath, { readers: office, load: memberList }),
+  at('GET', historyPath, office, showHistories),
+  at('GET', `${historyPath}/:slug`, office, showHistory),
+  at('POST', `${historyPath}/:slug`, office, postHistory),
   ...form(yearsPath, office, yearsForm),
   at('GET', awardsPath, office, showAwards),
   at('POST', awardsPath, office, territoryForm.post),

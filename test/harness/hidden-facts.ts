@@ -251,6 +251,8 @@ export const publicTables: ReadonlySet<string> = new Set([
     'label.candidature_territory',
     'label.standing_territory',
     'label.place',
+    'label.territory_link',
+    'label.territory_name',
   ],
   // What everybody may know of, both worlds hold: `knownToExist`.
   ...tablesOf(knownToExist),

@@ -1,8 +1,11 @@
 // An office imports its past labels and its territories' spreadsheets.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
 import { importWords } from '#label/past/import.messages.ts';
 import { spreadsheetWords } from '#network/spreadsheet/messages.ts';
 import { programmeFileShape } from '#results/public.ts';
+import { networkJson } from './network-site.ts';
 import type { Answers } from './seen-form.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 import { filled } from './wording.ts';
@@ -48,4 +51,42 @@ export function valuesOf(
 
 export async function programmeIn(world: World, year: number) {
   return programmeFileShape.parse(await (await world.visitor().raw(`/programme.json?annee=${year}`)).json());
+}
+
+export function officeFixture(name: string): string[] {
+  return readFileSync(`test/fixtures/office/${name}.csv`, 'utf8').trim().split(/\r?\n/);
+}
+
+/** Imports these lines. `answer` gives, from a question's field name, what to send in place of its suggestion. */
+export async function importAnswering(
+  who: Visitor,
+  path: string,
+  lines: readonly string[],
+  answer: (name: string, isOpen: boolean) => string | undefined = () => undefined,
+): Promise<SeenPage> {
+  let page = await who.send((await who.get(path)).form(uploadWords.next), {
+    file: new File([lines.join('\n')], 'liste.csv'),
+    ...(path === '/labels/imports' && { name: 'Liste fictive' }),
+  });
+  for (let turn = 0; page.root.querySelector('.import-form'); turn++) {
+    assert.ok(turn < 6, page.text);
+    const open = page.root.querySelector('[name=shown]').getAttribute('value').split(' ');
+    const names = page.root.querySelectorAll('.import-form [name]').map((one) => one.getAttribute('name'));
+    const answers = names
+      .map((name) => [name, answer(name, open.includes(name))])
+      .filter(([, value]) => value !== undefined);
+    const button = page.root.querySelector('.import-form button[name=act]').text;
+    page = await who.send(page.form(button), Object.fromEntries(answers));
+  }
+  return page;
+}
+
+/** The programme's jobs in that year, once the network is seen to give the same. */
+export async function agreedJobs(world: World, year: number): Promise<number | null> {
+  const { jobsTotal } = valuesOf((await programmeIn(world, year)).total);
+  assert.deepEqual(
+    [year, (await networkJson(world, `?annee=${year}`)).territoryTotals.jobs.value],
+    [year, jobsTotal],
+  );
+  return jobsTotal;
 }

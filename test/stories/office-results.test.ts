@@ -235,7 +235,7 @@ for (const [number, sample] of sampleLives(life, 1).entries())
       if (Armor.jobs || Iroise.jobs)
         (await world.visitor().get('/reseau')).shows(
           nationalWords.mixed,
-          (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('Causses')}`,
+          (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('French Tech Causses')}`,
         );
       // A final year stays as it is after a separation or a merge, and the office is asked to correct it.
       for (const [turn, isMerged] of [true, false, true].entries()) {

@@ -127,6 +127,7 @@ export function answerSignUp(
   allowed: Gate,
   { call, signUp }: { readonly call: SignUpCall; readonly signUp: SignUp | undefined },
   { values, key }: Submitted<SignUpAnswer>,
+  afterAdmission?: (tx: Tx, admission: Admission) => Promise<unknown>,
 ): Promise<Result<unknown, Objection>> {
   return runAction<readonly JournalEvent[], Objection>(hand.ctx, {
     allowed,
@@ -136,18 +137,25 @@ export function answerSignUp(
       if (!signUp || !(await takeSignUp(tx, signUp))) return refuse({ field: null, code: 'SIGN_UP_GONE' });
       if (!values.isAccepted)
         return ok([{ event: 'sign_up.rejected', subject: signUpSubject(call, signUp.id) }]);
-      const admission = await planAdmission(
-        { db: readOnly(tx), now: hand.ctx.now },
-        hand.today,
-        call,
-        signUp,
-      );
+      const reader = { db: readOnly(tx), now: hand.ctx.now };
+      const given = values.organisationId ?? null;
+      if (given !== null) {
+        const unclaimed = await call.applicant.unclaimed?.(reader, signUp.organisation);
+        if (!unclaimed?.some(({ id }) => id === given))
+          return refuse({ field: null, code: 'ALREADY_CLAIMED' });
+      }
+      const planned = await planAdmission(reader, hand.today, call, {
+        ...signUp,
+        organisation_id: given ?? signUp.organisation_id,
+      });
+      const admission = { ...planned, signUp };
       const admitted = await admit(
         tx,
         hand,
         admission,
         present(hand.viewer.acting, 'a manager has a mandate').id,
       );
+      if (admitted.ok) await afterAdmission?.(tx, admission);
       return admitted.ok ? ok(admitted.value.events) : admitted;
     },
     constraints: admissionConstraints,

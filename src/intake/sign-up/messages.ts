@@ -36,6 +36,19 @@ export const signUpWords = {
     fr: 'Ce site n’envoie pas de courriel. Prévenez l’organisateur de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
     en: 'This site does not send e-mail. Tell the call’s organiser that you have signed up. They have 7 days to approve your sign-up, and will then give you a sign-in link.',
   },
+  awaitsCheckText: {
+    fr: 'Ce nom ressemble à un nom déjà enregistré. L’organisateur de l’appel a 7 jours pour vérifier votre demande. S’il l’accepte, vous recevrez un e-mail pour vous connecter.',
+    en: 'This name resembles one that is already recorded. The call’s organiser has 7 days to check your request. If they accept it, you will get an e-mail to sign in.',
+  },
+  mayBe: {
+    fr: (names: string): string => `est-ce ${names} ?`,
+    en: (names: string): string => `is it ${names}?`,
+  },
+  giveAccess: { fr: 'Donner l’accès à', en: 'Give access to' },
+  giveAccessHint: {
+    fr: 'Sans choix, un nouveau compte est créé sous le nom saisi.',
+    en: 'If you choose none, a new account is created under the name typed.',
+  },
   confirm: { fr: 'Confirmer mon inscription', en: 'Confirm my sign-up' },
   join: { fr: 'Rejoindre l’équipe', en: 'Join the team' },
   linkGone: { fr: 'Ce lien n’est plus valable', en: 'This link is no longer valid' },
@@ -111,6 +124,10 @@ export const signUpRefusals = {
   ALREADY_MEMBER: {
     fr: 'Cette personne fait déjà partie de l’équipe.',
     en: 'This person is already in the team.',
+  },
+  ALREADY_CLAIMED: {
+    fr: 'Cette organisation a maintenant une équipe, qui peut inviter cette personne.',
+    en: 'This organisation now has a team, which can invite this person.',
   },
   SIGN_UP_GONE: {
     fr: 'Cette inscription est déjà traitée ou a expiré.',

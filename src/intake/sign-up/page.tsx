@@ -89,10 +89,11 @@ function drawSent(visit: Visit, call: ShownCall): Response {
   const { lang } = visit;
   const w = inLang(signUpWords, lang);
   const needsApproval = visit.url.searchParams.get('envoi') === 'validation';
+  const waiting = visit.site.mail === 'smtp' ? w.awaitsCheckText : w.awaitsManagerText;
   return page(visit, {
     title: needsApproval ? w.awaitsManager : w.checkMail,
     heading: {},
-    notice: { kind: 'success', text: needsApproval ? w.awaitsManagerText : w.checkMailText },
+    notice: { kind: 'success', text: needsApproval ? waiting : w.checkMailText },
     crumbs: crumbsOf(call, lang),
     body: (
       <>

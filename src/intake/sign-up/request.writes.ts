@@ -42,6 +42,7 @@ export async function requestSignUp(
   const isPlayed = site.demo && isDemoAddress(email);
   if (site.publicDemo && !isPlayed) return refuse({ field: 'email', code: 'DEMO_ADDRESS' });
   const at = hand.ctx.now();
+  const unclaimed = team ? [] : ((await call.applicant.unclaimed?.(hand.ctx, organisation)) ?? []);
   const row = {
     id: newId(at),
     link: newLink(signUpLinkKind, at),
@@ -53,7 +54,7 @@ export async function requestSignUp(
     ...sent.values.abroad,
     site: sent.values.site ?? null,
     organisation_id: team?.organisationId ?? null,
-    needs_approval: site.mail !== 'smtp' && !isPlayed,
+    needs_approval: (site.mail !== 'smtp' && !isPlayed) || unclaimed.some((one) => one.match),
   };
   const link = `${call.linksPath ?? signUpLinksPath}/${row.link.secret}`;
   return runAction<boolean, Objection>(hand.ctx, {

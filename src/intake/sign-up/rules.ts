@@ -26,7 +26,7 @@ export interface SignUp {
   readonly site?: string | null;
   /** Set when a member invites a colleague. */
   readonly organisation_id: string | null;
-  /** True where no mail leaves: the call's manager confirms it. */
+  /** True where no mail leaves, or for the name of an unclaimed organisation: the call's manager confirms it. */
   readonly needs_approval: boolean;
 }
 
@@ -38,6 +38,14 @@ export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret'
 /** The manager's answer to a sign-up that needs approval. */
 export interface SignUpAnswer {
   readonly isAccepted: boolean;
+  /** One of `Applicant.unclaimed`, to give in place of a new organisation. */
+  readonly organisationId?: string | null;
+}
+
+export interface Unclaimed {
+  readonly id: string;
+  readonly name: string;
+  readonly match: 'same' | 'alike' | null;
 }
 
 /** Who signs up for one kind of call. */
@@ -54,6 +62,8 @@ export interface Applicant {
   readonly help: { readonly title: Said; readonly texts: readonly Said[] };
   /** Whether a name is refused. Only for organisations whose existence is public. */
   isNameTaken?(ctx: Pick<Ctx, 'db' | 'now'>, name: string): Promise<boolean>;
+  /** The organisations that nobody has access to yet. A sign-up whose name resembles one waits for the manager. */
+  unclaimed?(ctx: Pick<Ctx, 'db' | 'now'>, name: string): Promise<readonly Unclaimed[]>;
   /** Which of the organisations in which the person already has a role is the one that they typed, if any. */
   recognise(ctx: Pick<Ctx, 'db'>, signUp: SignUp, ownIds: readonly string[]): Promise<string | null>;
 }
@@ -86,7 +96,7 @@ export interface SignUpCall {
   readonly applications?: { readonly callId: string; readonly source: SummarySource };
   /** Where its mailed links are, if not at `signUpLinksPath`. */
   readonly linksPath?: string;
-  /** Creates the organisation with this id. Answers what else the journal must record. */
+  /** Creates the organisation with this id, unless it is an unclaimed one. Answers what else the journal must record. */
   createOrganisation(
     tx: Tx,
     signUp: SignUp,

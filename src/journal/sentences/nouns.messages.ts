@@ -246,6 +246,8 @@ export const nouns: Phrases = {
   term: ['un secteur ou un type', 'a sector or type'],
   territories: ['les sites des territoires', 'the territories’ sites'],
   territory: ['un territoire', 'a territory'],
+  territory_link: ['un lien entre deux territoires', 'a link between two territories'],
+  territory_name: ['un nom de territoire', 'a territory’s name'],
   test_mail: ['un e-mail de test', 'a test email'],
   unit: ['un SIREN', 'a SIREN'],
   value: ['la valeur à afficher', 'the value to show'],

@@ -21,6 +21,8 @@ export interface ImportQuestion {
   readonly isDay?: boolean;
   /** Preselected. Never an answer that commits money, a seat or a payment. */
   readonly suggested?: string | undefined;
+  /** The suggestion is no guess, so the question is folded with those already answered. */
+  readonly isFolded?: boolean;
   /** What earlier releases did without asking. A program written for them, which cannot answer, still gets it. */
   readonly released?: string;
   /** For a question that came with `asksAmountsField`: the answer of a form without that field. */
@@ -114,7 +116,8 @@ export class Questions {
       .find((answer) =>
         question.isDay ? answer !== undefined : options.some((one) => one.value === answer),
       );
-    const isSuggested = given === undefined ? suggested !== undefined : given === carried;
+    const isSuggested =
+      given === undefined ? suggested !== undefined && !question.isFolded : given === carried;
     return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };
   }
 

@@ -19,6 +19,7 @@ import { countOf } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
 import { directoryPrefix, followedCount, givenFigure } from '../model/definitions.rules.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
+import { readTerritories } from '../territories/queries.ts';
 
 export interface LabelTarget {
   readonly commitmentId: string;
@@ -36,6 +37,10 @@ export interface LabelStart {
   readonly organisationId: string;
   /** The same for all the labels of a territory. Null for a past label that was recorded without one. */
   readonly territoryId: string | null;
+  /** Its territory's present name. */
+  readonly territoryName?: string | undefined;
+  /** The day on which another territory succeeded its own. */
+  readonly succeededOn?: string | undefined;
   /** The day of its first decision. */
   readonly since: PartialDate | null;
   /** Those of its published commitments, oldest first. */
@@ -115,11 +120,17 @@ async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
   const withTarget = (await cachedCommitments(ctx)).filter((one) => one.target);
   const commitments = Map.groupBy(withTarget, (one) => one.subject);
   const byLabel = Map.groupBy(await cachedRows(ctx, [...commitments.keys()]), (row) => row.renews);
+  const { byId, byLabel: byLabelSlug } = await readTerritories(ctx);
   return (byLabel.get(null) ?? [])
     .map((row) => ({
       slug: row.slug,
       organisationId: row.organisationId,
-      territoryId: row.territoryId,
+      territoryId: byId.get(row.territoryId)?.id ?? row.territoryId,
+      territoryName: byLabelSlug.get(row.slug)?.name,
+      succeededOn: byId
+        .get(row.territoryId)
+        ?.successors.map((one) => one.since)
+        .sort()[0],
       since: row.at ? civilDay(row.at) : row.knownDate,
       targets: targetsOf(commitments, [row, ...(byLabel.get(row.id) ?? [])]),
     }))

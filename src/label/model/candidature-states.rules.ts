@@ -120,6 +120,8 @@ export interface TransitionDetails {
   readonly outsideCall?: boolean;
   /** A pilot thematic label (F1.22). */
   readonly thematic?: boolean;
+  /** Such as « Capitale », as its source writes it. */
+  readonly labelKind?: string;
 }
 
 /** Opinions are written while the committee has the dossier, and has not yet advised on it (T11–T13). */

@@ -178,6 +178,7 @@ export const labelsShape = z.object({
       sources: z.array(
         z.object({ name: z.string(), url: z.string().nullable(), mark: z.enum(['S', 'P', 'I', '?']) }),
       ),
+      kind: z.string().optional().describe('Such as « Capitale », where it is known'),
     }),
   ),
 });

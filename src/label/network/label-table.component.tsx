@@ -68,6 +68,7 @@ export function LabelTable({
           cell: (row) => (
             <>
               <a href={visit.href(`/candidatures/${row.slug}`)}>{row.title[lang]}</a>
+              {row.kind && <span lang="fr"> ({row.kind})</span>}
               {row.outsideCall && ` (${w.outside})`}
               {row.thematic && ` (${w.thematic})`}
             </>

@@ -43,6 +43,8 @@ export interface LabelRow {
   readonly abroad: PlaceAbroad | null;
   /** Where what made this standing was read. */
   readonly sources: readonly SourceRef[];
+  /** As recorded, or the variant that it applied for among several. */
+  readonly kind?: string;
 }
 
 interface Row {
@@ -56,6 +58,7 @@ interface Row {
   readonly name_en: string;
   readonly historical: boolean;
   readonly fictitious: boolean;
+  readonly variant: string | null;
   readonly renews: string | null;
   readonly granted: boolean;
   readonly abroad: PlaceAbroad | null;
@@ -80,6 +83,7 @@ export async function labelsOn(
   return rows.map((row) => {
     const standing = labelOn(row.dated, day, row.parameters);
     const told = row.steps.findLast((step) => step.to === standing.state);
+    const kind = row.steps.findLast((step) => step.details.labelKind)?.details.labelKind ?? row.variant;
     return {
       slug: row.slug,
       title: { fr: row.title_fr, en: row.title_en },
@@ -94,6 +98,7 @@ export async function labelsOn(
       thematic: row.steps.some((step) => step.details.thematic === true),
       abroad: row.abroad,
       sources: told?.sources ?? [],
+      ...(kind && { kind }),
     };
   });
 }
@@ -114,6 +119,8 @@ export async function readCandidatures(
     select c.id, c.organisation_id, c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
       c.standing = 'historical' as historical, c.state = 'closed' and ${isGrantedRenewal('c')} as granted,
       c.standing = 'rehearsal' as fictitious,
+      (select v #>> '{name,fr}' from jsonb_array_elements(e.variants) as v
+        where v ->> 'key' = c.variant and jsonb_array_length(e.variants) > 1 limit 1) as variant,
       (select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
         where renewal.candidature_id = c.id) as renews,
       case when c.city is not null then jsonb_build_object('city', c.city, 'country', c.country) end as abroad,

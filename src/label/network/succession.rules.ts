@@ -2,13 +2,23 @@ interface Start {
   readonly slug: string;
   readonly territoryId: string | null;
   readonly since: string | null;
+  readonly succeededOn?: string | undefined;
 }
 
-/** The labels whose territory had been given a later one by this day, so that what followed them is known. `starts` are oldest first. */
+/** Whether another territory had succeeded this label's by that day. */
+export function hasSuccessor({ succeededOn }: Pick<Start, 'succeededOn'>, day: string): boolean {
+  return succeededOn !== undefined && succeededOn <= day;
+}
+
+/** The labels whose territory had a later one or a successor by this day, so that what followed them is known. `starts` are oldest first. */
 export function succeededLabels(starts: readonly Start[], day: string): Set<string> {
   const given = starts.filter(
     ({ territoryId, since }) => territoryId !== null && since !== null && since <= day,
   );
   const latest = new Map(given.map((one) => [one.territoryId, one]));
-  return new Set(given.filter((one) => latest.get(one.territoryId) !== one).map((one) => one.slug));
+  return new Set(
+    given
+      .filter((one) => latest.get(one.territoryId) !== one || hasSuccessor(one, day))
+      .map((one) => one.slug),
+  );
 }

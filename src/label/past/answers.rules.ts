@@ -23,6 +23,8 @@ export interface StepAnswers
   extends Omit<StepFacts, 'details'>,
     Required<Pick<TransitionDetails, 'outsideCall' | 'thematic' | 'quotes' | 'rivalDates'>> {
   readonly until: PartialDate | null;
+  /** Undefined in a post that lacks the field. */
+  readonly labelKind?: string | null | undefined;
   /** The item that the step waives. */
   readonly waiver: string | null;
   readonly by: Said | null;
@@ -40,6 +42,7 @@ export function stepFactsOf(answers: StepAnswers): StepFacts {
   const details: TransitionDetails = {
     ...(by && { by }),
     ...(until && { until }),
+    ...(answers.labelKind && { labelKind: answers.labelKind }),
     ...(answers.outsideCall && { outsideCall: true }),
     ...(answers.thematic && { thematic: true }),
     participants: answers.participants.map(({ role }) => role),

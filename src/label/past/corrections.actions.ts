@@ -84,7 +84,8 @@ type StepColumns = Pick<
 >;
 
 function stepColumns(answers: StepAnswers, step: StepRow): StepColumns {
-  const facts = stepFactsOf(answers);
+  const { labelKind = step.details.labelKind } = answers;
+  const facts = stepFactsOf({ ...answers, labelKind });
   const { waiver, deposit, notes: formerNotes = [] } = step.details;
   // A note that was not changed keeps its own sources.
   const notes = facts.details.notes?.map(

@@ -21,6 +21,7 @@ import type { SourceRef } from '../model/call-content.rules.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { departmentsIn, pastMoves } from '../model/past-step.rules.ts';
 import type { CommitmentFacts, IdentityAnswers, NewStep, StepAnswers } from './answers.rules.ts';
+import { importWords } from './import.messages.ts';
 
 export interface IdentityChoices {
   readonly calls: readonly Call[];
@@ -84,6 +85,7 @@ function rowsOf<F extends FieldOrFields>(label: Said, row: F): FormField<readonl
 const detailFields = ask.section(
   w.details,
   {
+    labelKind: ask.text(importWords.kind, { max: 256 }).optional().ifAbsent(undefined),
     outsideCall: ask.tick(w.outsideCall),
     thematic: ask.tick(w.thematic),
     dateWords: optionalSaid(w.dateWords),

@@ -49,6 +49,7 @@ function completed(first: PlannedLabel, second: PlannedLabel): PlannedLabel {
     territoryId: first.territoryId ?? second.territoryId,
     callId: first.callId ?? second.callId,
     callName: first.callName || second.callName,
+    kind: first.kind || second.kind,
   };
 }
 
@@ -138,7 +139,7 @@ export function planImport(
     } else return ['skipped', earlier ? faults.LEFT_OUT : faults.DIFFERS];
     return [
       'added',
-      `${described(label, context, file.lang)}. ${likeWords.source[file.lang](label.source.name)}`,
+      `${[label.kind, described(label, context, file.lang)].filter(Boolean).join(', ')}. ${likeWords.source[file.lang](label.source.name)}`,
     ];
   };
   for (const row of file.rows) {

@@ -2,7 +2,7 @@ import { addCorrection } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -12,6 +12,9 @@ import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
+import { readTerritories } from '../territories/queries.ts';
+import { hasCycle } from '../territories/rules.ts';
+import { addTerritoryLink, forgetImportedLinks } from '../territories/writes.ts';
 import { editionFor, stopIfInTeam, storePastCandidature, storePastStep } from './actions.ts';
 import { standingLabels } from './import.queries.ts';
 import { basisOf, type PlannedLabel } from './import.rules.ts';
@@ -32,6 +35,7 @@ export function writeImport(
     constraints: {
       organisation_slug_key: 'IMPORT_CHANGED',
       candidature_slug: 'IMPORT_CHANGED',
+      territory_name_pkey: 'IMPORT_CHANGED',
       correction_number: 'IMPORT_CHANGED',
     },
   });
@@ -50,6 +54,13 @@ export async function applyImport(
       territoryId: label.territoryId ?? idOf(label.territory),
     });
   }
+  for (const { slug, links = [] } of labels)
+    for (const { territory, other, ...link } of links) {
+      const [territoryId, otherId] = [idOf(territory), idOf(other)];
+      if (territoryId && otherId)
+        events.push(await addTerritoryLink(tx, { ...link, territoryId, otherId }, slug));
+    }
+  if (hasCycle(await readTerritories({ db: readOnly(tx) }))) return refuse('TERRITORY_CYCLE');
   const added = labels.map((one) => one.slug);
   await stopIfInTeam(ctx, tx, viewer, added);
   return ok({ added, events });
@@ -81,7 +92,7 @@ async function storeLabel(tx: Tx, at: Date, viewer: Viewer, label: PlannedLabel)
       dateWords: null,
       basis: basisOf(label),
       sources: [label.source],
-      details: until ? { until } : {},
+      details: { ...(until && { until }), ...(label.kind && { labelKind: label.kind }) },
     },
   );
 }
@@ -116,5 +127,6 @@ export async function undoImport(
       at: ctx.now(),
     });
   }
+  await forgetImportedLinks(tx, added);
   return ok([]);
 }

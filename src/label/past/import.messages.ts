@@ -3,9 +3,10 @@ import { counted } from '#kit/base/grammar.ts';
 export const importWords = {
   title: { fr: 'Importer des labels antérieurs', en: 'Import earlier labels' },
   lead: {
-    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, statut, structure porteuse, départements, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
-    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, status, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
+    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, type, statut, structure porteuse, départements, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
+    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, kind, status, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
   },
+  kind: { fr: 'Type de label', en: 'Kind of label' },
   sourceHint: {
     fr: 'Cette source est publiée avec chaque label qui n’a pas sa propre source dans le fichier.',
     en: 'This source is published with each label that has no source of its own in the file.',

@@ -1,10 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { saysNothing } from '#kit/base/unknown-words.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { StoredImport } from '#kit/imports/stored.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -13,56 +11,29 @@ import { pastRefusals, pastWords } from '../core/past.messages.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { type PastFault, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
+import { readTerritories } from '../territories/queries.ts';
+import { historyPath } from '../territories/rules.ts';
+import { lockTerritories } from '../territories/writes.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './import.actions.ts';
-import { importWords, rowFaults } from './import.messages.ts';
+import { importWords } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
-import { type ImportContext, labelsTarget, type PlannedLabel } from './import.rules.ts';
+import { labelsTarget, type PlannedLabel } from './import.rules.ts';
 import { planImport } from './import-plan.actions.ts';
+import { withTerritories } from './import-territories.component.ts';
 import { importsPath, pastPath } from './paths.rules.ts';
-import { askTerritories, linksTerritories, proposalText } from './territories.component.ts';
+import { linksTerritories } from './territories.component.ts';
+import { territoryLinkWords } from './territories.messages.ts';
 
 const texts = { ...pastWords, ...importWords };
 
 type ImportSource = SourceRef & { readonly linksTerritories?: boolean };
-
-/** Proposes a territory for each new label that has none. A member of its team may not record its label. */
-function withTerritories(
-  plan: ImportPlan<PlannedLabel>,
-  file: ImportFile,
-  context: ImportContext,
-): ImportPlan<PlannedLabel> {
-  const territoryOf = askTerritories(
-    context.territories.map(({ value, label }) => ({ id: value, name: label.fr })),
-    file.ask,
-  );
-  const named = new Map(file.rows.map((row) => [row.line, row.cell('territory').slice(0, 150)]));
-  const proposed = new Map(
-    plan.items
-      .filter((one) => one.territoryId === null)
-      .map(({ line, title }) => {
-        const name = named.get(line) ?? '';
-        return [line, territoryOf(saysNothing(name) ? title : name)];
-      }),
-  );
-  const isOwn = (line: number): boolean => context.ownTerritories.includes(proposed.get(line)?.id ?? '');
-  return {
-    items: plan.items
-      .filter(({ line }) => !isOwn(line))
-      .map((one) => ({ ...one, territory: proposed.get(one.line) })),
-    rows: plan.rows.map((row) => {
-      const territory = proposed.get(row.line);
-      if (isOwn(row.line)) return { ...row, outcome: 'skipped', detail: rowFaults.OWN_TERRITORY[file.lang] };
-      return territory ? { ...row, detail: `${row.detail} ${proposalText(territory, file.lang)}` } : row;
-    }),
-  };
-}
 
 /** /labels/imports */
 export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, ImportEvent> = {
   table: 'label.past_import',
   undoHint: importWords.undoHint,
   owner: () => 'programme',
-  refusals: pastRefusals,
+  refusals: { ...pastRefusals, TERRITORY_CYCLE: territoryLinkWords.cycle },
   words: importWords,
   load: () => null,
   path: () => importsPath,
@@ -100,10 +71,11 @@ export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, Im
     const { linksTerritories: isLinked, ...source } = stored.source;
     const context = await importContext(ctx, viewer);
     const plan = planImport(file, source, context);
-    return isLinked ? withTerritories(plan, file, context) : plan;
+    return isLinked ? withTerritories(plan, file, context, await readTerritories(ctx)) : plan;
   },
   added,
   write: writeImport,
+  lock: lockTerritories,
   apply: (tx, hand, _, labels) => applyImport(tx, hand, labels),
   undo: (tx, hand, { stored }) => undoImport(tx, hand, stored.added),
 };
@@ -111,16 +83,21 @@ export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, Im
 async function added({ ctx, lang, href }: Visit, stored: StoredImport<SourceRef>): Promise<VNode> {
   const w = inLang(texts, lang);
   return (
-    <DataTable
-      caption={labelsWords.title[lang]}
-      rows={(await standingLabels(ctx)).filter(({ slug }) => stored.added.includes(slug))}
-      columns={[
-        {
-          head: w.name,
-          cell: ({ slug, title }) => <a href={href(`/candidatures/${slug}`)}>{title[lang]}</a>,
-        },
-        { head: w.date, cell: ({ date }) => formatPartialDate(date, lang) },
-      ]}
-    />
+    <>
+      <DataTable
+        caption={labelsWords.title[lang]}
+        rows={(await standingLabels(ctx)).filter(({ slug }) => stored.added.includes(slug))}
+        columns={[
+          {
+            head: w.name,
+            cell: ({ slug, title }) => <a href={href(`/candidatures/${slug}`)}>{title[lang]}</a>,
+          },
+          { head: w.date, cell: ({ date }) => formatPartialDate(date, lang) },
+        ]}
+      />
+      <p>
+        <a href={href(historyPath)}>{territoryLinkWords.next[lang]}</a>
+      </p>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
@@ -11,14 +12,16 @@ import type { ImportFile } from '#kit/imports/spec.ts';
 import {
   closedVocabulary,
   type ImportTarget,
+  type TargetField,
   type ValueOption,
   type Vocabulary,
 } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
+import type { ProposedTerritory } from '../territories/names.rules.ts';
+import type { TerritoryLink } from '../territories/rules.ts';
 import { freeSlug } from './paths.rules.ts';
-import type { ProposedTerritory } from './territories.rules.ts';
 
 /** What a file is compared with. The values of calls and territories are their ids. */
 export interface ImportContext {
@@ -43,13 +46,21 @@ export interface LabelFacts {
   readonly callId: string | null;
 }
 
+export interface PlannedLink extends Pick<TerritoryLink, 'kind' | 'since'> {
+  readonly territory: ProposedTerritory;
+  readonly other: ProposedTerritory;
+}
+
 export interface PlannedLabel extends LabelFacts {
   readonly line: number;
   readonly slug: string;
   /** As the file writes it. */
   readonly callName: string;
+  readonly kind: string;
   /** Proposed by its name, where the file names no known one. */
   readonly territory?: ProposedTerritory;
+  /** What its import says of other territories. */
+  readonly links?: readonly PlannedLink[];
   readonly source: SourceRef;
 }
 
@@ -203,6 +214,21 @@ const ownFields: ImportTarget['fields'] = [
   },
 ];
 
+const kindField: TargetField = {
+  name: 'kind',
+  label: { fr: 'Type de label', en: 'Kind of label' },
+  headings: [
+    'type de label',
+    'type',
+    'catégorie',
+    'niveau',
+    'kind of label',
+    'label type',
+    'kind',
+    'category',
+  ],
+};
+
 export function labelsTarget({
   calls,
   territories,
@@ -233,6 +259,7 @@ export function labelsTarget({
         label: { fr: 'Lien vers la source', en: 'Link to the source' },
         headings: ['lien', 'url', 'link'],
       },
+      kindField,
     ],
     review: (found, headings, rows) =>
       withoutSharedTitle(found, rows).map((field, index, fields) => {
@@ -293,7 +320,7 @@ export function readRow(
   if (!/[\p{L}\d]/u.test(title)) return 'NO_TITLE';
   const notLabel = whyNoLabel(row, file);
   if (notLabel) return notLabel;
-  const isLong = ['carrier', 'call', 'source'].some((field) => cell(field).length > 256);
+  const isLong = ['carrier', 'call', 'source', 'kind'].some((field) => cell(field).length > 256);
   if (isLong || title.length > 150 || cell('url').length > 2000) return 'TOO_LONG';
   const [date, until] = [row.date('date'), row.date('until')];
   if (date === false || until === false) return 'DATE_INVALID';
@@ -326,6 +353,7 @@ export function readRow(
     territoryId,
     callId: option('call', context.calls),
     callName: cell('call'),
+    kind: saysNothing(cell('kind')) ? '' : cell('kind'),
     source: cell('source')
       ? { ...fileSource, name: cell('source'), url }
       : { ...fileSource, url: url ?? fileSource.url },
@@ -345,5 +373,5 @@ function withoutSharedTitle(
     (row) => row[title],
   );
   const isShared = [...holders.values()].some((same) => new Set(same.map((row) => row[territory])).size > 1);
-  return isShared ? fields.with(title, null) : fields;
+  return isShared ? fields.with(title, fields.includes('kind') ? null : 'kind') : fields;
 }

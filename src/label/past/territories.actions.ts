@@ -8,9 +8,10 @@ import { readOnly } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
+import { territoryMatcher } from '../territories/names.rules.ts';
+import { readTerritories } from '../territories/queries.ts';
 import { stopIfInTeam } from './actions.ts';
-import { labelsWithoutTerritory, listTerritories } from './queries.ts';
-import { territoryMatcher } from './territories.rules.ts';
+import { labelsWithoutTerritory } from './queries.ts';
 import { enterTerritories } from './territories.writes.ts';
 
 /** `values` has a territory's name by label's id. */
@@ -24,7 +25,7 @@ export function linkTerritories(
     once: key,
     work: async (tx) => {
       const reader = { db: readOnly(tx) };
-      const territoryOf = territoryMatcher(await listTerritories(reader), () => undefined);
+      const territoryOf = territoryMatcher((await readTerritories(reader)).all);
       const links = (await labelsWithoutTerritory(reader)).flatMap((label) => {
         const name = values[label.id];
         return name ? { ...label, territory: territoryOf(name) } : [];

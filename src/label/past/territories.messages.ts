@@ -10,6 +10,29 @@ export const territoryLinkWords = {
     fr: (name: string) => `Quel est le territoire de « ${name} » ?`,
     en: (name: string) => `Which territory is “${name}”?`,
   },
+  isSame: {
+    fr: (name: string, other: string) =>
+      `« ${name} » est déjà enregistré, sans label. Est-ce un autre nom de « ${other} » ?`,
+    en: (name: string, other: string) =>
+      `“${name}” is already recorded, without a label. Is it another name for “${other}”?`,
+  },
+  isSucceeded: {
+    fr: (name: string, others: string) => `« ${name} » a-t-il été remplacé par ${others} ?`,
+    en: (name: string, others: string) => `Was “${name}” succeeded by ${others}?`,
+  },
+  succeededHint: {
+    fr: 'Ses départements ont été repris après la fin de son label. Si oui, ses chiffres comptent jusqu’à ceux de ses successeurs.',
+    en: 'Its departments were taken over after its label ended. If so, its figures count until its successors have their own.',
+  },
+  later: { fr: 'Décider plus tard', en: 'Decide later' },
+  cycle: {
+    fr: 'Un territoire se succéderait à lui-même. Changez vos réponses sur les successeurs.',
+    en: 'A territory would succeed itself. Change your answers about successors.',
+  },
+  next: {
+    fr: 'Vérifier les territoires : noms, fusions et équipes',
+    en: 'Check the territories: names, mergers and teams',
+  },
   another: { fr: 'Un nouveau territoire', en: 'A new territory' },
   known: { fr: (name: string) => `Territoire : ${name}.`, en: (name: string) => `Territory: ${name}.` },
   created: {

@@ -3,16 +3,17 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { labelsWords } from '../network/messages.ts';
-import { labelsWithoutTerritory, listTerritories } from './queries.ts';
+import { namesake, territoryMatcher } from '../territories/names.rules.ts';
+import { readTerritories } from '../territories/queries.ts';
+import { labelsWithoutTerritory } from './queries.ts';
 import { linkTerritories } from './territories.actions.ts';
 import { territoryLinkWords } from './territories.messages.ts';
-import { territoryMatcher } from './territories.rules.ts';
 
 /** /labels/territoires: the past labels that the office recorded without a territory, each with a proposed one. */
 export const territoriesForm: ActScreens = fieldScreens({
   load: async ({ ctx }) => ({
     labels: await labelsWithoutTerritory(ctx),
-    territories: await listTerritories(ctx),
+    territories: (await readTerritories(ctx)).all,
   }),
   fields: (_, { labels }) =>
     ask.group<Record<string, string | null>>(
@@ -25,7 +26,11 @@ export const territoriesForm: ActScreens = fieldScreens({
     ),
   page: ({ lang }, { labels, territories }) => {
     const w = inLang(territoryLinkWords, lang);
-    const propose = territoryMatcher(territories, (_name, _alike, likely) => likely);
+    const propose = territoryMatcher(
+      territories,
+      (name, matches) =>
+        namesake(name, matches) ?? (matches.likely.length === 1 ? matches.likely[0] : undefined),
+    );
     return {
       title: w.title,
       lead: w.lead,

@@ -3,18 +3,19 @@ import { newId } from '#kit/base/ids.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { listOrganisations, organisationSlug } from '#people/public.ts';
 import { enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
+import type { ProposedTerritory } from '../territories/names.rules.ts';
+import { addTerritoryName } from '../territories/writes.ts';
 import { freeSlug } from './paths.rules.ts';
-import type { ProposedTerritory } from './territories.rules.ts';
 
 interface EnteredTerritories {
   readonly events: JournalEvent[];
   idOf(territory: ProposedTerritory | undefined): string | null;
 }
 
-/** Creates the new ones, each once, without a team and with their directory's pages closed. */
+/** Creates the new ones, each once, without a team and with their directory's pages closed. Records the confirmed names. */
 export async function enterTerritories(
   tx: Tx,
-  items: readonly { readonly territory?: ProposedTerritory | undefined }[],
+  items: readonly { readonly territory?: ProposedTerritory | undefined; readonly slug?: string }[],
   at: Date,
 ): Promise<EnteredTerritories> {
   const ids = new Map<string, string>();
@@ -40,5 +41,11 @@ export async function enterTerritories(
       await setOwnSite(tx, id, null),
     );
   }
-  return { events, idOf: (territory) => territory?.id ?? ids.get(territory?.name ?? '') ?? null };
+  const idOf: EnteredTerritories['idOf'] = (territory) =>
+    territory?.id ?? ids.get(territory?.name ?? '') ?? null;
+  for (const [name, { territory, slug }] of new Map(items.map((one) => [one.territory?.alias, one]))) {
+    const id = idOf(territory);
+    if (name && id) events.push(await addTerritoryName(tx, id, { name, labelSlug: slug }));
+  }
+  return { events, idOf };
 }

@@ -4,6 +4,8 @@ import type { Applicant, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/pu
 import { answerSignUp } from '#intake/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
+import { addressIn } from '#kit/base/i18n.ts';
+import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -13,18 +15,26 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { invitedTeam, listOrganisations, ownSites } from '#people/public.ts';
-import { endMandates, enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
+import {
+  addMessage,
+  endMandates,
+  enterSecondaryTerritory,
+  removeOwnSite,
+  setOwnSite,
+} from '#people/writes.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { callWords } from '../calls/messages.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { type Call, listCalls } from '../calls/queries.ts';
 import { callPermissions } from '../core/permissions.ts';
+import { readTerritories } from '../territories/queries.ts';
 import { territorySignUpWords as words } from './messages.ts';
 import {
   freeTerritorySlug,
   isTerritoryNameTaken,
   territoriesNamed,
   territoriesThatFiled,
+  unclaimedTerritories,
 } from './queries.ts';
 
 const office = those(callPermissions, 'call.publish');
@@ -36,7 +46,10 @@ const applicant: Applicant = {
   role: 'territory_lead',
   roles: ['territory_lead'],
   help: { title: words.knownTitle, texts: [words.knownText] },
-  isNameTaken: isTerritoryNameTaken,
+  isNameTaken: async (ctx, name) =>
+    (await isTerritoryNameTaken(ctx, name)) &&
+    !(await unclaimedTerritories(ctx, name)).some((one) => one.match === 'same'),
+  unclaimed: unclaimedTerritories,
   recognise: async (ctx, { organisation }, ownIds) =>
     (await territoriesNamed(ctx, organisation)).find(({ id }) => ownIds.includes(id))?.id ?? null,
 };
@@ -81,9 +94,15 @@ export async function signUpCallOf(
     contact: { name: organiser?.name ?? null, organisationId: organiser?.id ?? null, details: null },
     applicant,
     createOrganisation: async (tx, { organisation: name, site: url }, territoryId, at) => {
-      const created = await createTerritory(tx, name, territoryId, at);
-      if (!created.ok || !url || !site.requestOwnSite) return created;
-      const requested = await site.requestOwnSite(tx, { territoryId, name, url }, at);
+      const reader = { db: readOnly(tx) };
+      const known = (await readTerritories(reader)).byId.get(territoryId);
+      const created = known ? ok([]) : await createTerritory(tx, name, territoryId, at);
+      if (!created.ok) return created;
+      const confirmed = (await ownSites(reader)).get(territoryId);
+      // An imported territory's pages were closed for lack of a team.
+      if (!url && confirmed === null) return ok([await removeOwnSite(tx, territoryId)]);
+      if (!url || !site.requestOwnSite || confirmed) return created;
+      const requested = await site.requestOwnSite(tx, { territoryId, name: known?.name ?? name, url }, at);
       return ok([...created.value, await setOwnSite(tx, territoryId, null), ...requested]);
     },
     landing: async (reader, organisationId) => {
@@ -114,8 +133,16 @@ export function decideSignUp(
   hand: ActionContext,
   asked: Parameters<typeof answerSignUp>[2],
   sent: Submitted<SignUpAnswer>,
+  site: Pick<Visit['site'], 'mail'>,
 ): Promise<Result<unknown, Objection>> {
-  return answerSignUp(hand, office, asked, sent);
+  return answerSignUp(hand, office, asked, sent, async (tx, { call, signUp }) => {
+    if (site.mail !== 'smtp') return;
+    const texts = translatedMail((lang) => ({
+      subject: words.acceptedSubject[lang](call.title[lang]),
+      body: `${words.acceptedMail[lang]}\n${hand.publicUrl}${addressIn(lang, '/connexion')}?vers=${call.path}`,
+    }));
+    await addMessage(tx, { recipient: signUp.email, ...texts }, hand.ctx.now());
+  });
 }
 
 /** Ends every role in a territory that signed up, unless it has filed a dossier. The caller has checked that it signed up. */

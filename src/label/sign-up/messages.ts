@@ -13,8 +13,8 @@ export const territorySignUpWords = {
     en: 'Does your territory already have an account?',
   },
   knownText: {
-    fr: 'Une inscription crée un nouveau territoire et ne donne accès à aucun dossier existant. Demandez à votre équipe de vous inviter. Si plus personne n’a accès au compte, adressez-vous à l’organisateur de l’appel.',
-    en: 'Signing up creates a new territory and gives no access to existing applications. Ask your team to invite you. If nobody can access the account any more, ask the call’s organiser.',
+    fr: 'S’il a une équipe, demandez-lui de vous inviter. S’il a déjà eu un label, inscrivez-vous sous son nom : l’organisateur vérifiera votre demande. Si plus personne n’a accès au compte, adressez-vous à l’organisateur de l’appel.',
+    en: 'If it has a team, ask them to invite you. If it has had a label before, sign up under its name: the organiser will check your request. If nobody can access the account any more, ask the call’s organiser.',
   },
   notOffered: {
     fr: 'Pour cet appel, les comptes sont créés sur invitation. Adressez-vous à l’organisateur de l’appel.',
@@ -59,6 +59,14 @@ export const territorySignUpWords = {
   withdrawNow: { fr: 'Confirmer le retrait', en: 'Confirm the withdrawal' },
   withdrawn: { fr: 'L’accès est retiré.', en: 'Access has been withdrawn.' },
   accepted: { fr: 'Le compte du territoire est créé.', en: 'The territory’s account has been created.' },
+  acceptedSubject: {
+    fr: (call: string) => `Inscription acceptée : ${call}`,
+    en: (call: string) => `Sign-up accepted: ${call}`,
+  },
+  acceptedMail: {
+    fr: 'L’organisateur a accepté votre inscription. Connectez-vous avec cette adresse pour préparer la candidature de votre territoire.',
+    en: 'The organiser has accepted your sign-up. Sign in with this address to prepare your territory’s application.',
+  },
   rejected: { fr: 'L’inscription est refusée.', en: 'The sign-up has been rejected.' },
 } as const;
 

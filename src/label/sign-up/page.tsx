@@ -5,6 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { byField, declareForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -37,6 +38,7 @@ async function load(visit: Visit): Promise<SignUpCall> {
 const approval = signUpApproval({
   load,
   answer: decideSignUp,
+  mails: toOne,
   next: ({ path }, isAccepted) => `${path}/inscriptions?fait=${isAccepted ? 'validation' : 'refus'}`,
   back: ({ path }) => `${path}/inscriptions`,
 });

@@ -1,30 +1,41 @@
 import { sql } from 'kysely';
-import { signedUpOrganisations } from '#intake/public.ts';
+import { signedUpOrganisations, type Unclaimed } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import {
   isSlugOfName,
   listOrganisations,
   type Organisation,
   organisationSlug,
+  ownSites,
   teamOf,
 } from '#people/public.ts';
+import { matchesOf } from '../territories/names.rules.ts';
+import { readTerritories } from '../territories/queries.ts';
+import { entryIds } from '../territories/rules.ts';
 
-/** The territories that have this name or had it first, whatever its case, accents and punctuation. */
+/** The territories that have this name or had it, whatever its case, accents and punctuation. */
 export async function territoriesNamed(ctx: Pick<Ctx, 'db'>, name: string): Promise<Organisation[]> {
   const slug = organisationSlug(name);
+  const known = matchesOf((await readTerritories(ctx)).all, name).same.flatMap(entryIds);
   return (await listOrganisations(ctx)).filter(
     (one) =>
       one.kind === 'territory' &&
-      (slug === '' ? one.name === name : isSlugOfName(one.slug, name) || organisationSlug(one.name) === slug),
+      (known.includes(one.id) ||
+        (slug === ''
+          ? one.name === name
+          : isSlugOfName(one.slug, name) || organisationSlug(one.name) === slug)),
   );
 }
 
-/** A territory that signed up and has no team left does not hold its name: it may have been a stranger's. */
+/** A territory that signed up and has no team left and no label does not hold its name: it may have been a stranger's. */
 export async function isTerritoryNameTaken(ctx: Pick<Ctx, 'db' | 'now'>, name: string): Promise<boolean> {
   const namesakes = await territoriesNamed(ctx, name);
   if (namesakes.length === 0) return false;
   const signedUp = new Set((await signedUpOrganisations(ctx, null)).map((one) => one.organisationId));
-  for (const { id } of namesakes) if (!signedUp.has(id) || (await teamOf(ctx, id)).length > 0) return true;
+  const { byId } = await readTerritories(ctx);
+  for (const { id } of namesakes)
+    if (!signedUp.has(id) || byId.get(id)?.labels.length || (await teamOf(ctx, id)).length > 0) return true;
   return false;
 }
 
@@ -45,4 +56,25 @@ export async function territoriesThatFiled(ctx: Pick<Ctx, 'db'>): Promise<Set<st
     ctx.db,
   );
   return new Set(rows.map((one) => one.id));
+}
+
+/** The territories that the office recorded or labelled, and that have no team. Those like this name come first. */
+export async function unclaimedTerritories(ctx: Pick<Ctx, 'db' | 'now'>, name: string): Promise<Unclaimed[]> {
+  const [{ all }, closed] = [await readTerritories(ctx), await ownSites(ctx)];
+  const signedUp = new Set((await signedUpOrganisations(ctx, null)).map((one) => one.organisationId));
+  const { rows } = await sql<{ id: string }>`select organisation_id as id from people.mandate
+    where organisation_id = any(${all.flatMap(entryIds)}::uuid[]) and (ends_on is null or ends_on > ${civilDay(ctx.now())})
+    union select organisation_id from people.main_organisation`.execute(ctx.db);
+  const held = new Set(rows.map((row) => row.id));
+  const free = all.filter(
+    (one) =>
+      !entryIds(one).some((id) => held.has(id)) &&
+      (one.labels.length > 0 || (closed.has(one.id) && !signedUp.has(one.id))),
+  );
+  const { same, alike } = matchesOf(free, name);
+  return [...new Set([...same, ...alike, ...free])].map((one) => ({
+    id: one.id,
+    name: one.name,
+    match: same.includes(one) ? 'same' : alike.includes(one) ? 'alike' : null,
+  }));
 }

@@ -6,12 +6,14 @@ import { mailsTo } from '../../../test/harness/applying-steps.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
+import { importAnswering, officeFixture } from '../../../test/harness/office-past.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { fileEverything } from '../../../test/harness/territories.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { callWords } from '../calls/messages.ts';
 import { openingWords } from '../candidatures/messages.ts';
@@ -130,4 +132,40 @@ onEmpty('sign-up gives the office’s address, or says that it has published non
     assert.equal(page.link('label@armor.invalid'), 'mailto:label@armor.invalid');
     page.lacks(signUpWords.noContact);
   }
+});
+
+onEmpty('an imported territory signs up as itself, once the office has checked who asks', async (world) => {
+  const office = await (await ownProgramme(world)).person('Olga', ['programme_office', 'office']);
+  await importAnswering(office, '/labels/imports', officeFixture('labels'));
+  await publishLabelCall(office, 1, { selfSignUp: true });
+  Object.assign(world.parts, { mail: 'smtp' });
+  const before = (await storedRows(world, 'people.organisation')).length;
+  for (const [slug, name] of [
+    ['odon-tech', 'Odon Tech'],
+    ['estuaire', 'Estuaire Métropole numérique'],
+  ]) {
+    const email = `lea@${slug}.invalid`;
+    const { id } = await storedRow(world, 'people.organisation', { slug });
+    (await asks(world.visitor(), email, name)).shows(signUpWords.awaitsCheckText);
+    assert.deepEqual(
+      [await mailsTo(world, email), await storedRows(world, 'people.mandate', { organisation_id: id })],
+      [[], []],
+    );
+    await office.send((await office.get(list)).form(signUpWords.accept));
+    assert.equal(
+      (await storedRow(world, 'people.mandate', { organisation_id: id }))['role'],
+      'territory_lead',
+    );
+    assert.equal((await mailsTo(world, email)).length, 1);
+    assert.equal((await world.visitor().get(`/territoires/${slug}/acteurs`)).status, 200);
+  }
+  assert.equal((await storedRows(world, 'people.organisation')).length, before);
+  const taken = await asks(world.visitor(), 'tiers@ailleurs.invalid', 'Estuaire Tech');
+  assert.deepEqual(taken.refusals(signUpRefusals), { organisation: 'NAME_TAKEN' });
+
+  await asks(world.visitor(), 'noe@caux.invalid', 'French Tech Caux');
+  const page = (await office.get(list)).shows(filled(signUpWords.mayBe, 'Caux Tech'));
+  const signUp = page.root.querySelector('[name=signUp]').getAttribute('value');
+  const { id } = await storedRow(world, 'people.organisation', { slug: 'estuaire' });
+  assert.equal((await office.post(list, { signUp, answer: 'accept', existing: String(id) })).status, 422);
 });

@@ -8,7 +8,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { labelPlaces } from '#label/public.ts';
+import { labelPlaces, readTerritories } from '#label/public.ts';
 import { findTerritory } from '#register/public.ts';
 import { findUnits, foldDistrict } from '#sirene/public.ts';
 import { cachedMembers, givenLabels } from '../members/queries.ts';
@@ -47,13 +47,14 @@ const labelledTerritories = cached({
       ctx,
       labels.map((one) => one.slug),
     );
+    const { byLabel } = await readTerritories(ctx);
     return labels.map(({ slug, title, standing, ended, thematic, isFictitious = false }) => {
       const { organisationId, codes = [], departments = [] } = places.get(slug) ?? {};
       const until = standing.kind === 'past_term' ? standing.until : ended?.until;
       return {
         slug,
         title,
-        teamId: organisationId ?? slug,
+        teamId: byLabel.get(slug)?.id ?? organisationId ?? slug,
         lacksTerritory: !organisationId,
         lastDay: until ? lastDay(until) : null,
         isFictitious,
@@ -132,6 +133,7 @@ async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>
     select award_id as id, label_slug as "labelSlug", basis, holder from network.award_territory`.execute(
     ctx.db,
   );
+  const { byId } = await readTerritories(ctx);
   const storedRows = new Map(rows.map((row) => [`${row.id} ${row.holder}`, row]));
   return new Map(
     awards.map((award) => {
@@ -140,7 +142,7 @@ async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>
       const commune = registered.get(award.siret ?? siren);
       const facts = {
         day: award.decision.day,
-        applicantId: award.organisationId,
+        applicantId: byId.get(award.organisationId)?.id ?? award.organisationId,
         listedBy: listings.get(siren) ?? new Set<string>(),
         communes: commune ? [commune] : (typed.get(award.territory) ?? []),
       };

@@ -7,7 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { isMember, listNetwork } from '#label/public.ts';
+import { entryIds, isMember, listNetwork, readTerritories } from '#label/public.ts';
 import { findScope, findScopeBySlug, mainOrganisation, ownSites } from '#people/public.ts';
 import type { Member } from '../model/member.rules.ts';
 import type { Refusal } from '../model/messages.ts';
@@ -15,13 +15,20 @@ import { office } from '../model/permissions.ts';
 import { readAddress } from '../reading/address.rules.ts';
 import { readTerritory, type Target } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
-import { hasDirectory, holderOf, impliedApplicant } from './applicants.queries.ts';
-import { followsTerritory } from './applicants.rules.ts';
-import { linkApplicant, unlinkApplicant } from './applicants.writes.ts';
+import { hasDirectory, holderOf, impliedApplicant, sheetsOf } from './applicants.queries.ts';
+import { followsTerritory, isApplicantSite } from './applicants.rules.ts';
+import { deleteCopies, linkApplicant, unlinkApplicant } from './applicants.writes.ts';
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, everyMember, lockMember, memberOfLabel } from './queries.ts';
 import { releaseMember, removeMember } from './removal.actions.ts';
-import { directorySubject, insertMember, memberConstraints, memberSubject, storeReading } from './writes.ts';
+import {
+  directorySubject,
+  freeNames,
+  insertMember,
+  memberConstraints,
+  memberSubject,
+  storeReading,
+} from './writes.ts';
 import { freezeDueYears } from './years.actions.ts';
 
 type Done<Value> = Promise<Result<Value, Refusal | Repeated>>;
@@ -60,7 +67,10 @@ async function addTarget(
   const applicant =
     kind === 'hosted' ? null : (applicantId ?? (await impliedApplicant(ctx, { url, name, labelSlug })));
   const members = await activeMembers(ctx);
-  const former = members.find((one) => applicant !== null && one.territoryId === applicant);
+  const former = members.find(
+    (one) => applicant !== null && one.territoryId === applicant && one.kind !== 'spreadsheet',
+  );
+  const sheets = await sheetsOf(ctx, { labelSlug, territoryId: applicant ?? target.territoryId });
   // Only to choose the clearer refusal: the same territory at another address also has the same name.
   if (
     remoteId !== null &&
@@ -78,6 +88,7 @@ async function addTarget(
     work: async (tx) => {
       const hasMoved = former?.kind === 'instance' && former.remoteId === remoteId;
       const events = former ? await (hasMoved ? removeMember : releaseMember)(tx, former, at) : [];
+      await freeNames(tx, sheets);
       await insertMember(
         tx,
         { ...target, id, state: 'active', name, labelSlug, needsLabel },
@@ -119,14 +130,21 @@ export async function addMember(ctx: Ctx, reach: Reach, site: NewSite): Done<str
 
 /** A labelled territory that keeps its directory on this site needs no address. One that the office removed stays out. */
 export async function addHostedTerritories(ctx: Ctx, reach: Reach): Promise<void> {
-  const members = (await everyMember(ctx)).filter((one) => one.state === 'active' || one.kind === 'hosted');
+  const members = (await everyMember(ctx)).filter(
+    (one) => (one.state === 'active' && one.kind !== 'spreadsheet') || one.kind === 'hosted',
+  );
   const elsewhere = await ownSites(ctx);
+  const territories = await readTerritories(ctx);
   for (const { slug, standing, organisationId } of await listNetwork(ctx, civilDay(ctx.now()))) {
-    if (!isMember(standing) || organisationId === null || elsewhere.has(organisationId)) continue;
-    if (members.some((one) => one.labelSlug === slug || one.territoryId === organisationId)) continue;
-    const territory = await findScope(ctx, 'territory', organisationId);
-    if (territory && (await hasDirectory(ctx, territory.id)))
-      await addTarget(ctx, reach, hostedTarget(territory), { labelSlug: slug, once: null });
+    if (!isMember(standing) || organisationId === null) continue;
+    const lasting = territories.byId.get(organisationId);
+    const ids = lasting ? entryIds(lasting) : [];
+    if (members.some((one) => one.labelSlug === slug || ids.includes(one.territoryId ?? ''))) continue;
+    for (const id of ids.filter((one) => !elsewhere.has(one))) {
+      const territory = await findScope(ctx, 'territory', id);
+      if (territory && (await hasDirectory(ctx, id)))
+        await addTarget(ctx, reach, hostedTarget(territory), { labelSlug: slug, once: null });
+    }
   }
 }
 
@@ -140,9 +158,19 @@ export async function removeMembers(ctx: Ctx, ids: readonly string[]): Done<unkn
     isLong: true,
     work: async (tx) => {
       const events: JournalEvent[] = [];
+      // A territory that has only spreadsheets leaves with all of them.
+      const otherSheets = new Map(
+        (await activeMembers({ db: readOnly(tx) }))
+          .filter((one) => one.kind === 'spreadsheet')
+          .map(({ id, sheets = [] }) => [id, sheets.slice(1)]),
+      );
       for (const id of ids.toSorted()) {
         const member = await lockMember({ db: readOnly(tx) }, id);
-        if (member && member.state !== 'removed') events.push(...(await removeMember(tx, member, ctx.now())));
+        if (member && member.state !== 'removed') {
+          events.push(...(await removeMember(tx, member, ctx.now())));
+          for (const sheet of otherSheets.get(id) ?? [])
+            events.push(...(await deleteCopies(tx, sheet, ctx.now())));
+        }
       }
       return ok(events);
     },
@@ -153,9 +181,11 @@ export async function removeMembers(ctx: Ctx, ids: readonly string[]): Done<unkn
 /** A site that loses its applicant's label, or gets another territory's, is no longer that applicant's. */
 export async function linkLabel(ctx: Ctx, member: Member, labelSlug: string | null): Done<unknown> {
   const { id, territoryId } = member;
-  if (await isLabelOfAnotherSite(ctx, labelSlug, territoryId)) return refuse('LABEL_TAKEN');
-  const holder = (await holderOf(ctx, labelSlug ?? member.labelSlug)) ?? undefined;
-  const leaves = labelSlug === null ? holder === territoryId : holder !== undefined && holder !== territoryId;
+  if (member.kind !== 'spreadsheet' && (await isLabelOfAnotherSite(ctx, labelSlug, territoryId)))
+    return refuse('LABEL_TAKEN');
+  const holder = await holderOf(ctx, labelSlug ?? member.labelSlug, territoryId);
+  const leaves = labelSlug === null ? holder === territoryId : holder !== null && holder !== territoryId;
+  await freezeDueYears(ctx);
   return runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once: null,
@@ -179,7 +209,7 @@ async function isLabelOfAnotherSite(
   applicantId: string | null,
 ): Promise<boolean> {
   const member = labelSlug === null ? undefined : await memberOfLabel(ctx, labelSlug);
-  return member !== undefined && followsTerritory(member) && member.territoryId !== applicantId;
+  return member !== undefined && isApplicantSite(member) && member.territoryId !== applicantId;
 }
 
 /** Pins the key that the person was shown. A site that was set up again also gives its territory a new id. */

@@ -37,10 +37,10 @@ export async function joinMember(ctx: Ctx, id: string, territoryId: string, once
       const member = await lockMember(reader, id);
       if (member?.state !== 'active' || member.kind !== 'instance') return refuse('UNKNOWN_MEMBER');
       if ((member.territoryId ?? territoryId) !== territoryId) return refuse('SITE_TAKEN');
-      if (((await holderOf(reader, member.labelSlug)) ?? territoryId) !== territoryId)
+      if (((await holderOf(reader, member.labelSlug, territoryId)) ?? territoryId) !== territoryId)
         return refuse('OTHER_APPLICANT');
       const former = (await activeMembers(reader)).find(
-        (one) => one.territoryId === territoryId && one.id !== id,
+        (one) => one.territoryId === territoryId && one.id !== id && one.kind !== 'spreadsheet',
       );
       return ok([
         ...(former ? await releaseMember(tx, former, ctx.now()) : []),
@@ -66,10 +66,10 @@ export async function confirmSite(ctx: Ctx, reach: Reach, site: Confirmation): D
   const address = readAddress(site.url);
   if (!address.ok) return address;
   if (new URL(address.value).origin === new URL(reach.publicUrl).origin) return refuse('THIS_SITE');
-  if (((await holderOf(ctx, site.labelSlug)) ?? id) !== id) return refuse('OTHER_APPLICANT');
+  if (((await holderOf(ctx, site.labelSlug, id)) ?? id) !== id) return refuse('OTHER_APPLICANT');
   const member = (await activeMembers(ctx)).find((one) => one.url === address.value);
   if (!member) return addMember(ctx, reach, { ...site, applicantId: id });
-  const owner = member.territoryId ?? (await holderOf(ctx, member.labelSlug));
+  const owner = member.territoryId ?? (await holderOf(ctx, member.labelSlug, id));
   const isTheirs = owner === null ? nameKey(member.name) === nameKey(name) : owner === id;
   return isTheirs ? joinMember(ctx, member.id, id, site.once) : refuse('SITE_TAKEN');
 }

@@ -8,7 +8,8 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { hiddenFromDemo, invitedTeam, listOrganisations, type Organisation } from '#people/public.ts';
+import { readTerritories } from '#label/public.ts';
+import { hiddenFromDemo, invitedTeam, type Organisation } from '#people/public.ts';
 import { type Member, membersPath } from '../model/member.rules.ts';
 import { refusals } from '../model/messages.ts';
 import { joinMember, separateSite } from './applicants.actions.ts';
@@ -23,7 +24,10 @@ interface Linked {
 }
 
 export async function localTerritories({ ctx }: Visit): Promise<Organisation[]> {
-  return (await listOrganisations(ctx)).filter((one) => one.kind === 'territory');
+  const { all } = await readTerritories(ctx);
+  return all
+    .flatMap((one) => [one, ...one.merged])
+    .map(({ id, slug, name }) => ({ id, slug, name, kind: 'territory' }));
 }
 
 export function territoryField(territories: readonly Organisation[]): FormField<Organisation> {

@@ -5,6 +5,7 @@ import {
   type OfficeApplication,
   officeCommitments,
   publicApplications,
+  readTerritories,
 } from '#label/public.ts';
 import { findScope } from '#people/public.ts';
 import { countActors, everyActor } from '#register/public.ts';
@@ -13,6 +14,7 @@ import type { Member } from '../model/member.rules.ts';
 import { nameKey } from '../model/member.rules.ts';
 import { applicationsOf } from './applicants.rules.ts';
 import { activeMembers, listMembers } from './queries.ts';
+import { territoryOfMember } from './sources.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -58,8 +60,31 @@ export async function hasDirectory(ctx: Ctx, territoryId: string): Promise<boole
   return territory !== null && (await countActors({ ...ctx, territory }, everyActor)).total > 0;
 }
 
-export async function holderOf(ctx: Reader, labelSlug: string | null): Promise<string | null> {
+/** The territory that has this label. That is `preferred`, if the two were merged. */
+export async function holderOf(
+  ctx: Reader,
+  labelSlug: string | null,
+  preferred: string | null = null,
+): Promise<string | null> {
+  const { byId, byLabel } = await readTerritories(ctx);
+  if (byLabel.has(labelSlug) && byLabel.get(labelSlug) === byId.get(preferred)) return preferred;
   return (await applicantLabels(ctx)).find((one) => one.slug === labelSlug)?.organisationId ?? null;
+}
+
+/** The spreadsheets from which a site with this label or this territory takes over. */
+export async function sheetsOf(
+  ctx: Reader,
+  site: Pick<Member, 'labelSlug' | 'territoryId'>,
+): Promise<Member[]> {
+  const territories = await readTerritories(ctx);
+  const territory = territoryOfMember(site, territories);
+  return (await activeMembers(ctx))
+    .filter(
+      (one) =>
+        (site.labelSlug !== null && one.labelSlug === site.labelSlug) ||
+        (territory && territoryOfMember(one, territories) === territory),
+    )
+    .flatMap((one) => one.sheets ?? []);
 }
 
 /** A site that is added with a label is its holder's, if the holder named it, has its name, or has no directory here to close. */
@@ -72,7 +97,7 @@ export async function impliedApplicant(
   if (!territory) return null;
   const own = (await listMembers(ctx)).filter((one) => one.territoryId === territory.id);
   if (own.some((one) => one.state === 'asked' && one.url === site.url)) return territory.id;
-  const listed = own.find((one) => one.state === 'active');
+  const listed = own.find((one) => one.state === 'active' && one.kind !== 'spreadsheet');
   if (listed)
     return listed.kind === 'hosted' && nameKey(listed.name) === nameKey(site.name) ? territory.id : null;
   return territory.main || (await hasDirectory(ctx, territory.id)) ? null : territory.id;

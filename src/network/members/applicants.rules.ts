@@ -1,4 +1,4 @@
-import type { ApplicantLabel, PublicApplication } from '#label/public.ts';
+import type { ApplicantLabel, PublicApplication, Territories } from '#label/public.ts';
 import type { Member } from '../model/member.rules.ts';
 
 /** A site that the office confirmed as an applicant's own. */
@@ -12,14 +12,19 @@ export function followsTerritory(member: Member): member is Member & { readonly 
 }
 
 /** Such a member has its territory's label, unless the office linked it to another that has not ended. */
-export function withApplicantLabels(members: readonly Member[], labels: readonly ApplicantLabel[]): Member[] {
+export function withApplicantLabels(
+  members: readonly Member[],
+  labels: readonly ApplicantLabel[],
+  { byId }: Territories,
+): Member[] {
   const holders = new Map(
     members.filter((one) => one.state === 'active').map((one) => [one.labelSlug, one.id]),
   );
-  const byApplicant = Map.groupBy(labels, (one) => one.organisationId);
+  const keptId = (id: string): string => byId.get(id)?.id ?? id;
+  const byApplicant = Map.groupBy(labels, (one) => keptId(one.organisationId));
   return members.map((member) => {
-    if (!followsTerritory(member)) return member;
-    const own = byApplicant.get(member.territoryId) ?? [];
+    if (member.territoryId === null || !(member.sheets || followsTerritory(member))) return member;
+    const own = byApplicant.get(keptId(member.territoryId)) ?? [];
     const hasEnded = own.some((one) => one.slug === member.labelSlug && one.hasEnded);
     if (member.labelSlug !== null && !hasEnded) return member;
     const label = own.find((one) => (holders.get(one.slug) ?? member.id) === member.id);

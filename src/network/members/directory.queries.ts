@@ -11,6 +11,7 @@ import {
   type ReadDirectory,
 } from '../model/directory.rules.ts';
 import type { Member } from '../model/member.rules.ts';
+import { declaredIn } from '../model/series.rules.ts';
 import { archivedOrganisations } from '../summary/archived.queries.ts';
 import { type OwnSite, ownSummary } from '../summary/queries.ts';
 
@@ -21,12 +22,38 @@ const rowsPerStatement = 5000;
 export const entryColumns = sql`slug, name, is_company as "isCompany", siren, commune, closed_in as "closedIn", jobs,
   job_brackets as "jobBrackets", details`;
 
-/** As it was last read. */
+export function declaredDirectory(member: Member | undefined): ReadDirectory | null {
+  if (!member?.series) return null;
+  const { id, readOn, totals, ...growth } = member.series;
+  return {
+    id,
+    name: member.name,
+    url: null,
+    readOn,
+    organisations: [],
+    perimeter: [],
+    archived: [],
+    champions: null,
+    declared: totals,
+    growth,
+  };
+}
+
+/** From the source that counts in that year. */
 export async function memberDirectory(
+  ctx: Reader,
+  member: Member | undefined,
+  year: number,
+): Promise<ReadDirectory | null> {
+  return member && declaredIn(member, year) ? declaredDirectory(member) : siteDirectory(ctx, member);
+}
+
+/** As it was last read. */
+export async function siteDirectory(
   { db }: Reader,
   member: Member | undefined,
 ): Promise<ReadDirectory | null> {
-  if (!member?.content || !member.readAt) return null;
+  if (!member?.content || !member.readAt || member.kind === 'spreadsheet') return null;
   const organisations: Organisation[] = [];
   for (let isFull = true; isFull; ) {
     const { rows } = await sql<ListedEntry>`select ${entryColumns} from network.company
@@ -44,7 +71,8 @@ export async function memberDirectory(
     perimeter: member.content.parts?.perimeter ?? [],
     archived: member.content.parts?.archived ?? [],
     champions: member.content.totals.find((one) => one.definition === 'latest_cohort') ?? null,
-    declared: member.kind === 'spreadsheet' ? member.content.totals : null,
+    declared: null,
+    formerly: declaredDirectory(member) ?? undefined,
   };
 }
 

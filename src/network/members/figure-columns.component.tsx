@@ -2,8 +2,9 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
 import { type Member, yearOf } from '../model/member.rules.ts';
 import { measureName, yearSpan } from '../model/messages.ts';
+import { memberFigures } from '../model/series.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { figuresFor, shownTotals, usualYear } from '../model/totals.rules.ts';
+import { usualYear } from '../model/totals.rules.ts';
 import { FigureLink } from './figure.component.tsx';
 
 /** Each territory's companies, jobs and funds, by the rule of the network's page. That page's file exports them. */
@@ -11,9 +12,7 @@ export function figureColumns(members: readonly Member[], today: string, lang: L
   const latest = yearOf(today);
   const totals = members.flatMap((one) => one.content?.totals ?? []);
   const years = { latest, raised: usualYear(totals, latest) };
-  const figures = new Map(
-    members.map(({ id, content }) => [id, content && figuresFor(shownTotals(content), years)]),
-  );
+  const figures = new Map(members.map((one) => [one.id, memberFigures(one, years)]));
   return (['companies', 'jobs', 'raised'] as const).map((measure): DataColumn<Member> => {
     const totalOf = (row: Member): Total | null => figures.get(row.id)?.[measure] ?? null;
     const column = {

@@ -12,10 +12,12 @@ import { byField } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import type { LabelRow } from '#label/public.ts';
+import { historyPath, readTerritories } from '#label/public.ts';
 import type { Organisation } from '#people/public.ts';
 import { failures, fullAddress, isRead, type Member, membersPath } from '../model/member.rules.ts';
 import { failureTexts, networkWords, refusals } from '../model/messages.ts';
@@ -34,6 +36,7 @@ import { memberList, memberPath, refreshAllForm, refreshedPath, showMembers } fr
 import { memberWords, sourceNames, statusNames } from './messages.ts';
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
+import { territoryOfMember, withOtherSheets } from './sources.rules.ts';
 import { sourceOf, statusOf } from './status.rules.ts';
 
 interface Choices {
@@ -65,13 +68,13 @@ async function choicesOf(visit: Visit): Promise<Choices> {
 
 async function opened(visit: Visit): Promise<Opened> {
   const id = await hiddenField(visit, 'id');
-  const member = found((await activeMembers(visit.ctx)).find((one) => one.id === id));
+  const member = found(withOtherSheets(await activeMembers(visit.ctx)).find((one) => one.id === id));
   return { member, ...(await choicesOf(visit)) };
 }
 
 async function postedMembers(visit: Visit): Promise<readonly Member[]> {
   const ids = new Set((await hiddenField(visit, 'ids')).split(' '));
-  return (await listMembers(visit.ctx)).filter((one) => ids.has(one.id));
+  return withOtherSheets(await listMembers(visit.ctx)).filter((one) => ids.has(one.id));
 }
 
 const idsOf = (members: readonly Member[]): string[] => members.map((one) => one.id);
@@ -164,7 +167,11 @@ const removeForm = fieldForm({
     return {
       path: membersPath,
       hidden: { act: 'remove', ids: idsOf(members).join(' ') },
-      intro: isRequest ? undefined : w.removeHint,
+      intro: isRequest
+        ? undefined
+        : members.some((one) => isRead(one) && one.sheets)
+          ? `${w.removeHint} ${w.sheetsStay}`
+          : w.removeHint,
       button: { label: isRequest ? w.decline : w.remove, kind: 'danger' },
     };
   },
@@ -238,10 +245,32 @@ function MemberFacts({ visit: { ctx, lang, site }, member }: { visit: Visit; mem
   );
 }
 
+function Sheets({ visit, member: { id, sheets = [] } }: { visit: Visit; member: Member }): VNode | null {
+  if (sheets.every((one) => one.id === id)) return null;
+  const w = inLang(memberWords, visit.lang);
+  return (
+    <DataTable
+      caption={w.sheets}
+      rows={sheets}
+      columns={[
+        {
+          head: w.sheetName,
+          cell: (one) => (one.id === id ? one.name : <a href={visit.href(memberPath(one.id))}>{one.name}</a>),
+        },
+        {
+          head: w.sheetYears,
+          cell: ({ content }) => [...new Set(content?.totals.map((one) => one.year))].join(', '),
+        },
+      ]}
+    />
+  );
+}
+
 async function memberPage(visit: Visit, { member }: Pick<Opened, 'member'>): Promise<Response> {
   const { lang } = visit;
   const thing = { member, ...(await choicesOf(visit)) };
   const w = inLang(memberWords, lang);
+  const territory = territoryOfMember(member, await readTerritories(visit.ctx));
   const body =
     member.state === 'asked' ? (
       <>
@@ -259,8 +288,10 @@ async function memberPage(visit: Visit, { member }: Pick<Opened, 'member'>): Pro
           </Notice>
         )}
         <MemberFacts visit={visit} member={member} />
+        <Sheets visit={visit} member={member} />
         {thing.labels.length > 0 && <labelForm.Form visit={visit} thing={thing} />}
         <ApplicantLink visit={visit} thing={thing} />
+        {member.kind === 'spreadsheet' && <addForm.Form visit={visit} thing={thing} folded={w.takeOver} />}
         {member.kind === 'hosted' && (
           <addForm.Form visit={visit} thing={thing} folded={applicantWords.join[lang]} />
         )}
@@ -271,7 +302,10 @@ async function memberPage(visit: Visit, { member }: Pick<Opened, 'member'>): Pro
     title: member.name,
     crumbs: crumbs(visit),
     heading: {},
-    actions: [isRead(member) && <refreshForm.Form visit={visit} thing={[member]} />],
+    actions: [
+      isRead(member) && <refreshForm.Form visit={visit} thing={[member]} />,
+      territory && { path: `${historyPath}/${territory.slug}`, label: w.history },
+    ],
     body,
   });
 }
@@ -297,7 +331,11 @@ export const showSelection: Screen = async (visit) => {
   const act = visit.url.searchParams.get('act');
   if (act === 'add') return addPage(visit, await choicesOf(visit));
   const members = await selectedRows(visit, await memberList(visit));
-  const [member, other] = members;
+  const sheet = async (): Promise<Member | undefined> =>
+    withOtherSheets(await activeMembers(visit.ctx)).find(
+      ({ id }) => id === visit.url.searchParams.get('ligne'),
+    );
+  const [member = await sheet(), other] = members;
   if (member && !other && act === null) return memberPage(visit, { member });
   if (act === 'confirm') return confirmPage(visit, members);
   return selectionPage(visit, members, act === 'remove');

@@ -48,16 +48,11 @@ export function earlierLabels(starts: readonly Start[], slug: string): Pick<Star
     .map((one) => ({ slug: one.slug, since: one.since }));
 }
 
-export function territoryOfMember(
-  { territoryId, labelSlug }: Member,
-  starts: readonly Start[],
-): string | null {
-  return starts.find((one) => one.slug === labelSlug)?.territoryId ?? territoryId;
-}
-
 /** A member without a label is in the network from the day it was added, unless it is an applicant. */
-export function isListedWithoutLabel({ labelSlug, needsLabel, kind, addedAt }: Member, day: string): boolean {
-  return labelSlug === null && !needsLabel && (kind === 'example' || civilDay(addedAt) <= day);
+export function isListedWithoutLabel(member: Member, day: string): boolean {
+  const { labelSlug, needsLabel, kind, sheets = [] } = member;
+  if (labelSlug !== null || (needsLabel && sheets.length === 0)) return false;
+  return kind === 'example' || [member, ...sheets].some(({ addedAt }) => civilDay(addedAt) <= day);
 }
 
 /** A row of the results: a label, a member without one, or both. */
@@ -68,4 +63,6 @@ export interface ResultSubject {
   readonly earlier: readonly Pick<LabelStart, 'slug' | 'since'>[];
   readonly territoryId: string | null;
   readonly member: Member | undefined;
+  /** The ids of the territories in whose place it counts. */
+  readonly replaces?: readonly string[];
 }

@@ -8,7 +8,7 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { isMember } from '#label/public.ts';
+import { historyPath, isMember, readTerritories } from '#label/public.ts';
 import { placeText } from '#register/public.ts';
 import {
   fullAddress,
@@ -25,6 +25,7 @@ import { figureColumns } from './figure-columns.component.tsx';
 import { memberExportNames, memberWords, sourceNames, statusNames } from './messages.ts';
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
+import { territoryOfMember } from './sources.rules.ts';
 import { sourceOf, sources, statuses, statusOf } from './status.rules.ts';
 import { yearWords } from './years.messages.ts';
 import { pastYears } from './years.page.tsx';
@@ -152,9 +153,16 @@ export const showMembers: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(memberWords, lang);
   const members = await activeMembers(ctx);
+  const territories = await readTerritories(ctx);
+  const followed = new Set(
+    members.flatMap((one) => territoryOfMember(one, territories)?.labels ?? []).map((one) => one.slug),
+  );
   const awaited = (await givenLabels(ctx)).filter(
     ({ slug, standing, isFictitious }) =>
-      !isFictitious && isMember(standing) && !members.some((one) => one.labelSlug === slug),
+      !isFictitious &&
+      !followed.has(slug) &&
+      isMember(standing) &&
+      !members.some((one) => one.labelSlug === slug),
   );
   return page(visit, {
     title: w.title,
@@ -163,6 +171,7 @@ export const showMembers: Screen = async (visit) => {
       { path: addPath, label: w.add, main: true },
       (members.some(isRead) || awaited.length > 0) && <refreshAllForm.Form visit={visit} thing={null} />,
       { path: `${membersPath}/import`, label: w.import },
+      { path: historyPath, label: w.history },
       (await pastYears(visit)).years.length > 0 && { path: yearsPath, label: yearWords.title[lang] },
       { path: networkPath, label: w.publicPage },
     ],

@@ -32,6 +32,18 @@ export const memberWords = {
     fr: 'Le territoire quitte la page du réseau à la fin de ce label.',
     en: 'The territory leaves the network page when this label ends.',
   },
+  history: { fr: 'Noms, fusions et scissions', en: 'Names, mergers and splits' },
+  takeOver: {
+    fr: 'Ajouter son site, en gardant les années déclarées',
+    en: 'Add its site, and keep the declared years',
+  },
+  sheets: { fr: 'Ses tableurs', en: 'Its spreadsheets' },
+  sheetName: { fr: 'Nom dans le fichier', en: 'Name in the file' },
+  sheetYears: { fr: 'Années', en: 'Years' },
+  sheetsStay: {
+    fr: 'Les chiffres de ses tableurs sont conservés.',
+    en: 'The figures of its spreadsheets are kept.',
+  },
   saveLabel: { fr: 'Enregistrer le label', en: 'Save the label' },
   import: { fr: 'Importer des chiffres', en: 'Import figures' },
   publicPage: { fr: 'Voir la page publique', en: 'View the public page' },

@@ -3,10 +3,17 @@ import { commitmentOnlyEvents } from '#evidence/public.ts';
 import { cached, hasOnlyEventsAfter } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ApplicantLabel, applicantLabels, cachedLabelsOn, type LabelRow } from '#label/public.ts';
+import {
+  type ApplicantLabel,
+  applicantLabels,
+  cachedLabelsOn,
+  type LabelRow,
+  readTerritories,
+} from '#label/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
 import { followsTerritory, withApplicantLabels } from './applicants.rules.ts';
 import { changedMembers } from './shared.queries.ts';
+import { eachTerritoryOnce } from './sources.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -21,15 +28,24 @@ async function membersWhere({ db }: Reader, condition: RawBuilder<unknown>): Pro
 
 const everyListed = sql`state <> 'removed' order by name_key collate "C", id`;
 
-async function withLabels(stored: Member[], readLabels: () => Promise<ApplicantLabel[]>): Promise<Member[]> {
-  const members = stored.some(followsTerritory) ? withApplicantLabels(stored, await readLabels()) : stored;
+async function withLabels(
+  ctx: Reader,
+  stored: Member[],
+  readLabels: () => Promise<ApplicantLabel[]>,
+): Promise<Member[]> {
+  if (stored.length === 0) return [];
+  const territories = await readTerritories(ctx);
+  const joined = eachTerritoryOnce(stored, territories);
+  const members = stored.some(followsTerritory)
+    ? withApplicantLabels(joined, await readLabels(), territories)
+    : joined;
   const hasReal = members.some((one) => one.state === 'active' && one.kind !== 'example');
   return hasReal ? members.filter((one) => one.kind !== 'example') : members;
 }
 
-/** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
+/** The members, one for each territory, and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
 export async function listMembers(ctx: Reader): Promise<Member[]> {
-  return withLabels(await membersWhere(ctx, everyListed), () => applicantLabels(ctx));
+  return withLabels(ctx, await membersWhere(ctx, everyListed), () => applicantLabels(ctx));
 }
 
 const isActive = (member: Member): boolean => member.state === 'active';
@@ -62,10 +78,10 @@ const cachedApplicantLabels = cached({
 
 /** The active members, shared by the cached reads that one page makes. */
 export const cachedMembers: typeof activeMembers = cached({
-  dependsOn: ['network', 'label', 'evidence'],
+  dependsOn: ['network', 'label', 'evidence', 'people/organisation'],
   ignoredEvents: commitmentOnlyEvents,
   load: async (ctx: Reader) =>
-    (await withLabels(await storedMembers(ctx), () => cachedApplicantLabels(ctx))).filter(isActive),
+    (await withLabels(ctx, await storedMembers(ctx), () => cachedApplicantLabels(ctx))).filter(isActive),
 });
 
 export async function lockMember(ctx: Reader, id: string): Promise<Member | undefined> {

@@ -6,6 +6,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { readTerritories } from '#label/public.ts';
 import { type Failure, isRead, type Member, nameKey, placeName } from '../model/member.rules.ts';
 import { office } from '../model/permissions.ts';
 import { exampleTerritoryId, readExampleTerritory } from '../reading/example-territory.queries.ts';
@@ -13,6 +14,7 @@ import { type Reading, readTerritory } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
 import { storeProgress } from './progress.actions.ts';
 import { championsOfMember, givenLabels, lockMember } from './queries.ts';
+import { territoryOfMember } from './sources.rules.ts';
 import { directorySubject, storeReading } from './writes.ts';
 import { freezeDueYears } from './years.actions.ts';
 
@@ -28,6 +30,8 @@ export interface Outcome {
 /** A territory may be renamed, but not to the name of a label that is not its own. */
 async function takesLabelName(ctx: Ctx, member: Member, name: string): Promise<boolean> {
   if (nameKey(name) === nameKey(member.name)) return false;
+  const own = territoryOfMember(member, await readTerritories(ctx));
+  if (own?.names.some((one) => nameKey(one) === nameKey(name))) return false;
   const named = (await givenLabels(ctx)).filter(
     ({ title }) => nameKey(placeName(title.fr)) === nameKey(name),
   );

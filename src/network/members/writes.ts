@@ -30,12 +30,20 @@ export const directorySubject = (id: string): string => `network/directory/${id}
 type NewMember = Pick<
   Member,
   'id' | 'kind' | 'state' | 'name' | 'url' | 'territoryId' | 'labelSlug' | 'needsLabel'
->;
+> & { readonly sharesName?: boolean | undefined };
 
 export async function insertMember(tx: Tx, one: NewMember, at: Date): Promise<void> {
   await sql`insert into network.member (id, kind, state, name, name_key, url, territory_id, label_slug, added_at, needs_label)
-    values (${one.id}, ${one.kind}, ${one.state}, ${one.name}, ${nameKey(one.name)}, ${one.url}, ${one.territoryId},
+    values (${one.id}, ${one.kind}, ${one.state}, ${one.name}, ${one.sharesName ? one.id : nameKey(one.name)}, ${one.url}, ${one.territoryId},
       ${one.labelSlug}, ${at}, ${one.needsLabel ?? null})`.execute(tx);
+}
+
+/** Lets a territory's site have the name of these spreadsheets. */
+export async function freeNames(tx: Tx, sheets: readonly Pick<Member, 'id'>[]): Promise<void> {
+  if (sheets.length === 0) return;
+  await sql`update network.member set name_key = id::text where id = any(${sheets.map((one) => one.id)}::uuid[])`.execute(
+    tx,
+  );
 }
 
 export interface StoredReading extends Directory, Pick<Content, 'parts'> {

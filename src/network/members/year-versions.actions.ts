@@ -6,10 +6,9 @@ import { labelStarts } from '#label/public.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
 import { directoryToKeep, type YearReading } from '../model/year.rules.ts';
-import { memberDirectory } from './directory.queries.ts';
 import { labelsOfTerritory } from './label-on-day.rules.ts';
 import { activeMembers } from './queries.ts';
-import { championSirens, keptDirectory, resultSubjects, yearReading, yearRows } from './years.queries.ts';
+import { championSirens, resultSubjects, subjectDirectory, yearReading, yearRows } from './years.queries.ts';
 import { networkOwner, type YearRow, type YearSubject, yearsFrom } from './years.rules.ts';
 
 type Version = Pick<YearRow, 'ownerId' | 'year' | 'version' | 'cause' | 'reason' | 'at'>;
@@ -62,11 +61,12 @@ async function keepSubject(
   const { member, kept, ...labelled } = one;
   // A stored year would later add fictitious figures to real ones.
   if (member?.kind === 'example') return null;
-  const directory = await keptDirectory(reader, kept, await memberDirectory(reader, member), reading);
+  const directory = await subjectDirectory(reader, one, version.year, reading);
   if (!directory) return null;
   const subject: YearRow['subject'] = {
     ...labelled,
-    memberId: member?.id ?? kept?.subject?.memberId ?? '',
+    memberId:
+      (member?.sheets && directory.declared ? directory.id : member?.id) ?? kept?.subject?.memberId ?? '',
     name: directory.name,
     isDeclared: directory.declared !== null,
     championSirens: await championSirens(reader, one),
@@ -101,7 +101,7 @@ export async function keepPastYears(tx: Tx, memberId: string, at: Date): Promise
   if (!member) return [];
   await lockYears(tx);
   const firstYears = [
-    yearOf(civilDay(member.addedAt)),
+    ...[member, ...(member.sheets ?? [])].map(({ addedAt }) => yearOf(civilDay(addedAt))),
     ...labelsOfTerritory(await labelStarts(reader), member.labelSlug).flatMap(({ since }) =>
       since ? yearOf(since) : [],
     ),

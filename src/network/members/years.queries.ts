@@ -2,12 +2,14 @@ import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { readTerritories } from '#label/public.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { duplicatesAmong } from '../model/merges.rules.ts';
+import { declaredIn } from '../model/series.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
 import { directoryInYear, withTodaysMerges, type YearReading, type YearStatus } from '../model/year.rules.ts';
-import { memberDirectory } from './directory.queries.ts';
-import { subjectsOn } from './label-on-day.queries.ts';
+import { declaredDirectory, memberDirectory, siteDirectory } from './directory.queries.ts';
+import { membersOn, subjectsOn } from './label-on-day.queries.ts';
 import { cachedMembers } from './queries.ts';
 import {
   figuresUpTo,
@@ -56,7 +58,7 @@ const hasOtherMerges = cached({
   limit: 30,
   load: async (ctx: Reader, year: number): Promise<boolean> => {
     for (const { kept, member } of await resultSubjects(ctx, `${year}-12-31`, 'final')) {
-      if (!kept || !member) continue;
+      if (!kept || !member || kept.subject?.isDeclared) continue;
       const archived = member.content?.parts?.archived ?? [];
       const { rows } =
         await sql<KeptProfiles>`select jsonb_path_query_array(content, '$.organisations[*].slug') as slugs,
@@ -69,7 +71,7 @@ const hasOtherMerges = cached({
       if (mergedKeys.every((key) => archived.some((one) => one.key === key && one.mergedInto))) continue;
       const [stored, today] = [
         await keptDirectory(ctx, kept, null, 'final'),
-        await memberDirectory(ctx, member),
+        await siteDirectory(ctx, member),
       ];
       if (stored && today && withTodaysMerges(stored, today).organisations.length > slugs.length) return true;
     }
@@ -77,22 +79,34 @@ const hasOtherMerges = cached({
   },
 });
 
-/** The final years whose last version has other figures than a territory's spreadsheet has now, or other merges than its directory. */
+/** Whether a correction would count other territories, or other declared figures. */
+const hasOtherSources = cached({
+  dependsOn: ['network', 'label', 'evidence'],
+  limit: 40,
+  load: async (ctx: Reader, year: number): Promise<boolean> => {
+    const { rows } = await sql<{ id: string; declared: Total[] }>`
+      select distinct on (directory_id) directory_id as id, content -> 'declared' as declared from network.year
+      where owner_id = ${networkOwner} and year = ${year} and (subject ->> 'isDeclared')::boolean
+      order by directory_id, version desc`.execute(ctx.db);
+    const stored = new Map(rows.map((row) => [row.id, row.declared]));
+    const sourceOf = ({ kept, member }: YearSubject): string => {
+      if (kept && !kept.subject?.isDeclared) return kept.directoryId;
+      return figuresUpTo(
+        (kept ? stored.get(kept.directoryId) : member && declaredIn(member, year)?.totals) ?? [],
+        year,
+      );
+    };
+    const sources = async (reading: YearReading): Promise<string> =>
+      (await resultSubjects(ctx, `${year}-12-31`, reading)).map(sourceOf).filter(Boolean).sort().join(';');
+    return (await sources('final')) !== (await sources('corrected'));
+  },
+});
+
+/** The final years whose last version has other sources than the territories have now, or other merges than their directories. */
 export async function yearsToPublishAgain(ctx: Reader): Promise<number[]> {
-  const years = (await finalYears(ctx)).map(({ year }) => year);
-  if (years.length === 0) return [];
-  const today = new Map((await cachedMembers(ctx)).map((one) => [one.id, one.content?.totals]));
-  const { rows } = await sql<{ year: number; memberId: string; declared: Total[] }>`
-    select distinct on (year, directory_id) year, subject ->> 'memberId' as "memberId", content -> 'declared' as declared
-    from network.year where owner_id = ${networkOwner} and (subject ->> 'isDeclared')::boolean
-    order by year, directory_id, version desc`.execute(ctx.db);
-  const changed = rows.filter(
-    ({ year, memberId, declared }) =>
-      figuresUpTo(declared, year) !== figuresUpTo(today.get(memberId) ?? declared, year),
-  );
   const wrong: number[] = [];
-  for (const year of years)
-    if (changed.some((one) => one.year === year) || (await hasOtherMerges(ctx, year))) wrong.push(year);
+  for (const { year } of await finalYears(ctx))
+    if ((await hasOtherSources(ctx, year)) || (await hasOtherMerges(ctx, year))) wrong.push(year);
   return wrong;
 }
 
@@ -108,7 +122,27 @@ export async function yearReading(
 export async function resultSubjects(ctx: Reader, day: string, reading: YearReading): Promise<YearSubject[]> {
   const rows = (await yearRows(ctx, networkOwner)).filter(({ year }) => day === `${year}-12-31`);
   const live = await subjectsOn(ctx, day);
-  return rows.length === 0 ? live : subjectsOfYear(rows, live, await cachedMembers(ctx), reading === 'final');
+  if (rows.length === 0) return live;
+  const { members, replaced } = await membersOn(ctx, day);
+  const today = {
+    live,
+    replaced,
+    members: [...members, ...(await cachedMembers(ctx))],
+    territories: await readTerritories(ctx),
+  };
+  return subjectsOfYear(rows, today, reading === 'final');
+}
+
+/** What the results of that year count for it. */
+export async function subjectDirectory(
+  ctx: Reader,
+  { kept, member }: YearSubject,
+  year: number,
+  reading: YearReading,
+): Promise<ReadDirectory | null> {
+  if (!kept) return memberDirectory(ctx, member, year);
+  const today = kept.subject?.isDeclared ? declaredDirectory(member) : await siteDirectory(ctx, member);
+  return keptDirectory(ctx, kept, today, reading);
 }
 
 /** Today's directory, if the year keeps none. */

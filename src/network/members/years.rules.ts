@@ -1,9 +1,11 @@
 // The state of a past year, and which territories are in it.
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Territories } from '#label/public.ts';
 import { type Member, yearOf } from '../model/member.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
 import type { YearStatus } from '../model/year.rules.ts';
 import type { ResultSubject } from './label-on-day.rules.ts';
+import { hasSource, territoryOfMember } from './sources.rules.ts';
 
 export const yearsPath = '/reseau/annees';
 
@@ -72,34 +74,61 @@ export function isSameTerritory(
   );
 }
 
+/** The network on the last day of a year, as today's records describe it. */
+interface YearToday {
+  readonly live: readonly ResultSubject[];
+  /** Those that count on that day first. */
+  readonly members: readonly Member[];
+  readonly replaced: ReadonlyMap<string, unknown>;
+  readonly territories: Territories;
+}
+
+/** Whether what an open year keeps gives way to what its territory has now. */
+function isOutdated(
+  subject: YearSubject,
+  versions: readonly YearRow[],
+  { live, replaced }: YearToday,
+): boolean {
+  if (replaced.has(subject.territoryId ?? '')) return true;
+  const successor = subject.member ?? live.find((one) => one.member && isSameTerritory(one, subject))?.member;
+  if (!successor) return false;
+  // A spreadsheet's past does not give way to a new directory.
+  if (subject.kept?.subject?.isDeclared)
+    return successor.series !== undefined && live.some((one) => one.member?.id === successor.id);
+  return versions.every(({ cause }) => cause === 'removal') && successor.kind !== 'spreadsheet';
+}
+
 /** The directories that one year's `rows` keep, then the other subjects of its last day: with their own only while the year is open. */
-export function subjectsOfYear(
-  rows: readonly YearRow[],
-  live: readonly ResultSubject[],
-  members: readonly Member[],
-  isFinal: boolean,
-): YearSubject[] {
+export function subjectsOfYear(rows: readonly YearRow[], today: YearToday, isFinal: boolean): YearSubject[] {
+  const { live, members, territories } = today;
   const stored = [...Map.groupBy(rows, (one) => one.directoryId)].flatMap(([id, own]): YearSubject | [] => {
     const kept = own.at(-1);
     if (!kept?.subject) return [];
-    const { label, isLabelled, earlier, territoryId, memberId, isDeclared } = kept.subject;
-    const member = members.find((one) => one.id === memberId) ?? members.find((one) => one.remoteId === id);
-    const subject = { label, isLabelled, earlier, territoryId, member, kept };
+    const { label, isLabelled, earlier, memberId, replaces } = kept.subject;
+    const territoryId =
+      territoryOfMember({ ...kept.subject, labelSlug: label.slug }, territories)?.id ??
+      kept.subject.territoryId;
+    const member =
+      members.find((one) => hasSource(one, memberId)) ?? members.find((one) => one.remoteId === id);
+    const subject = { label, isLabelled, earlier, territoryId, replaces, member, kept };
     if (isFinal) return subject;
-    // What was kept only because of a removal gives way to its successor, but a spreadsheet's past does not to a new directory.
-    const successor = member ?? live.find((one) => one.member && isSameTerritory(one, subject))?.member;
-    if (
-      successor &&
-      own.every(({ cause }) => cause === 'removal') &&
-      (!isDeclared || successor.kind === 'spreadsheet')
-    )
-      return [];
+    if (isOutdated(subject, own, today)) return [];
     return { ...subject, ...(member && live.find((one) => one.member?.id === member.id)) };
   });
-  // Of two directories under one label, the one that is still read counts.
-  const kept = [...Map.groupBy(stored, (one) => one.label.slug).values()].flatMap(
-    (same) => same.find((one) => one.member) ?? same.slice(-1),
-  );
+  // Of a territory's directories, those still read count, or else the last kept. A final year has one for each label.
+  const kept = [
+    ...Map.groupBy(stored, (one) => (!isFinal && one.territoryId) || one.label.slug).values(),
+  ].flatMap((same) => {
+    const read = new Map(
+      same
+        .filter((one) => one.member)
+        .reverse()
+        .map((one) => [one.label.slug, one]),
+    );
+    return read.size > 0
+      ? [...read.values()]
+      : same.sort((a, b) => (a.kept?.version ?? 0) - (b.kept?.version ?? 0)).slice(-1);
+  });
   const others = live.flatMap((one): YearSubject | [] => {
     if (kept.some(({ label }) => label.slug === one.label.slug)) return [];
     const isCounted =

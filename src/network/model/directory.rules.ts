@@ -7,6 +7,7 @@ import {
   type PublishedHeadcount,
 } from '#register/public.ts';
 import type { Archived } from './details.rules.ts';
+import type { Series } from './member.rules.ts';
 import type { Entry, Total } from './summary.rules.ts';
 
 export interface Staffed {
@@ -43,6 +44,10 @@ export interface ReadDirectory {
   readonly duplicates?: readonly (Organisation & { readonly into: string })[];
   /** A spreadsheet's, in place of organisations. */
   readonly declared: readonly Total[] | null;
+  /** With `declared`: from when its growth is counted. */
+  readonly growth?: Pick<Series, 'comparableFrom' | 'since'>;
+  /** What its territory declared before this directory took over. */
+  readonly formerly?: ReadDirectory | undefined;
   /** Of its latest cohort. */
   readonly champions: Total | null;
   /** In a past year: it has left the network since, so only its totals are shown. */

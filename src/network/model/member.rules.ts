@@ -62,6 +62,20 @@ export interface Content {
   readonly issuer: Issuer | null;
   /** Absent from a reading by an earlier release. */
   readonly parts?: SummaryParts | undefined;
+  /** The office said that this spreadsheet adds to its territory's others. */
+  readonly isPart?: boolean | undefined;
+}
+
+/** A territory's declared figures: one for each measure and year. */
+export interface Series {
+  /** Of its first spreadsheet. */
+  readonly id: string;
+  readonly readOn: string;
+  readonly totals: readonly Total[];
+  /** No growth is counted from an earlier year, whose figure covers another area. */
+  readonly comparableFrom?: number | undefined;
+  /** The first label of the predecessors whose figures it includes. */
+  readonly since?: string | undefined;
 }
 
 export interface Member {
@@ -84,6 +98,10 @@ export interface Member {
   readonly version: string | null;
   readonly failure: Failure | null;
   readonly offeredKey: string | null;
+  /** Its territory's spreadsheets, as they are stored. Of two that give one figure, the first counts. */
+  readonly sheets?: readonly Member[];
+  /** What they declare together. */
+  readonly series?: Series | undefined;
 }
 
 export interface Champion {

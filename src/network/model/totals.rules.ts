@@ -205,17 +205,24 @@ export interface Years {
 
 export type Figures = Readonly<Record<Measure, Total | null>>;
 
-export function figuresFor(totals: readonly Total[], years: Years): Figures {
-  const latest = (measure: Measure): Total | null =>
+/** The latest up to that year. Funds raised are those of the year alone. */
+export function figureIn(totals: readonly Total[], measure: string, year: number): Total | null {
+  const counts = (one: Total): boolean =>
+    measure === 'raised' ? one.year === year : (one.year ?? 0) <= year;
+  return (
     totals
-      .filter((one) => one.measure === measure && (one.year ?? 0) <= years.latest)
-      .sort((a, b) => (b.year ?? 0) - (a.year ?? 0))[0] ?? null;
+      .filter((one) => one.measure === measure && counts(one))
+      .sort((a, b) => (b.year ?? 0) - (a.year ?? 0))[0] ?? null
+  );
+}
+
+export function figuresFor(totals: readonly Total[], { latest, raised }: Years): Figures {
   return {
-    organisations: latest('organisations'),
-    companies: latest('companies'),
-    jobs: latest('jobs'),
-    raised: totals.find((one) => one.measure === 'raised' && one.year === years.raised) ?? null,
-    champions: latest('champions'),
+    organisations: figureIn(totals, 'organisations', latest),
+    companies: figureIn(totals, 'companies', latest),
+    jobs: figureIn(totals, 'jobs', latest),
+    raised: figureIn(totals, 'raised', raised),
+    champions: figureIn(totals, 'champions', latest),
   };
 }
 

@@ -166,6 +166,8 @@ export function directoryInYear(
     perimeter: (reading === 'corrected' ? today : kept).perimeter,
     archived: archivedInYear(kept, today),
     declared: (reading === 'final' ? kept : today).declared,
+    growth: (reading === 'final' ? kept : today).growth,
+    formerly: (reading === 'final' ? kept : today).formerly,
   };
 }
 

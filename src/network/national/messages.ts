@@ -66,6 +66,14 @@ export const nationalWords = {
     en: (names: string) =>
       `With no published perimeter, companies are counted across the whole directory: ${names}.`,
   },
+  asInResults: {
+    fr: 'Les emplois et les entreprises sont ceux des résultats de cette année-là.',
+    en: 'Jobs and companies are those of that year’s results.',
+  },
+  joinedLater: {
+    fr: (names: string) => `S’y ajoutent ceux des territoires entrés depuis : ${names}.`,
+    en: (names: string) => `Those of the territories that joined later are added: ${names}.`,
+  },
   recounted: {
     fr: 'Cette page recompte le passé avec les données d’aujourd’hui, sans les territoires retirés depuis.',
     en: 'This page recounts the past from today’s data, without the territories removed since.',

@@ -142,12 +142,16 @@ async function hasOwnTerritory({ ctx, site }: Visit): Promise<boolean> {
   return hasSection && Boolean(await mainOrganisation(ctx, 'territory'));
 }
 
-function PastYearNote({ visit, year }: { readonly visit: Visit; readonly year: number }): VNode | null {
+function PastYearNote({ visit, network }: Props): VNode | null {
+  const year = network.years.latest;
+  const later = network.territories.filter((one) => one.isLater).map((one) => one.name[visit.lang]);
   if (year < 1990 || !isOffered(visit.site, { path: '/programme' })) return null;
   const w = inLang(nationalWords, visit.lang);
   return (
     <p>
-      {w.recounted} <a href={visit.href(`/programme?annee=${year}`)}>{w.resultsOf(year)}</a>
+      {network.followsResults ? w.asInResults : w.recounted}{' '}
+      {later.length > 0 && w.joinedLater(later.join(', '))}{' '}
+      <a href={visit.href(`/programme?annee=${year}`)}>{w.resultsOf(year)}</a>
     </p>
   );
 }
@@ -177,7 +181,7 @@ async function networkPage(
       <>
         <DayNotice visit={visit} network={network} />
         {members.length > 0 && network.years.latest < yearOf(civilDay(ctx.now())) && (
-          <PastYearNote visit={visit} year={network.years.latest} />
+          <PastYearNote visit={visit} network={network} />
         )}
         <header class="network-hero">
           <div>

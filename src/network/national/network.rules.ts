@@ -3,7 +3,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { isMember, type LabelStart, type NetworkRow } from '#label/public.ts';
+import { hasEnded, hasSuccessor, isMember, type LabelStart, type NetworkRow } from '#label/public.ts';
 import {
   isHeadline,
   measure as measureAll,
@@ -14,11 +14,11 @@ import {
 import { isListedWithoutLabel, labelsOfTerritory } from '../members/label-on-day.rules.ts';
 import type { Listing } from '../model/listing.rules.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
+import { memberFigures } from '../model/series.rules.ts';
 import { type Definition, type Measure, measures, type Total } from '../model/summary.rules.ts';
 import { measurableOf } from '../model/territory-totals.rules.ts';
 import {
   type Figures,
-  figuresFor,
   latestJobs,
   minimumJobs,
   shownTotals,
@@ -28,6 +28,9 @@ import {
   type Years,
   type YearValue,
 } from '../model/totals.rules.ts';
+import { nationalLevels } from '../progress/national.rules.ts';
+import type { TerritoryProgress } from '../progress/progress.rules.ts';
+import { type PastYear, withResult } from './past-year.rules.ts';
 
 /** A member, a label that no member is linked to, or both. */
 export interface Territory {
@@ -44,6 +47,8 @@ export interface Territory {
   /** Without headcount brackets, as files give it under `jobs`. */
   readonly exactJobs: Total | null;
   readonly isStale: boolean;
+  /** In a past year: it joined later, so that year's results do not count it. */
+  readonly isLater?: boolean | undefined;
 }
 
 export interface NationalTotal {
@@ -66,6 +71,8 @@ export interface NationalTotal {
 export interface Network {
   readonly day: string;
   readonly years: Years;
+  /** Its jobs and companies are those of a past year's results. */
+  readonly followsResults: boolean;
   /** Those that have funds raised, latest first. */
   readonly raisedYears: readonly number[];
   readonly territories: readonly Territory[];
@@ -90,13 +97,15 @@ export interface Question {
 }
 
 /** A count has no year of its own, whichever is asked for: a directory is dated by its reading, and a cohort by its own date. */
-function datedTotals(member: Member | null, select: typeof shownTotals): Total[] {
+function datedFigures(member: Member | null, years: Years, select: typeof shownTotals): Figures {
   const readOn = member?.readAt ? civilDay(member.readAt) : null;
-  return (member?.content ? select(member.content) : []).map((total) => {
-    const date = total.date ?? readOn;
-    if (total.year !== null || date === null) return total;
-    return { ...total, date, figureYears: { first: yearOf(date), last: yearOf(date) } };
-  });
+  return memberFigures(member, years, (all) =>
+    select(all).map((total) => {
+      const date = total.date ?? readOn;
+      if (total.year !== null || date === null) return total;
+      return { ...total, date, figureYears: { first: yearOf(date), last: yearOf(date) } };
+    }),
+  );
 }
 
 function median(values: readonly number[]): number | null {
@@ -130,6 +139,7 @@ function territoryShareOf(
 
 /** What a listing brought to its territory's total. */
 function shareOf(listing: Listing, total: Total, member: Member): YearValue | null {
+  if (total.definition === 'declared') return null;
   if (total.definition.startsWith('territory_')) return territoryShareOf(listing, total, member);
   const year = total.year ?? 0;
   if (total.measure === 'jobs') return (total.inBrackets ? minimumJobs : latestJobs)(listing, year);
@@ -149,7 +159,7 @@ function nationalTotal(
       member && figures[measure] ? [[member.id, { member, total: figures[measure] }]] : [],
     ),
   );
-  const totals = [...byMember.values()].map((one) => one.total);
+  const totals = territories.flatMap(({ figures }) => figures[measure] ?? []);
   const repeated = shared.flatMap((listings) =>
     listings
       .flatMap((listing) => {
@@ -178,17 +188,20 @@ function nationalTotal(
   };
 }
 
-type Pair = Pick<Territory, 'member' | 'label'>;
+interface Pair extends Pick<Territory, 'member' | 'label' | 'isLater'> {
+  /** In a past year: what its results count for this territory. */
+  readonly result?: TerritoryProgress | undefined;
+}
 
 /** Of two labels that a territory holds at once, that of its member, or else the later. */
 function eachTerritoryOnce(pairs: readonly Pair[], starts: readonly LabelStart[]): Pair[] {
   const bySlug = new Map(pairs.map((one) => [one.label?.slug, one]));
   return pairs.filter((pair) => {
-    if (pair.member) return true;
+    if (pair.member || pair.result) return true;
     const own = labelsOfTerritory(starts, pair.label?.slug ?? null).flatMap(
       ({ slug }) => bySlug.get(slug) ?? [],
     );
-    return (own.find((one) => one.member) ?? own.at(-1) ?? pair) === pair;
+    return (own.find((one) => one.member || one.result) ?? own.at(-1) ?? pair) === pair;
   });
 }
 
@@ -200,19 +213,84 @@ function pairsOf(
   starts: readonly LabelStart[],
 ): Pair[] {
   const byLabel = new Map(members.map((one) => [one.labelSlug, one]));
+  const succeeded = new Set(starts.filter((one) => hasSuccessor(one, day)).map((one) => one.slug));
   const labelled = labels
     .map((label) => ({ label, member: byLabel.get(label.slug) ?? null }))
     .filter(({ label, member }) => !label.isFictitious || (member !== null && scope !== 'labels'))
-    .filter(
-      ({ label: { standing }, member }) =>
-        scope === 'labels' ||
-        (member ? scope === 'results' || standing.kind !== 'past_term' : isMember(standing)),
-    );
+    .filter(({ label, member }) => {
+      if (scope === 'labels') return true;
+      // A predecessor is a member until its successors have figures.
+      if (succeeded.has(label.slug)) return member !== null;
+      return member ? scope === 'results' || !hasEnded(label) : isMember(label.standing);
+    });
   const others = members.filter((one) => scope !== 'labels' && isListedWithoutLabel(one, day));
   return [
     ...(scope === 'network' ? eachTerritoryOnce(labelled, starts) : labelled),
     ...others.map((member) => ({ member, label: null })),
   ];
+}
+
+/** The territories of that year's results, then those that joined later with figures of their own for it. */
+function pairsOfYear(present: readonly Pair[], past: PastYear, starts: readonly LabelStart[]): Pair[] {
+  const labels = new Map(past.labels.map((one) => [one.slug, one]));
+  const counted = past.subjects.map(({ label: { slug }, member = null }): Pair => {
+    const result = past.progress.territories.get(slug);
+    return {
+      member,
+      label: labels.get(slug) ?? null,
+      result: result?.source === 'none' ? undefined : result,
+    };
+  });
+  const ids = new Set(counted.map((one) => one.member?.id));
+  const years = { latest: past.year, raised: past.year };
+  const later = present.filter(
+    ({ member }) =>
+      member &&
+      !ids.has(member.id) &&
+      !past.leftOut.has(member.id) &&
+      Object.values(memberFigures(member, years)).some((one) => one?.year),
+  );
+  return [...eachTerritoryOnce(counted, starts), ...later.map((one) => ({ ...one, isLater: true }))];
+}
+
+function territoryOf(
+  { member, label, isLater, result }: Pair,
+  question: Question,
+  years: Years,
+  starts: readonly LabelStart[],
+): Territory {
+  const name =
+    member?.name ?? starts.find((one) => one.slug === label?.slug)?.territoryName ?? result?.name ?? '';
+  return {
+    key: label?.slug ?? result?.labelSlug ?? member?.id ?? '',
+    name: label && (name === '' || question.scope === 'labels') ? label.title : { fr: name, en: name },
+    member,
+    label,
+    departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
+    abroad: label?.abroad ?? member?.content?.abroad ?? null,
+    figures: withResult(datedFigures(member, years, shownTotals), result),
+    directoryFigures: datedFigures(member, years, wholeTotals),
+    exactJobs: memberFigures(member, years, (all) => all.totals).jobs,
+    isStale: member !== null && isStale(member, question.today),
+    isLater,
+  };
+}
+
+/** The results' own total, with what the territories that joined later add to it. */
+function pastTotal(
+  territories: readonly Territory[],
+  measure: 'jobs' | 'companies',
+  shared: readonly (readonly Listing[])[],
+  { progress }: PastYear,
+): NationalTotal {
+  const all = nationalTotal(territories, measure, shared);
+  const counted = nationalTotal(
+    territories.filter((one) => !one.isLater),
+    measure,
+    shared,
+  );
+  const { total } = nationalLevels(progress, measure);
+  return total ? { ...all, value: sumOf([total.value, all.value ?? 0, -(counted.value ?? 0)]) } : all;
 }
 
 const collator = new Intl.Collator('fr');
@@ -223,43 +301,37 @@ export function networkOf(
   labels: readonly NetworkRow[],
   shared: readonly (readonly Listing[])[],
   question: Question,
-  starts: readonly LabelStart[] = [],
+  starts: readonly LabelStart[],
+  past: PastYear | null,
 ): Network {
-  const pairs = pairsOf(members, labels, question, starts);
-  const raised = pairs
-    .flatMap(({ member }) => member?.content?.totals ?? [])
+  const present = pairsOf(members, labels, question, starts);
+  const pairs = past ? pairsOfYear(present, past, starts) : present;
+  const raised = present
+    .flatMap(({ member }) => [
+      ...new Set([...(member?.content?.totals ?? []), ...(member?.series?.totals ?? [])]),
+    ])
     .filter((one) => one.measure === 'raised');
   const latest = question.year ?? yearOf(question.day);
   const years = { latest, raised: question.year ?? usualYear(raised, latest) };
   const territories = pairs
-    .map(
-      ({ member, label }): Territory => ({
-        key: label?.slug ?? member?.id ?? '',
-        name:
-          label && (!member || question.scope === 'labels')
-            ? label.title
-            : { fr: member?.name ?? '', en: member?.name ?? '' },
-        member,
-        label,
-        departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
-        abroad: label?.abroad ?? member?.content?.abroad ?? null,
-        figures: figuresFor(datedTotals(member, shownTotals), years),
-        directoryFigures: figuresFor(datedTotals(member, wholeTotals), years),
-        exactJobs: figuresFor(member?.content?.totals ?? [], years).jobs,
-        isStale: member !== null && isStale(member, question.today),
-      }),
-    )
+    .map((pair) => territoryOf(pair, question, years, starts))
     .sort((a, b) => collator.compare(a.name.fr, b.name.fr));
   // Worked out when first read: the results' page needs one of these totals at most.
   const totalsOf = memoize(
     (all: readonly Territory[]) =>
       Object.fromEntries(
-        measures.map((measure) => [measure, nationalTotal(all, measure, shared)]),
+        measures.map((measure) => [
+          measure,
+          past && all === territories && (measure === 'jobs' || measure === 'companies')
+            ? pastTotal(all, measure, shared, past)
+            : nationalTotal(all, measure, shared),
+        ]),
       ) as Network['totals'],
   );
   const directories = territories.map((one) => ({ ...one, figures: one.directoryFigures }));
   return {
     day: question.day,
+    followsResults: past !== null,
     years,
     raisedYears: [...new Set(raised.flatMap((one) => one.year ?? []))].sort((a, b) => b - a),
     territories,

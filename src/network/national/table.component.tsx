@@ -172,6 +172,7 @@ function columnsOf(
         <span class="badge" data-tone={labelTones[label.standing.kind]}>
           {standingName(label, lang)}
         </span>
+        {label.kind && <small lang="fr"> {label.kind}</small>}
         {ofLabels && <Cited visit={visit} sources={label.sources} />}
       </>
     );

@@ -6,7 +6,7 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type LabelStart, labelStarts } from '#label/public.ts';
-import { memberDirectory } from '../members/directory.queries.ts';
+import { declaredDirectory, siteDirectory } from '../members/directory.queries.ts';
 import { activeMembers } from '../members/queries.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { office } from '../model/permissions.ts';
@@ -66,6 +66,10 @@ export async function freezeMemberBaselines(ctx: Ctx): Promise<void> {
   for (const member of await activeMembers(ctx)) {
     const label = labels.get(member.labelSlug ?? '');
     if (label)
-      await freezeAfterDecision(ctx, label, member.remoteId ?? member.id, () => memberDirectory(ctx, member));
+      await freezeAfterDecision(ctx, label, member.remoteId ?? member.id, () =>
+        member.kind === 'spreadsheet'
+          ? Promise.resolve(declaredDirectory(member))
+          : siteDirectory(ctx, member),
+      );
   }
 }

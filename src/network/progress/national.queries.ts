@@ -16,10 +16,11 @@ import {
   type Tally,
   tallyOf,
 } from '#register/public.ts';
-import { memberDirectory } from '../members/directory.queries.ts';
-import { championSirens, keptDirectory, resultSubjects, yearReading } from '../members/years.queries.ts';
+import { championSirens, resultSubjects, subjectDirectory, yearReading } from '../members/years.queries.ts';
 import { type Member, yearOf } from '../model/member.rules.ts';
+import { declaredIn } from '../model/series.rules.ts';
 import { sumOf } from '../model/totals.rules.ts';
+import type { CountedProgress } from './national.rules.ts';
 import {
   compared,
   type Followed,
@@ -33,13 +34,10 @@ import { sharedSirens, sharedSirensOfYear } from './shared-sirens.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
-export interface NetworkProgress {
-  /** By label's slug, or by the id of a member without a label. */
-  readonly territories: ReadonlyMap<string, TerritoryProgress>;
+export interface NetworkProgress extends CountedProgress {
   readonly jobs: Split;
   readonly companies: Split;
-  /** Of every directory, with or without a label or a baseline. A SIREN counts once. */
-  readonly counted: Readonly<Record<'jobs' | 'companies', Level | null>>;
+
   /** Each company once. Null unless each territory's cohort is known for that day. */
   readonly champions: number | null;
   /** How many further listings of one SIREN were left out of the split of jobs. */
@@ -123,7 +121,12 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
   const all: Counted[] = [];
   for (const subject of subjects) {
     const { label, earlier, member, kept, isLabelled } = subject;
-    const id = kept?.directoryId ?? member?.remoteId ?? member?.id ?? '';
+    const id =
+      kept?.directoryId ??
+      (member && declaredIn(member, yearOf(day))?.id) ??
+      member?.remoteId ??
+      member?.id ??
+      '';
     const sirens = shared.get(id) ?? [];
     const version = sha256(
       JSON.stringify([
@@ -131,6 +134,7 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
         label,
         earlier,
         kept?.version,
+        id,
         reading,
         member && memberVersion(member),
         sirens,
@@ -138,7 +142,7 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
       ]),
     );
     const load = async (): Promise<Contribution> => {
-      const directory = await keptDirectory(ctx, kept, await memberDirectory(ctx, member), reading);
+      const directory = await subjectDirectory(ctx, subject, yearOf(day), reading);
       const followed = sinceFirstLabel(await withBaseline(ctx, label, directory, earlier), day);
       return {
         ...contributionOf(followed, day, new Set(sirens)),

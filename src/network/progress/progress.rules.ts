@@ -9,7 +9,7 @@ import { type Level, type Split, splitOf, tallyOf, type Verdict, verdictOn } fro
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { figuresFor, sumOf } from '../model/totals.rules.ts';
+import { figureIn, figuresFor, sumOf } from '../model/totals.rules.ts';
 import { type Baseline, describedOn, knownOn } from './baseline.rules.ts';
 import { type Comparison, compareWith, type Restatement } from './comparison.rules.ts';
 import {
@@ -62,6 +62,8 @@ export interface TerritoryProgress {
   readonly source: 'directory' | 'spreadsheet' | 'none';
   readonly url: string | null;
   readonly readOn: string | null;
+  /** Before its site took over: what it declared, and the growth up to the last of those years. */
+  readonly formerly: { readonly totals: readonly Total[]; readonly jobs: IndicatorProgress } | null;
   /** Its site is of an earlier release, which sends no founding dates. */
   readonly lacksDates: boolean;
   readonly jobs: IndicatorProgress;
@@ -80,6 +82,15 @@ export function resultDay(year: number, today: string): string {
 function startOf({ label, earlierStart }: Followed, day: string): string | null {
   const since = earlierStart ?? label.since;
   return since !== null && lastDay(since) <= day ? lastDay(since) : null;
+}
+
+/** Counted growth starts where declared growth ends, unless a decision froze the directory. */
+function countedStart(followed: Followed, day: string): string | null {
+  const [since, declared] = [startOf(followed, day), followed.directory?.formerly?.declared];
+  if (since === null || !declared || followed.frozen) return since;
+  const last = figureIn(declared, 'jobs', yearOf(day))?.year ?? 0;
+  if (last <= yearOf(since)) return since;
+  return last < yearOf(day) ? `${last}-12-31` : null;
 }
 
 interface Compared extends Comparison {
@@ -105,7 +116,7 @@ function comparedAnew(followed: Followed, code: string, day: string, places: rea
       start: { on: baseline.on, origin, restated: origin === 'decision' ? comparison.restated : [] },
     };
   };
-  const since = keepsClosed ? null : startOf(followed, day);
+  const since = keepsClosed ? null : countedStart(followed, day);
   const existed =
     since !== null && organisations.some((one) => one.listedOn !== null && one.listedOn <= since);
   let found = since !== null && frozen ? against(frozen, 'decision') : null;
@@ -137,10 +148,9 @@ function stateOf(baseline: Level | null, present: Level | null, isMeasured: bool
 }
 
 function declaredMeasurement(followed: Followed, measure: string, day: string): Measurement {
+  const declared = followed.directory?.declared ?? [];
   const upTo = (year: number): Level | null => {
-    const [total] = (followed.directory?.declared ?? [])
-      .filter((one) => one.measure === measure && (one.year ?? 0) <= year)
-      .sort((a, b) => (b.year ?? 0) - (a.year ?? 0));
+    const total = figureIn(declared, measure, year);
     if (!total) return null;
     return {
       value: total.value,
@@ -152,7 +162,17 @@ function declaredMeasurement(followed: Followed, measure: string, day: string): 
     };
   };
   const [since, frozenYear] = [startOf(followed, day), followed.frozen?.years?.[measure]];
-  const [first, present] = [since === null ? null : upTo(frozenYear ?? yearOf(since)), upTo(yearOf(day))];
+  const present = upTo(yearOf(day));
+  const from = followed.directory?.growth?.comparableFrom;
+  let first = since === null ? null : upTo(frozenYear ?? yearOf(since));
+  if (since !== null && from !== undefined && (first?.year ?? -1) < from) {
+    const year = Math.min(
+      ...declared.flatMap((one) =>
+        one.measure === measure && one.year !== null && one.year >= from ? one.year : [],
+      ),
+    );
+    first = year < (present?.year ?? 0) ? upTo(year) : null;
+  }
   const isCorrected = first?.value !== (followed.frozen?.values?.[measure] ?? first?.value);
   return {
     definition: declaredText,
@@ -183,7 +203,13 @@ export function measurementOf(
     return declaredMeasurement(followed, definition.declaredAs, day);
   const { companies, withheld, start } = compared(followed, code, day, places);
   const split = splitOf([tallyOf(companies, withheld)]);
-  const baseline = split.before && start && { ...split.before, ...start };
+  // A site that has just taken over has a present count, and no growth yet.
+  const isFirstCount =
+    directory?.formerly &&
+    start?.origin === 'reconstructed' &&
+    definition?.unit === 'jobs' &&
+    !split.isMeasured;
+  const baseline = isFirstCount ? null : split.before && start && { ...split.before, ...start };
   // A directory is counted again by each reading.
   const isReadAgain = (directory?.readOn ?? '') > (start?.on ?? '') || split.change !== 0;
   return {
@@ -203,7 +229,10 @@ export function measurementOf(
  * of its companies gives way to a later label's.
  */
 export function sinceFirstLabel(followed: Followed, day: string): Followed {
-  for (const { since, frozen } of followed.earlier ?? []) {
+  const inherited = followed.directory?.growth?.since;
+  const earlier = followed.earlier ?? [];
+  const isOlder = inherited && inherited < ((earlier[0] ?? followed.label).since ?? '');
+  for (const { since, frozen } of isOlder ? [{ since: inherited, frozen: null }, ...earlier] : earlier) {
     if (since === null) continue;
     const first = { ...followed, earlierStart: since, frozen };
     const { baseline } = measurementOf(first, 'territory_jobs', day);
@@ -231,6 +260,30 @@ function indicatorOf(
     target: target ? { value: target.value, due: target.due, commitmentId: target.commitmentId } : null,
     change: isMeasured ? sumOf([present.value, -baseline.value]) : null,
     ...verdictOn(target?.value, first, last),
+  };
+}
+
+/** A declared figure is never compared with a counted one, and no year's growth is in both. */
+function formerlyOf(
+  { label, directory, earlier = [] }: Followed,
+  counted: IndicatorProgress,
+  day: string,
+): TerritoryProgress['formerly'] {
+  const totals = (directory?.formerly?.declared ?? []).filter(({ year }) => (year ?? 0) <= yearOf(day));
+  if (!directory?.formerly || totals.length === 0) return null;
+  const until = counted.change !== null && counted.baseline ? counted.baseline.on : day;
+  const declared = sinceFirstLabel(
+    {
+      label,
+      directory: directory.formerly,
+      frozen: null,
+      earlier: earlier.map(({ since }) => ({ since, frozen: null })),
+    },
+    until,
+  );
+  return {
+    totals,
+    jobs: indicatorOf(counted.code, counted.name, measurementOf(declared, counted.code, until)),
   };
 }
 
@@ -292,6 +345,7 @@ export function progressOf(
     source: directory === null ? 'none' : directory.declared ? 'spreadsheet' : 'directory',
     url: directory?.url ?? null,
     readOn: directory?.readOn ?? null,
+    formerly: formerlyOf(followed, jobs, day),
     lacksDates: directory?.organisations.some((one) => !one.hasDates) ?? false,
     jobs: byCode.get(jobs.code) ?? jobs,
     companies: byCode.get(companies.code) ?? companies,

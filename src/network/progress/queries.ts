@@ -5,13 +5,15 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { type LabelStart, labelStarts } from '#label/public.ts';
 import { ownSites } from '#people/public.ts';
 import { type ChangeLine, changeLines } from '#register/public.ts';
-import { liveDirectory, memberDirectory } from '../members/directory.queries.ts';
+import { declaredDirectory, liveDirectory, siteDirectory } from '../members/directory.queries.ts';
+import { membersOn } from '../members/label-on-day.queries.ts';
 import { earlierLabels, labelsOfTerritory } from '../members/label-on-day.rules.ts';
-import { activeMembers } from '../members/queries.ts';
-import { keptDirectory, resultSubjects, yearReading } from '../members/years.queries.ts';
+import { cachedMembers } from '../members/queries.ts';
+import { keptDirectory, resultSubjects, subjectDirectory, yearReading } from '../members/years.queries.ts';
 import { isSameTerritory } from '../members/years.rules.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
+import { declaredIn } from '../model/series.rules.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import type { Baseline } from './baseline.rules.ts';
 import {
@@ -30,17 +32,20 @@ export async function labelDirectory(
   ctx: Ctx,
   { slug, organisationId }: Pick<LabelStart, 'slug' | 'organisationId'>,
   site?: OwnSite,
+  day: string = civilDay(ctx.now()),
 ): Promise<ReadDirectory | null> {
-  const members = await activeMembers(ctx);
+  const members = [...(await membersOn(ctx, day)).members, ...(await cachedMembers(ctx))];
   const own = labelsOfTerritory(await labelStarts(ctx), slug);
-  const member =
+  const linked =
     members.find((one) => one.labelSlug === slug) ??
     members.find((one) => one.territoryId === organisationId) ??
     members.find((one) => own.some((label) => label.slug === one.labelSlug));
+  const member = members.find((one) => one.id === linked?.id);
+  if (member && declaredIn(member, yearOf(day))) return declaredDirectory(member);
   const isHere = member ? member.kind === 'hosted' : !(await ownSites(ctx)).has(organisationId);
-  return site && isHere
-    ? liveDirectory(ctx, site, member?.territoryId ?? organisationId)
-    : memberDirectory(ctx, member);
+  if (!site || !isHere) return siteDirectory(ctx, member);
+  const live = await liveDirectory(ctx, site, member?.territoryId ?? organisationId);
+  return live && { ...live, formerly: declaredDirectory(member) ?? undefined };
 }
 
 export async function withBaseline(
@@ -112,11 +117,21 @@ export async function followedOn(
   );
   const own = kept.find((one) => one.label.slug === slug);
   const subject = own ?? kept[0];
-  if (!subject)
-    return sinceFirstLabel(reading === 'final' ? { ...followed, directory: null } : followed, day);
+  if (!subject) {
+    if (reading === 'final') return sinceFirstLabel({ ...followed, directory: null }, day);
+    // Which source counts depends on the day.
+    const hasSheets = followed.directory?.declared || followed.directory?.formerly;
+    if (!start || !hasSheets) return sinceFirstLabel(followed, day);
+    const ofDay = await labelDirectory(ctx, start, site, day);
+    return sinceFirstLabel(
+      await withBaseline(ctx, start, ofDay, earlierLabels(await labelStarts(ctx), slug)),
+      day,
+    );
+  }
   const isAtHand = subject.member && followed.directory?.id === subject.kept?.directoryId;
-  const today = isAtHand ? followed.directory : await memberDirectory(ctx, subject.member);
-  const directory = await keptDirectory(ctx, subject.kept, today, reading);
+  const directory = await (isAtHand
+    ? keptDirectory(ctx, subject.kept, followed.directory, reading)
+    : subjectDirectory(ctx, subject, yearOf(day), reading));
   const earlier = own?.earlier ?? earlierLabels(await labelStarts(ctx), slug);
   return sinceFirstLabel(await withBaseline(ctx, (own ?? followed).label, directory, earlier), day);
 }

@@ -25,7 +25,11 @@ export async function importFigures(
     once: once ?? id,
     work,
     events: (events) => events,
-    constraints: { ...memberConstraints, organisation_slug_key: 'IMPORT_CHANGED' },
+    constraints: {
+      ...memberConstraints,
+      organisation_slug_key: 'IMPORT_CHANGED',
+      territory_name_pkey: 'IMPORT_CHANGED',
+    },
   });
 }
 
@@ -34,12 +38,16 @@ export async function lockDeclared(tx: Tx): Promise<void> {
 }
 
 export async function storeDeclared(tx: Tx, items: readonly Declared[], at: Date): Promise<JournalEvent[]> {
-  const { events, idOf } = await enterTerritories(tx, items, at);
-  for (const { id: known, name, departments, abroad, totals, territory } of items) {
+  const { events, idOf } = await enterTerritories(
+    tx,
+    items.flatMap((one) => one.territories.map((territory) => ({ territory }))),
+    at,
+  );
+  for (const { id: known, name, departments, abroad, totals, territories, isPart, sharesName } of items) {
     const id = known ?? newId(at);
     const unlinked = { url: null, territoryId: null, labelSlug: null };
     if (known === null)
-      await insertMember(tx, { ...unlinked, id, name, kind: 'spreadsheet', state: 'active' }, at);
+      await insertMember(tx, { ...unlinked, id, name, sharesName, kind: 'spreadsheet', state: 'active' }, at);
     const content: Content = {
       departments,
       abroad,
@@ -48,9 +56,10 @@ export async function storeDeclared(tx: Tx, items: readonly Declared[], at: Date
       cohort: null,
       calls: [],
       issuer: null,
+      isPart,
     };
     await sql`update network.member set content = ${JSON.stringify(content)}::jsonb, read_at = ${at}, tried_at = ${at},
-        territory_id = coalesce(territory_id, ${idOf(territory)})
+        territory_id = coalesce(territory_id, ${idOf(territories[0])})
       where id = ${id}`.execute(tx);
     events.push({ event: 'figures.imported', subject: memberSubject(id) });
   }

@@ -4,10 +4,11 @@ import { caseBytes } from '../../../test/harness/cases.ts';
 import { type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import { target } from './import.page.ts';
 import { type Declared, planFigures, raisedGains } from './plan.rules.ts';
+import { destinationsByName } from './territories.component.ts';
 
 function tried(file: string): Promise<TriedFile<Declared>> {
   const content = file.endsWith('.csv') ? caseBytes(`amounts/${file}`) : file;
-  const setting = { members: [], thisYear: 2026, isExample: false };
+  const setting = { destinationOf: destinationsByName([]), thisYear: 2026, isExample: false };
   return tryFile(target, content, (read) => ({ items: planFigures(read, setting).items, rows: [] }));
 }
 

@@ -13,7 +13,9 @@ export async function finalYearsWarning(
   { ctx, lang, href }: Visit,
   items: readonly Declared[],
 ): Promise<VNode | null> {
-  const stored = new Map((await activeMembers(ctx)).map((one) => [one.id, one.content?.totals]));
+  const stored = new Map(
+    (await activeMembers(ctx)).flatMap((one) => one.sheets ?? []).map((one) => [one.id, one.content?.totals]),
+  );
   const years = (await finalYears(ctx))
     .map(({ year }) => year)
     .filter((year) =>

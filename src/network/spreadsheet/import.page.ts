@@ -3,12 +3,13 @@ import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { found } from '#kit/http/stop.ts';
+import { mostly } from '#kit/imports/column-values.ts';
 import { reducedField } from '#kit/imports/guess.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { linksTerritories, proposalText } from '#label/parts.tsx';
-import { labelStarts, listTerritories, type ProposedTerritory } from '#label/public.ts';
+import { readTerritories } from '#label/public.ts';
 import { placeText } from '#register/public.ts';
 import { memberWords } from '../members/messages.ts';
 import { activeMembers } from '../members/queries.ts';
@@ -22,12 +23,20 @@ import { type ImportEvent, importFigures, lockDeclared, storeDeclared } from './
 import { finalYearsWarning } from './final-years.component.tsx';
 import { spreadsheetWords as words } from './messages.ts';
 import { type Declared, type PlannedRow, planFigures, raisedGains } from './plan.rules.ts';
-import { territoryLinks } from './territories.component.ts';
+import { destinationsByName, destinationsByTerritory } from './territories.component.ts';
 
 export const importPath = `${membersPath}/import`;
 
 function count(name: Measure, headings: readonly string[]): TargetField {
-  return { name, label: measureNames[name], headings, type: 'number', isWhole: true, repeats: true };
+  return {
+    name,
+    label: measureNames[name],
+    headings,
+    type: 'number',
+    isWhole: true,
+    repeats: true,
+    decides: true,
+  };
 }
 
 /** A figure's heading may carry its year, and that of the funds raised its unit or its period. */
@@ -52,6 +61,9 @@ export const target: ImportTarget = {
   required: [['territory'], ['year'], [...measures]],
   fillers: ['nombre', 'number', 'total'],
   fieldOfHeading: measureOfHeading,
+  // An unknown column of numbers, such as « Startups », may be one of the figures.
+  suspects: () => true,
+  ignores: (_, cells) => !mostly('number', cells),
   fields: [
     {
       name: 'territory',
@@ -87,7 +99,9 @@ function yearChange(network: Network, items: readonly Declared[], lang: Lang): s
   const members = membersIn(network);
   const written = new Map(items.map((one) => [one.id, one.totals]));
   const totals = [
-    ...members.flatMap((one) => written.get(one.id) ?? one.content?.totals ?? []),
+    ...members
+      .flatMap((one) => (one.kind === 'spreadsheet' ? (one.sheets ?? []) : one))
+      .flatMap((one) => written.get(one.id) ?? one.content?.totals ?? []),
     ...items.flatMap((one) => (one.id === null ? one.totals : [])),
   ];
   const [before, after] = [network.years.raised, usualYear(totals, network.years.latest)];
@@ -96,9 +110,8 @@ function yearChange(network: Network, items: readonly Declared[], lang: Lang): s
 }
 
 function previewRow(
-  { line, name, outcome, totals, erased, erasedSources, changed = [], abroad, unread }: PlannedRow,
+  { line, name, outcome, totals, erased, erasedSources, changed = [], abroad, unread, territory }: PlannedRow,
   lang: Lang,
-  territory: ProposedTerritory | undefined,
 ): PreviewRow {
   const w = inLang(words, lang);
   if (typeof outcome === 'string') {
@@ -124,10 +137,19 @@ function previewRow(
   };
 }
 
+function territoryCount(items: readonly Declared[]): number {
+  return new Set(items.map(({ name, territories: [one] }) => one?.id ?? one?.name ?? name)).size;
+}
+
 export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, Declared, ImportEvent> = {
   names: { file: 'file', post: 'apercu' },
   refusals,
-  words: { apply: words.apply },
+  words: {
+    apply: {
+      fr: (_, items) => words.apply.fr(territoryCount(items)),
+      en: (_, items) => words.apply.en(territoryCount(items)),
+    },
+  },
   load: ({ site }) => ({ isExample: site.example }),
   path: () => importPath,
   page: ({ lang }) => ({
@@ -141,16 +163,11 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
   target: () => target,
   plan: async ({ ctx, today }, { place, sent }, file) => {
     const members = await activeMembers(ctx);
-    const links =
+    const destinationOf =
       sent.text('linksTerritories') === ''
-        ? null
-        : territoryLinks(members, await labelStarts(ctx), await listTerritories(ctx), file.ask);
-    const { items, rows } = planFigures(file, {
-      keptName: links?.keptName,
-      ...place,
-      members,
-      thisYear: yearOf(today),
-    });
+        ? destinationsByName(members)
+        : destinationsByTerritory(members, await readTerritories(ctx), file);
+    const { items, rows } = planFigures(file, { ...place, destinationOf, thisYear: yearOf(today) });
     const erased = rows.flatMap((row) => row.erased).length;
     const notes = [
       erased > 0 ? words.erasedCount[file.lang](erased) : null,
@@ -161,10 +178,10 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
       cents,
     }));
     return {
-      items: items.map((one) => ({ ...one, territory: links?.proposedFor(one.name) })),
+      items,
       notes,
       totals,
-      rows: rows.map((row) => previewRow(row, file.lang, links?.proposedFor(row.name))),
+      rows: rows.map((row) => previewRow(row, file.lang)),
     };
   },
   preview: finalYearsWarning,

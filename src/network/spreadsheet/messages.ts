@@ -43,6 +43,17 @@ export const spreadsheetWords = {
     en: (after: number, before: number) =>
       `After this import, the network’s page will show the funds raised in ${after} instead of ${before}.`,
   },
+  addsUp: {
+    fr: (name: string, other: string) =>
+      `« ${name} » et « ${other} » donnent des chiffres pour la même année du même territoire. Faut-il les additionner ?`,
+    en: (name: string, other: string) =>
+      `“${name}” and “${other}” give figures for the same year of the same territory. Should they be added up?`,
+  },
+  add: { fr: 'Oui, ce sont deux parties du territoire', en: 'Yes, they are two parts of the territory' },
+  replace: {
+    fr: 'Non, ce sont deux noms pour les mêmes entreprises',
+    en: 'No, they are two names for the same companies',
+  },
   noName: { fr: 'Le nom du territoire manque.', en: 'The territory’s name is missing.' },
   badYear: {
     fr: 'Saisissez une année passée ou en cours, par exemple 2025.',

@@ -11,11 +11,26 @@ import { type Member, nameKey } from '../model/member.rules.ts';
 import { limits, type Measure, measures, oneLine, type Total } from '../model/summary.rules.ts';
 import { isSamePlace, placeAfter, type TerritoryPlace } from './place.rules.ts';
 
-/** A territory with all its figures, once the file is applied. */
-export interface Declared extends TerritoryPlace {
+/** The spreadsheet that takes a row, or the site that makes it needless. */
+export interface Destination {
+  readonly key: string;
+  readonly name: string;
+  /** Undefined for a new spreadsheet. */
+  readonly member: Member | undefined;
+  readonly territory?: ProposedTerritory | undefined;
+  readonly isPart?: boolean | undefined;
+  /** Another source of its territory may have the same name. */
+  readonly sharesName?: boolean | undefined;
+}
+
+export type DestinationOf = (name: string, years: readonly number[]) => Destination;
+
+/** A spreadsheet with all its figures, once the file is applied. */
+export interface Declared extends TerritoryPlace, Pick<Destination, 'isPart' | 'sharesName'> {
   /** Null for a new one. */
   readonly id: string | null;
-  readonly territory?: ProposedTerritory | undefined;
+  /** Its territory, as each of its rows names it. */
+  readonly territories: readonly ProposedTerritory[];
   readonly name: string;
   readonly totals: readonly Total[];
 }
@@ -26,6 +41,7 @@ export type RowFault =
 
 export interface PlannedRow {
   readonly line: number;
+  readonly territory?: ProposedTerritory | undefined;
   readonly name: string;
   readonly outcome: 'added' | 'updated' | 'unchanged' | RowFault;
   readonly totals: readonly Total[];
@@ -41,11 +57,9 @@ export interface PlannedRow {
 }
 
 interface Setting {
-  readonly members: readonly Member[];
   readonly thisYear: number;
   readonly isExample: boolean;
-  /** The name under which a territory's figures are kept, where the file calls it otherwise. */
-  readonly keptName?: ((name: string) => string) | undefined;
+  readonly destinationOf: DestinationOf;
 }
 
 /** Null for a blank or an unknown, false for what cannot be read. */
@@ -169,7 +183,9 @@ export function raisedGains(
   members: readonly Member[],
   items: readonly Declared[],
 ): [year: number, cents: bigint][] {
-  const stored = new Map(members.map((one) => [one.id, one.content?.totals]));
+  const stored = new Map(
+    members.flatMap((one) => one.sheets ?? []).map((one) => [one.id, one.content?.totals]),
+  );
   const gains = new Map<number, bigint>();
   const count = (totals: readonly Total[], sign: bigint): void => {
     for (const { measure, year, value } of totals)
@@ -183,22 +199,68 @@ export function raisedGains(
   return [...gains].filter(([, cents]) => cents !== 0n).sort(([a], [b]) => b - a);
 }
 
+interface PlacedRow {
+  readonly row: ImportRow;
+  readonly name: string;
+  readonly cells: readonly FigureCell[];
+  readonly destination: Destination;
+  /** The same for two rows of one spreadsheet and one year. */
+  readonly twinKey: string;
+}
+
+function placedRow(row: ImportRow, { destinationOf }: Setting): PlacedRow {
+  const [name, cells] = [oneLine(row.cell('territory'), 300), figureCells(row)];
+  const filled = cells.filter(({ cell }) => cell.text !== '').map((one) => one.year);
+  const destination =
+    name === ''
+      ? { key: '', name, member: undefined }
+      : destinationOf(name, filled.length > 0 ? filled : cells.map((one) => one.year));
+  return {
+    row,
+    name,
+    cells,
+    destination,
+    twinKey: `${destination.key} ${row.cell('year') || nameKey(name)}`,
+  };
+}
+
+/** With a column for each year, a territory's names have a row each: a blank does not erase what another gives. */
+function withoutFilledBlanks(rows: readonly PlacedRow[]): PlacedRow[] {
+  const keyOf = ({ destination }: PlacedRow, { measure, year }: FigureCell): string =>
+    `${destination.key} ${measure} ${year}`;
+  const filled = new Set(
+    rows.flatMap((row) => row.cells.filter(({ cell }) => cell.text !== '').map((one) => keyOf(row, one))),
+  );
+  return rows.map((row) => ({
+    ...row,
+    cells: row.cells.filter((one) => one.cell.text !== '' || !filled.has(keyOf(row, one))),
+  }));
+}
+
+function storedFigures({ member, name, isPart, sharesName }: Destination): Declared {
+  const { departments = [], abroad, totals = [] } = member?.content ?? {};
+  return {
+    id: member?.id ?? null,
+    name,
+    territories: [],
+    isPart: isPart ?? member?.content?.isPart,
+    sharesName,
+    departments,
+    abroad,
+    totals,
+  };
+}
+
 /** A row replaces its year's figures in the file's columns, so a blank cell takes a wrong figure away. */
 export function planFigures(
   file: Pick<ImportFile, 'rows' | 'has'>,
   setting: Setting,
 ): { items: Declared[]; rows: PlannedRow[] } {
-  const nameOf = (row: ImportRow): string => {
-    const name = oneLine(row.cell('territory'), 300);
-    return name && (setting.keptName?.(name) ?? name);
-  };
-  const keyOf = (row: ImportRow): string => `${nameKey(nameOf(row))} ${row.cell('year')}`;
-  const twins = Map.groupBy(file.rows, keyOf);
-  const members = new Map(setting.members.map((one) => [nameKey(one.name), one]));
+  const placed = withoutFilledBlanks(file.rows.map((row) => placedRow(row, setting)));
+  const twins = Map.groupBy(placed, (one) => one.twinKey);
   const items = new Map<string, Declared>();
   const figures = new Map<string, number>();
-  const rows = file.rows.map((row): PlannedRow => {
-    const [name, cells] = [nameOf(row), figureCells(row)];
+  const rows = placed.map(({ row, name, cells, destination, twinKey }): PlannedRow => {
     const skipped = (outcome: RowFault): PlannedRow => ({
       line: row.line,
       name,
@@ -207,20 +269,14 @@ export function planFigures(
       erased: [],
       erasedSources: [],
     });
-    const member = members.get(nameKey(name));
+    const { key, member, territory } = destination;
     const fault = rowFault(name, cells, member, setting);
     if (fault) return skipped(fault);
-    if (twins.get(keyOf(row))?.length !== 1) return skipped({ code: 'repeated' });
+    if (twins.get(twinKey)?.length !== 1) return skipped({ code: 'repeated' });
     const [given, departments] = [totalsIn(row, cells, figures), departmentsIn(row.cell('department'))];
     if (!Array.isArray(given)) return skipped(given);
     if (!departments) return skipped({ code: 'badCell', field: 'department', text: row.cell('department') });
-    const before = items.get(nameKey(name)) ?? {
-      id: member?.id ?? null,
-      name,
-      departments: member?.content?.departments ?? [],
-      abroad: member?.content?.abroad,
-      totals: member?.content?.totals ?? [],
-    };
+    const before = items.get(key) ?? storedFigures(destination);
     const replaced = before.totals.filter((one) => cells.some((cell) => isSameFigure(one, cell)));
     // Without a Source column, a figure that does not change keeps its source.
     const totals = given.map((total) => {
@@ -232,15 +288,17 @@ export function planFigures(
     const after: Declared = {
       ...before,
       ...place,
+      territories: [...new Set(before.territories.concat(territory ?? []))],
       totals: [...before.totals.filter((one) => !replaced.includes(one)), ...totals].sort(
         (a, b) => (a.year ?? 0) - (b.year ?? 0),
       ),
     };
     const isSame = fingerprint(replaced) === fingerprint(totals) && isSamePlace(before, after);
-    if (!isSame) items.set(nameKey(name), after);
+    if (!isSame) items.set(key, after);
     return {
       line: row.line,
       name,
+      territory,
       totals,
       ...lossesOf(replaced, totals),
       abroad: place.abroad,

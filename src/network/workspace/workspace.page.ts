@@ -3,7 +3,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { historyPath, readTerritories, territoryDoubts } from '#label/public.ts';
 import { ownSites } from '#people/public.ts';
+import { historyWords } from '../history/messages.ts';
 import { memberPath } from '../members/list.page.tsx';
 import { memberWords } from '../members/messages.ts';
 import { listMembers } from '../members/queries.ts';
@@ -31,6 +33,12 @@ async function officeTasks(ctx: Ctx): Promise<Task[]> {
   });
 }
 
+async function historyTasks(ctx: Ctx): Promise<Task[]> {
+  const count = territoryDoubts(await readTerritories(ctx)).size;
+  const label: Said = { fr: historyWords.task.fr(count), en: historyWords.task.en(count) };
+  return count === 0 ? [] : [{ path: historyPath, label, count, due: null }];
+}
+
 async function correctionTasks(ctx: Ctx): Promise<Task[]> {
   const years = (await yearsToPublishAgain(ctx)).join(', ');
   const label: Said = { fr: yearWords.toPublish.fr(years), en: yearWords.toPublish.en(years) };
@@ -38,7 +46,7 @@ async function correctionTasks(ctx: Ctx): Promise<Task[]> {
 }
 
 export const networkWorkspace: WorkspaceSource = {
-  dependsOn: ['network', 'label/draft', 'people/organisation'],
+  dependsOn: ['network', 'label', 'people/organisation'],
   tools: async (viewer, ctx) => {
     if (may(viewer, networkPermissions, 'network.manage'))
       return [tab('labels', membersPath, memberWords.title)];
@@ -49,7 +57,7 @@ export const networkWorkspace: WorkspaceSource = {
   lines: ownSiteLines,
   tasks: async (ctx, viewer) => {
     if (may(viewer, networkPermissions, 'network.manage'))
-      return [...(await officeTasks(ctx)), ...(await correctionTasks(ctx))];
+      return [...(await officeTasks(ctx)), ...(await historyTasks(ctx)), ...(await correctionTasks(ctx))];
     if (!may(viewer, networkPermissions, 'network.join')) return [];
     const office = await findOffice(ctx, viewer.acting?.organisationId);
     if (office?.offeredKey)

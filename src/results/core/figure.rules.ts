@@ -29,6 +29,7 @@ export type FigureKey =
   | (typeof changeKeys)[number]
   | `${'jobs' | 'companies'}${'Baseline' | 'Present' | 'Target' | 'Counted' | 'Declared' | 'Total'}`
   | 'jobsTotalChange'
+  | `jobs${'First' | 'Last'}Declared`
   | 'labelled'
   | 'labelsGiven'
   | 'members'
@@ -65,6 +66,8 @@ export interface Figure {
   readonly declared?: number | null;
   /** The part of it in territories whose label has ended, which the network leaves out. */
   readonly afterLabel?: number;
+  /** For the labelled territories: how many have each kind of label. */
+  readonly kinds?: readonly { readonly kind: string; readonly count: number }[];
   /** Pages and documents show a fuller figure in its place. */
   readonly isOnlyInFiles?: boolean;
   /** For a target. */

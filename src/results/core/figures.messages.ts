@@ -197,6 +197,28 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.directories,
   },
+  jobsFirstDeclared: {
+    name: {
+      fr: ['emploi déclaré au départ', 'emplois déclarés au départ'],
+      en: ['job declared at the start', 'jobs declared at the start'],
+    },
+    definition: {
+      fr: 'Total que le territoire a déclaré pour son label, avant d’avoir un annuaire.',
+      en: 'The total that the territory declared for its label, before it had a directory.',
+    },
+    source: sources.directories,
+  },
+  jobsLastDeclared: {
+    name: {
+      fr: ['emploi déclaré en dernier', 'emplois déclarés en dernier'],
+      en: ['job last declared', 'jobs last declared'],
+    },
+    definition: {
+      fr: 'Dernier total déclaré avant le comptage dans l’annuaire. Les deux méthodes ne sont pas comparées.',
+      en: 'The last total declared before jobs were counted in the directory. The two methods are not compared.',
+    },
+    source: sources.directories,
+  },
   companiesCounted: {
     name: {
       fr: ['entreprise comptée', 'entreprises comptées'],

@@ -20,6 +20,10 @@ const figureShape = z.object({
   date: z.string().describe('A day, a month or a year; for a target, when it is due').nullable(),
   source: said,
   url: z.string().nullable().describe('The records behind it'),
+  kinds: z
+    .array(z.object({ kind: z.string(), count: z.int() }))
+    .optional()
+    .describe('For `labelled`: how many territories have each kind of label, where it is known'),
 });
 export type FileFigure = z.infer<typeof figureShape>;
 

@@ -47,12 +47,21 @@ function declaredText({ key, value, declared = null }: Figure, lang: Lang): stri
   return w.including[lang](`${valueText({ key, value: declared, href: null }, lang)} ${w.declared[lang]}`);
 }
 
+/** « 3 capitales ». Only a single word is put in the plural, since a kind is the office's own text. */
+function kindText(kind: string, count: number, lang: Lang): string {
+  const [, word, rest = ''] = /^(\p{L}\p{Ll}+[eé])( French Tech)?$/u.exec(kind) ?? [];
+  return word && lang === 'fr'
+    ? counted(count, lang, word.toLowerCase()) + rest
+    : `${formatNumber(count, lang)} ${kind}`;
+}
+
 /** Its years, its coverage, and whether a target is reached. */
 export function coverageText(figure: Figure, lang: Lang): string {
   const { years, verdict } = figure;
   const reached = verdict && verdictText(verdict, lang, figure.hasTimeLeft);
   return [
     years,
+    ...(figure.kinds ?? []).map(({ kind, count }) => kindText(kind, count, lang)),
     figure.isRestated && w.restated[lang],
     declaredText(figure, lang),
     figure.afterLabel && w.afterLabel[lang](formatNumber(figure.afterLabel, lang)),

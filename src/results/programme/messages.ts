@@ -20,6 +20,10 @@ export const programmeWords = {
     fr: (count: string) => `dont ${count} recensés ou mesurés depuis`,
     en: (count: string) => `of which ${count} newly listed or measured`,
   },
+  formerly: {
+    fr: (jobs: string, years: string) => `avant l’annuaire, sur déclaration : ${jobs} (${years})`,
+    en: (jobs: string, years: string) => `self-reported before the directory: ${jobs} (${years})`,
+  },
   allOrganisations: { fr: 'toutes organisations', en: 'all organisations' },
   labels: { fr: (years: string) => `Labels : ${years}`, en: (years: string) => `Labelled ${years}` },
   noLabel: { fr: 'Sans label', en: 'No label' },

@@ -72,7 +72,7 @@ onEmpty(
       '6 000',
       filled(spreadsheetWords.finalYears, '2020'),
     );
-    (await office.get('/reseau?au=2020-12-31')).shows(nationalWords.recounted);
+    (await office.get('/reseau?au=2020-12-31')).shows(nationalWords.asInResults, '6 700');
     assert.deepEqual(await in2020(), ['final', 1, 6700]);
     (await office.get('/mon-espace')).shows(filled(yearWords.toPublish, '2020'));
     await publish({ reason: 'Enquête révisée' });

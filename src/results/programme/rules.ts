@@ -1,7 +1,8 @@
 // The programme's results on one day. The page, the PDF, the CSV and the JSON all show this.
 
 import type { FactSheet } from '#funding/public.ts';
-import { hasEnded, succeededLabels } from '#label/public.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { hasEnded, hasSuccessor, succeededLabels } from '#label/public.ts';
 import type { Network } from '#network/public.ts';
 import type { StartedMission } from '#outreach/public.ts';
 import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
@@ -53,12 +54,16 @@ export interface ProgrammeResults {
 function labelFigures({ labels, period, starts }: Records): Figure[] {
   const given = labels.filter((one) => !one.isFictitious && labelStatus(one));
   const href = `/labels?au=${period.day}`;
-  const holders = new Set(
-    given
-      .filter((one) => isInForce(labelStatus(one)))
-      .map(({ slug }) => starts.get(slug)?.territoryId ?? slug),
-  );
-  const held: Figure = { key: 'labelled', value: holders.size, href };
+  const inForce = given
+    .map((label) => ({ label, start: starts.get(label.slug) }))
+    .filter(({ label, start }) => isInForce(labelStatus(label)) && !hasSuccessor(start ?? {}, period.day))
+    .sort((a, b) => (a.start?.since ?? '').localeCompare(b.start?.since ?? ''));
+  const holders = [...Map.groupBy(inForce, ({ label, start }) => start?.territoryId ?? label.slug).values()];
+  const latestKinds = holders.flatMap((own) => own.findLast(({ label }) => label.kind)?.label.kind ?? []);
+  const kinds = [...Map.groupBy(latestKinds, plainWords).values()]
+    .map((same) => ({ kind: same[0] ?? '', count: same.length }))
+    .sort((a, b) => b.count - a.count || a.kind.localeCompare(b.kind));
+  const held: Figure = { key: 'labelled', value: holders.length, href, kinds };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };
   if (held.value === all.value) return [held];
   const succeeded = succeededLabels([...starts.values()], period.day);
@@ -71,7 +76,7 @@ function labelFigures({ labels, period, starts }: Records): Figure[] {
 }
 
 /** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
-function networkFigures({ network, period, progress }: Records): Figure[] {
+function networkFigures({ network, period, progress, starts }: Records): Figure[] {
   const { territories } = network;
   const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
 
@@ -96,7 +101,11 @@ function networkFigures({ network, period, progress }: Records): Figure[] {
   }
   if (territories.every((one) => one.label)) return [champions];
   return [
-    { ...about, key: 'members', value: territories.length },
+    {
+      ...about,
+      key: 'members',
+      value: new Set(territories.map(({ key }) => starts.get(key)?.territoryId ?? key)).size,
+    },
     {
       ...about,
       key: 'listedCompanies',

@@ -85,6 +85,20 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   };
 }
 
+/** The declared growth, then what the site that took over counts. */
+function jobsWithDeclared(figures: readonly Figure[], lang: Lang): Cell | null {
+  const cell = jobsCell(figures, lang);
+  const declared = (['jobsFirstDeclared', 'jobsLastDeclared'] as const).flatMap(
+    (key) => knownFigure(figures, key) ?? [],
+  );
+  if (!cell || declared.length === 0) return cell;
+  const before = programmeWords.formerly[lang](
+    declared.map((one) => valueText(one, lang)).join(' → '),
+    yearsBetween(...declared.map((one) => one.years)),
+  );
+  return { ...cell, note: [cell.note, before].filter(Boolean).join(' · ') };
+}
+
 function raisedCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const raised = knownFigure(figures, 'listedRaised');
   return raised ? { text: valueText(raised, lang), href: raised.href, note: raised.date ?? '' } : null;
@@ -113,7 +127,7 @@ export function tableColumns(
     cell: (figures) => plainCell(figures, key, lang),
   });
   const columns: TableColumn[] = [
-    { head: w.jobs, key: 'jobsPresent', cell: (figures) => jobsCell(figures, lang) },
+    { head: w.jobs, key: 'jobsPresent', cell: (figures) => jobsWithDeclared(figures, lang) },
     plain(w.same, 'jobsSame'),
     { head: w.raised, key: 'listedRaised', cell: (figures) => raisedCell(figures, lang) },
     plain(w.kept, 'commitmentsKept'),

@@ -3,6 +3,7 @@
 import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, LabelStart, PublicCommitment } from '#label/public.ts';
+import { hasSuccessor } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
 import { changeYears, contributedFigures, nationalFigures } from '../core/declared.rules.ts';
 import { amountFigures, type Figure, fictitiousIf, knownFigure } from '../core/figure.rules.ts';
@@ -221,7 +222,9 @@ export function totalFigures(records: TerritoryRecords, rows: readonly Territory
   ];
   const national = nationalFigures(
     records.progress,
-    rows.flatMap(({ key, label }) => (label?.state === 'ended' ? key : [])),
+    rows.flatMap(({ key, label }) =>
+      label?.state === 'ended' && !hasSuccessor(records.starts.get(key) ?? {}, period.day) ? key : [],
+    ),
     href,
   );
   return [

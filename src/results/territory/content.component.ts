@@ -14,7 +14,7 @@ import { territoryWords } from './messages.ts';
 import type { LabelResults } from './rules.ts';
 
 const cardFigures = [
-  ['jobs', ['jobsBaseline', 'jobsPresent', 'jobsTarget']],
+  ['jobs', ['jobsBaseline', 'jobsPresent', 'jobsTarget', 'jobsFirstDeclared', 'jobsLastDeclared']],
   ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed']],
   ['money', ['paid', 'recovered', 'committed', 'awards']],
   ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
@@ -96,5 +96,23 @@ export function indicatorTable({ progress }: LabelResults, lang: Lang): TextTabl
         state === 'not_measured' ? resultWords.notMeasured[lang] : text(present),
         target ? formatNumber(target.value, lang) : '',
       ]),
+  };
+}
+
+/** No rows unless a site took over from a spreadsheet. */
+export function declaredTable({ progress }: LabelResults, lang: Lang): TextTable {
+  const measures = ['jobs', 'companies'] as const;
+  const totals = (progress?.formerly?.totals ?? []).filter((one) =>
+    measures.some((measure) => measure === one.measure),
+  );
+  return {
+    head: [resultWords.year[lang], ...measures.map((measure) => territoryWords[measure][lang])],
+    rows: [...Map.groupBy(totals, (one) => one.year)].map(([year, own]) => [
+      String(year),
+      ...measures.map((measure) => {
+        const total = own.find((one) => one.measure === measure);
+        return total ? formatNumber(total.value, lang) : resultWords.unknown[lang];
+      }),
+    ]),
   };
 }

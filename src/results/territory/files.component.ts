@@ -8,7 +8,7 @@ import { fileDefinitions, fileFigures, fullUrl } from '../core/files.component.t
 import { resultWords } from '../core/messages.ts';
 import { inPeriod } from '../core/period.rules.ts';
 import { labelText } from '../core/wording.component.ts';
-import { cardsOf, indicatorTable, pledgeTable } from './content.component.ts';
+import { cardsOf, declaredTable, indicatorTable, pledgeTable } from './content.component.ts';
 import { territoryWords } from './messages.ts';
 import type { LabelResults } from './rules.ts';
 
@@ -39,6 +39,7 @@ export function territoryDocument(visit: Visit, results: LabelResults): Brochure
   const w = inLang(territoryWords, lang);
   const { period, label, figures } = results;
   const [indicators, pledges] = [indicatorTable(results, lang), pledgeTable(results.commitments, lang)];
+  const declared = declaredTable(results, lang);
   return resultsDocument(visit, {
     title: w.title,
     issuer: `${results.name[lang]} · ${label ? labelText(label, lang) : w.notYet}`,
@@ -48,6 +49,7 @@ export function territoryDocument(visit: Visit, results: LabelResults): Brochure
     figures,
     blocks: [
       ...tableBlocks(w.indicators, indicators.head, indicators.rows),
+      ...tableBlocks(w.declaredYears, declared.head, declared.rows),
       ...splitBlocks(figures, lang),
       ...tableBlocks(w.pledges, pledges.head, pledges.rows),
       ...awardBlocks(results, lang),
@@ -90,5 +92,6 @@ export function territoryFile(visit: Visit, results: LabelResults): object {
         url: fullUrl(visit, href),
       })) ?? null,
     definitions: fileDefinitions(figures),
+    ...(progress?.formerly && { declaredYears: progress.formerly.totals }),
   };
 }

@@ -10,6 +10,26 @@ export const territoryWords = {
     fr: (year: string) => `Résultats depuis le label de ${year}`,
     en: (year: string) => `Results since the ${year} label`,
   },
+  otherNames: {
+    fr: (names: string) => `Labellisé sous le nom de ${names}.`,
+    en: (names: string) => `Labelled as ${names}.`,
+  },
+  predecessors: {
+    fr: (names: string) => `A succédé à ${names}.`,
+    en: (names: string) => `Succeeded ${names}.`,
+  },
+  successors: {
+    fr: (names: string) => `Remplacé par ${names}.`,
+    en: (names: string) => `Succeeded by ${names}.`,
+  },
+  declaredYears: {
+    fr: 'Les années déclarées, avant le changement de méthode',
+    en: 'The declared years, before the change of method',
+  },
+  methodChanged: {
+    fr: 'Les chiffres sont maintenant comptés dans l’annuaire du territoire. Ils ne sont pas comparés à ceux qu’il déclarait.',
+    en: 'Figures are now counted in the territory’s directory. They are not compared with those that it declared.',
+  },
   notYet: { fr: 'Pas encore labellisé à cette date', en: 'Not yet labelled on this date' },
   application: { fr: 'Voir la candidature', en: 'See the application' },
   ownSite: { fr: 'Voir l’annuaire', en: 'View the directory' },

@@ -1,7 +1,13 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { cachedLabelsOn, ownSiteCommitments } from '#label/public.ts';
+import {
+  cachedLabelsOn,
+  ownSiteCommitments,
+  predecessorsOf,
+  readTerritories,
+  territoryKey,
+} from '#label/public.ts';
 import {
   findOffice,
   givenLabel,
@@ -89,12 +95,23 @@ export async function readLabelResults(
   const territory = network.territories.find((one) => one.key === slug);
   const progress = await labelProgress(ctx, slug, year, realOnly(site));
 
+  const territories = await readTerritories(ctx);
+  const lasting = territories.byLabel.get(slug);
+  const name = territory?.name ?? (lasting ? { fr: lasting.name, en: lasting.name } : row.title);
   return labelResults({
     ...(await recordsHere(ctx, slug, period, progress)),
     period: await withStatus(ctx, period),
     slug,
     path: labelResultsPath(slug),
-    name: territory?.name ?? row.title,
+    name,
+    history: lasting && {
+      otherNames: lasting.names.filter(
+        (one) =>
+          one !== name.fr && lasting.labels.some(({ title }) => territoryKey(title) === territoryKey(one)),
+      ),
+      predecessors: predecessorsOf(territories, lasting.id).map((one) => one.name),
+      successors: lasting.successors.flatMap(({ id }) => territories.byId.get(id)?.name ?? []),
+    },
     isFictitious: row.isFictitious ?? false,
     progress,
   });

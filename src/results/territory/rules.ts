@@ -5,7 +5,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { PublicCommitment } from '#label/public.ts';
 import type { TerritoryProgress } from '#network/public.ts';
 import { type AwardLine, standingLines, totalAmounts } from '../core/awards.rules.ts';
-import { totalChange } from '../core/declared.rules.ts';
+import { declaredChange } from '../core/declared.rules.ts';
 import { amountFigures, type Figure, fictitiousIf } from '../core/figure.rules.ts';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { inPeriod, type Period } from '../core/period.rules.ts';
@@ -17,6 +17,10 @@ export interface LabelRecords {
   readonly path: string;
   readonly slug: string;
   readonly name: Said;
+  /** Its other names, and the territories that it succeeded or that succeeded it. */
+  readonly history?:
+    | Readonly<Record<'otherNames' | 'predecessors' | 'successors', readonly string[]>>
+    | undefined;
   /** Null before the label was given. */
   readonly label: LabelStatus | null;
   /** The office that was read, when it is another site. */
@@ -92,7 +96,7 @@ export function labelResults(records: LabelRecords): LabelResults {
       championsFigure(progress?.champions, progress?.url ?? null, period.day),
       ...amountFigures(awards && totalAmounts(awards), money),
       { ...money, key: 'awards', value: awards?.length ?? null },
-      ...totalChange(progress ? [progress] : [], null, `${href}#indicateurs`),
+      ...declaredChange(progress, `${href}#indicateurs`),
     ]),
   };
 }

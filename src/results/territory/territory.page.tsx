@@ -4,6 +4,7 @@ import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { ProgressTable } from '#network/parts.tsx';
 import { labelChangeLines, ownChangeLines, siteLink } from '#network/public.ts';
@@ -18,7 +19,7 @@ import { firstYearOf, inPeriod, type Period, programmePath } from '../core/perio
 import { findProgrammeOffice } from '../core/queries.ts';
 import { Definitions, pagePeriod, Tools } from '../core/tools.component.tsx';
 import { labelText } from '../core/wording.component.ts';
-import { cardsOf, indicatorTable } from './content.component.ts';
+import { cardsOf, declaredTable, indicatorTable } from './content.component.ts';
 import { territoryDocument, territoryFile } from './files.component.ts';
 import { territoryWords } from './messages.ts';
 import { Pledges } from './pledges.component.tsx';
@@ -30,7 +31,7 @@ interface Props {
   readonly results: LabelResults;
 }
 
-function Head({ visit, results: { name, label, office, slug, progress } }: Props): VNode {
+function Head({ visit, results: { name, label, office, slug, progress, history } }: Props): VNode {
   const { lang } = visit;
   const w = inLang(territoryWords, lang);
   const application = `/candidatures/${slug}`;
@@ -47,6 +48,14 @@ function Head({ visit, results: { name, label, office, slug, progress } }: Props
           </RecordLink>{' '}
           {url !== null && <a href={siteLink(url, '/acteurs', lang)}>{w.ownSite}</a>}
         </p>
+        {history &&
+          (['otherNames', 'predecessors', 'successors'] as const)
+            .filter((key) => history[key].length > 0)
+            .map((key) => (
+              <p key={key} class="muted">
+                {w[key](history[key].join(', '))}
+              </p>
+            ))}
       </header>
     </div>
   );
@@ -72,6 +81,19 @@ function Indicators({ visit, results }: Props): VNode | null {
       <h2 id="indicateurs">{territoryWords.indicators[visit.lang]}</h2>
       <ProgressTable visit={visit} progress={results.progress} day={results.period.day} />
     </section>
+  );
+}
+
+function DeclaredYears({ visit: { lang }, results }: Props): VNode | null {
+  const { head, rows } = declaredTable(results, lang);
+  if (rows.length === 0) return null;
+  return (
+    <DataTable
+      caption={territoryWords.declaredYears[lang]}
+      note={territoryWords.methodChanged[lang]}
+      rows={rows}
+      columns={head.map((text, rank) => ({ head: text, num: rank > 0, cell: (row: string[]) => row[rank] }))}
+    />
   );
 }
 
@@ -129,7 +151,7 @@ async function showResults(visit: Visit, source: Source): Promise<Response> {
     <Tools
       visit={visit}
       period={results.period}
-      firstYear={firstYearOf([results.label?.since], period)}
+      firstYear={firstYearOf([results.label?.since, results.progress?.earlierStart], period)}
       fileOf={(one) => inPeriod(results.path, period, { format: one })}
     />
   );
@@ -149,6 +171,7 @@ async function showResults(visit: Visit, source: Source): Promise<Response> {
         {await companyTable(props, source)}
         <Pledges {...props} />
         <Indicators {...props} />
+        <DeclaredYears {...props} />
         <Awards {...props} />
         <Definitions visit={visit} figures={results.figures} />
       </>

@@ -7,8 +7,9 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
+import { entryIds, readTerritories } from '#label/public.ts';
 import { applicationCards, labelLine } from '#network/parts.tsx';
-import { callListings, nationalListing } from '#network/public.ts';
+import { callListings, nationalListing, readNetwork } from '#network/public.ts';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
 import { homeSearch } from '#register/parts.tsx';
@@ -219,17 +220,40 @@ function editorPath({ ctx: { territory }, viewer }: Visit, name: PageName): stri
   return scopedPath('territory', territory && { ...territory, main }, pages[name].editor);
 }
 
+/** The labelled territories that have no site, each leading to its results. */
+async function labelledCards(
+  { ctx, lang }: Visit,
+  hasSite: (id: string) => boolean,
+): Promise<{ path: string; title: string; text: string | undefined }[]> {
+  if (!isOffered(ctx, { path: '/programme/territoires' })) return [];
+  const { byLabel } = await readTerritories(ctx);
+  return (await readNetwork(ctx)).territories.flatMap(({ label, name, member }) => {
+    const territory = byLabel.get(label?.slug ?? null);
+    if (
+      label?.isFictitious ||
+      (territory ? entryIds(territory).some(hasSite) : member && member.kind !== 'spreadsheet')
+    )
+      return [];
+    return {
+      path: label ? `/programme/territoires/${label.slug}` : `/reseau#liste`,
+      title: name[lang],
+      text: label?.kind,
+    };
+  });
+}
+
 /** GET /territoires: every territory of the instance, each leading to its site. */
 export const showTerritories: Screen = async (visit) => {
   const w = inLang(pageWords, visit.lang);
   const state = await siteState(visit.ctx);
-  const cards = state.territories
+  const sites = state.territories
     .filter((one) => state.ownSites.get(one.id) !== null)
     .map((one) => ({
       path: state.ownSites.get(one.id) ?? sitePath(state, one, '/'),
       title: one.name,
       text: identityOf(state, one).signature?.[visit.lang],
     }));
+  const cards = [...sites, ...(await labelledCards(visit, (id) => state.ownSites.get(id) !== null))];
   return page(visit, {
     title: w.territories,
     description: w.territoriesLead,

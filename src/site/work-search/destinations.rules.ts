@@ -220,6 +220,11 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
   ],
   '/reseau/territoires': [
     {
+      path: '/reseau/territoires/historique',
+      label: { fr: 'Renommer ou fusionner un territoire', en: 'Rename or merge a territory' },
+      words: 'fusion scission successeur séparer split successor separate',
+    },
+    {
       path: '/programme',
       label: { fr: 'Résultats du programme', en: 'The programme’s results' },
       words: 'rapport statistique emploi levée graphique exporter',

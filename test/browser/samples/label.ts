@@ -6,6 +6,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/programme.pdf': null,
   '/programme.csv': null,
   '/programme.json': null,
+  '/reseau/territoires/historique/:slug': '/reseau/territoires/historique/digital-grenoble',
   '/programme/territoires/:slug': '/programme/territoires/digital-grenoble-2014',
   '/labels/anterieurs/:slug': '/labels/anterieurs/digital-grenoble-2014',
   '/labels/anterieurs/:slug/engagement': '/labels/anterieurs/digital-grenoble-2014/engagement',
