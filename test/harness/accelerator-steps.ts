@@ -28,9 +28,13 @@ export async function saves(who: Visitor, path: string, fields: Fields = {}): Pr
   return page;
 }
 
-export async function openFund({ operator, manager }: FundPeople, { ids }: OwnProgramme): Promise<void> {
+export async function openFund(
+  { operator, manager }: FundPeople,
+  { ids }: OwnProgramme,
+  day?: string,
+): Promise<void> {
   const envelope = '/financements/enveloppes/fonds';
-  const money = { amount: '10 000 000', act: 'Acte 1' };
+  const money = { amount: '10 000 000', act: 'Acte 1', ...(day && { day }) };
   await saves(operator, '/financements/enveloppes/nouvelle', {
     ...money,
     nameFr: 'Fonds',

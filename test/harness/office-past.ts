@@ -63,9 +63,11 @@ export async function importAnswering(
   path: string,
   lines: readonly string[],
   answer: (name: string, isOpen: boolean) => string | undefined = () => undefined,
+  upload: Answers = {},
 ): Promise<SeenPage> {
   let page = await who.send((await who.get(path)).form(uploadWords.next), {
     file: new File([lines.join('\n')], 'liste.csv'),
+    ...upload,
     ...(path === '/labels/imports' && { name: 'Liste fictive' }),
   });
   for (let turn = 0; page.root.querySelector('.import-form'); turn++) {

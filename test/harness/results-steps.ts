@@ -42,7 +42,8 @@ export interface Pledge {
 
 /** Published commitments of a label, and their deliveries, brought in by SQL. */
 export async function addPledges(world: World, slug: string, pledges: readonly Pledge[]): Promise<void> {
-  const [label, at] = [exampleId(`candidature/${slug}`), world.ctx.now()];
+  const [{ id: label }] = await sqlOn(world, 'select id from label.candidature where slug = $1', [slug]);
+  const at = world.ctx.now();
   const subject = `label/candidature/${label}`;
   for (const [rank, { wording, kind, due, euros, jobs, keptOn }] of pledges.entries()) {
     const id = crypto.randomUUID();

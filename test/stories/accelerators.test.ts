@@ -12,9 +12,12 @@ import { reportingWords } from '#funding/awards/reporting.messages.ts';
 import { reminderWords } from '#funding/core/mail.messages.ts';
 import { actTitles, totalNames } from '#funding/core/messages.ts';
 import { fundingRefusals } from '#funding/core/refusals.messages.ts';
+import { rehearsalSirets } from '#funding/example/example.ts';
+import { applicationPath } from '#funding/model/paths.rules.ts';
 import { taskWords } from '#funding/overview/workspace.messages.ts';
 import { awardAsOf, readAwards, stateOf } from '#funding/public.ts';
 import { startupWords } from '#funding/startups/messages.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { worded } from '#kit/http/objection.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
@@ -37,7 +40,7 @@ import { addFact } from '../harness/fact-steps.ts';
 import { fileOf } from '../harness/funding-steps.ts';
 import { confirmImport, judgeList } from '../harness/import-steps.ts';
 import { company, order, SimulatedTerritory, startSite } from '../harness/network-site.ts';
-import { programmeIn, valuesOf } from '../harness/office-past.ts';
+import { importAnswering, officeFixture, programmeIn, valuesOf } from '../harness/office-past.ts';
 import { sqlOn } from '../harness/other-file.ts';
 import { ownProgramme } from '../harness/own-programme.ts';
 import { followOfficeAt } from '../harness/own-site-steps.ts';
@@ -125,7 +128,7 @@ async function checkYears(world: World): Promise<void> {
     const money = { paid: 3_000_000_00, saleProceeds: sold * 100, writtenOff: lost * 100 };
     const ledger = await sqlOn(
       world,
-      `select sum(signed_cents) filter (where kind = 'payment')::int as paid,
+      `select sum(signed_cents) filter (where kind in ('payment', 'past_payment'))::int as paid,
         coalesce(sum(signed_cents) filter (where kind = 'proceeds'), 0)::int as "saleProceeds",
         coalesce(sum(signed_cents) filter (where kind = 'write_off'), 0)::int as "writtenOff"
       from funding.entry where on_day <= $1`,
@@ -242,7 +245,7 @@ async function fullExit({ world, people, goTo, ruche, forge }: Fund): Promise<vo
 
 onEmpty('two accelerators are followed for five years', async (world) => {
   const opened = await openProgramme(world);
-  const { people, goTo } = opened;
+  const { people } = opened;
   const [ruche, forge] = [await invest(people, 'ruche', 2_000_000), await invest(people, 'forge', 1_000_000)];
   const fund = { ...opened, ruche, forge };
   const agreements = JSON.stringify(
@@ -250,6 +253,35 @@ onEmpty('two accelerators are followed for five years', async (world) => {
   );
   for (const text of ['Banque du Port', worded(clauses.yearlyReport, { day: '2027-11-23' }, 'fr')])
     assert.ok(agreements.includes(text), text);
+  await fiveYears(fund, reportingWords.endsEarly);
+  await fullExit(fund);
+});
+
+onEmpty('the same investments, imported, give the same figures', async (world) => {
+  const opened = await openProgramme(world);
+  const { people, programme } = opened;
+  await importAnswering(people.manager, '/financements/enveloppes/fonds/imports', [
+    officeFixture('investments')[0],
+    ...[2_000_000, 1_000_000].map(
+      (euros, rank) =>
+        `${['Ruche', 'Forge'][rank]};${rehearsalSirets[rank + 1]};Un programme;Fonds propres;23/11/2026;${euros};${euros};23/11/2026;${euros * 2};20 %`,
+    ),
+  ]);
+  const [forge, ruche] = (await readAwards(world.ctx)).toSorted((a, b) =>
+    a.beneficiary.localeCompare(b.beneficiary),
+  );
+  // Each year's people get their mandates in the organisations that the import made.
+  (programme.ids as Map<string, string>)
+    .set('agency', ruche.organisationId)
+    .set('audit', forge.organisationId);
+  await fiveYears(
+    { ...opened, ruche: applicationPath(ruche.id), forge: applicationPath(forge.id) },
+    reportingWords.stillHeld,
+  );
+});
+
+async function fiveYears(fund: Fund, earlyEnd: Said): Promise<void> {
+  const { world, people, goTo, ruche, forge } = fund;
 
   await goTo('2027-11-15');
   const pasted = `Nom\tSIREN\tEntrée\nALPHA SAS\t\t2027\nPartagée\t${sharedSiren}\t2027\nGamma\t\t2027\ngamma\t\t`;
@@ -270,7 +302,7 @@ onEmpty('two accelerators are followed for five years', async (world) => {
   await goTo('2029-11-15');
   await correction(fund);
   await report(people.forge, forge, { kind: 'final', jobs: '18' });
-  (await people.manager.get(`${forge}/examen`)).shows(reportingWords.endsEarly);
+  (await people.manager.get(`${forge}/examen`)).shows(earlyEnd);
   await review(people.manager, forge);
 
   await goTo('2030-11-15');
@@ -298,8 +330,7 @@ onEmpty('two accelerators are followed for five years', async (world) => {
   await checkOutcomes(fund);
   await checkYears(world);
   await fallingSpending(fund);
-  await fullExit(fund);
-});
+}
 
 onEmpty(
   'terms without a yearly report ask for none until an amendment, and a program may lower a total',

@@ -254,9 +254,9 @@ function paymentClauses({ proposal: { tranches } }: Award, lang: Lang): (PdfBloc
   ];
 }
 
-function yearlyClauses({ proposal, call }: Award, lang: Lang): (PdfBlock | Absent)[] {
-  const [say, day] = [clausesIn(lang), firstYearlyDay(proposal)];
-  return day ? [say('yearlyReport', { day }), namesStartups(call) && say('namedStartups')] : [];
+function yearlyClauses(award: Award, lang: Lang): (PdfBlock | Absent)[] {
+  const [say, day] = [clausesIn(lang), firstYearlyDay(award)];
+  return day ? [say('yearlyReport', { day }), namesStartups(award.call) && say('namedStartups')] : [];
 }
 
 /** Without the tranches that an amendment removed. */

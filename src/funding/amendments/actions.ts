@@ -89,7 +89,7 @@ export const draftAmendment = stepAction('amend', async ({ hand, db, form, appli
         proposal_id: id,
         due_on: dueOn,
       })),
-      partner: award.proposal.partners.map((one, index) => ({ ...one, proposal_id: id, rank: index + 1 })),
+      partner: terms.partners.map((one, index) => ({ ...one, proposal_id: id, rank: index + 1 })),
       amendment: [amendment],
     },
   });

@@ -52,6 +52,9 @@ export function changesOf(amendment: Amendment, lang: Lang): [string, string, st
     row(names.total, ({ terms }) => formatAmount(terms.cents, lang)),
     ...tranches,
     row(said.stake, ({ terms }) => (terms.stake === null ? '' : formatShare(terms.stake, lang))),
+    row(said.partner, ({ terms }) =>
+      terms.partners.map(({ name, cents }) => `${name} (${formatAmount(cents, lang)})`).join(', '),
+    ),
     row(said.yearlyReportOn, ({ terms }) =>
       terms.yearlyReportOn ? formatPartialDate(terms.yearlyReportOn, lang) : stepWords.noYearly[lang],
     ),

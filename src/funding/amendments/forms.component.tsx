@@ -1,5 +1,5 @@
 import { countryName } from '#kit/base/countries.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { countriesAbroad } from '#kit/base/registration.ts';
@@ -8,6 +8,7 @@ import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { partyQuestions } from '../agreements/parties.component.tsx';
+import { partnersQuestion, partnerValues } from '../agreements/partners-question.component.ts';
 import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
@@ -16,7 +17,7 @@ import { basisQuestion } from '../calls/questions.component.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
-import { isAward } from '../model/application.rules.ts';
+import { type Award, isAward, isImported } from '../model/application.rules.ts';
 import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { amendmentWords } from './messages.ts';
 import type { PossibleHolder } from './queries.ts';
@@ -24,6 +25,37 @@ import { unchanged } from './rules.ts';
 import { AmendmentCard } from './section.component.tsx';
 
 type Page = FormContent & Pick<ActPage, 'before' | 'button'>;
+
+function deMinimisQuestion(lang: Lang): Question {
+  return {
+    kind: 'amount',
+    name: 'deMinimis',
+    label: callWords.deMinimis[lang],
+    hint: amendmentWords.deMinimisHint[lang],
+    optional: true,
+  };
+}
+
+function asksPartners({ instrument, proposal }: Award): boolean {
+  return instrument !== 'grant' || proposal.partners.length > 0;
+}
+
+/** An imported investment has no final report's date, and its stake may not be known yet. */
+function termQuestions(award: Award, lang: Lang): Question[] {
+  const w = inLang(applicationWords, lang);
+  const questions = yearlyQuestions(award, lang);
+  if (!isImported(award) || award.instrument === 'grant')
+    questions.push({ kind: 'day', name: 'finalReportOn', label: w.finalReportOn });
+  if (award.instrument === 'equity')
+    questions.push({
+      kind: 'number',
+      name: 'stake',
+      label: w.stake,
+      hint: callWords.perCent[lang],
+      optional: award.proposal.stake === null,
+    });
+  return asksPartners(award) ? [...questions, partnersQuestion(award, lang)] : questions;
+}
 
 /** Starts from the draft, or else from the award as it stands. */
 export function draftForm(
@@ -38,22 +70,20 @@ export function draftForm(
   ];
   const draft = pendingAmendment(application);
   const { terms, holder } = draft ?? unchanged(application);
-  const deMinimis: Question = {
-    kind: 'amount',
-    name: 'deMinimis',
-    label: callWords.deMinimis[lang],
-    hint: w.deMinimisHint,
-    optional: true,
-  };
-  const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
+
   return {
-    hidden: { seen: (application.amendments.at(-1)?.terms ?? application.proposal).id, asksYearly: 'yes' },
+    hidden: {
+      seen: (application.amendments.at(-1)?.terms ?? application.proposal).id,
+      asksYearly: 'yes',
+      ...(asksPartners(application) && { asksPartners: 'yes' }),
+    },
     button: w.saveDraft,
     values: {
       reasons: draft?.reasons ?? '',
       yearlyReportOn: terms.yearlyReportOn ?? '',
       finalReportOn: terms.finalReportOn,
       stake: terms.stake === null ? '' : formatShare(terms.stake, lang),
+      ...partnerValues(terms.partners, lang),
       organisation: holder.organisationId,
       beneficiary: holder.beneficiary,
       siret: holder.siret ?? '',
@@ -83,9 +113,7 @@ export function draftForm(
           ...(application.instrument === 'guarantee' ? [] : [basisQuestion(lang)]),
         ],
       },
-      ...yearlyQuestions(application, lang),
-      { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
-      ...(terms.stake === null ? [] : [stake]),
+      ...termQuestions(application, lang),
       {
         kind: 'group',
         name: 'holder',
@@ -111,7 +139,7 @@ export function draftForm(
             hint: w.organisationHint,
             choices: holders.map(({ id, name }) => ({ value: id, label: name })),
           },
-          ...(application.deMinimisCents === null ? [] : [deMinimis]),
+          ...(application.deMinimisCents === null ? [] : [deMinimisQuestion(lang)]),
         ],
       },
       ...partyQuestions([application], lang),

@@ -1,6 +1,7 @@
 import { sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { readPartners } from '../applications/forms.rules.ts';
 import { type CeilingRefusal, ceilingsPassed, shareOf } from '../calls/ceilings.rules.ts';
 import { checkBases, type ScheduleRefusal } from '../calls/schedule.rules.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
@@ -40,7 +41,7 @@ type Reader = Omit<FormReader<IdentityRefusal | ScheduleRefusal | 'DAY_BEFORE'>,
 /** What an amendment can change. */
 export interface Change {
   readonly holder: Holder;
-  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn' | 'yearlyReportOn'> & {
+  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn' | 'yearlyReportOn' | 'partners'> & {
     readonly tranches: readonly Omit<Tranche, 'id'>[];
   };
 }
@@ -57,10 +58,10 @@ export function unchanged(award: Award): Change {
       basis,
     }))
     .filter((one) => one.cents > 0n);
-  const { stake, finalReportOn, yearlyReportOn } = proposal;
+  const { stake, finalReportOn, yearlyReportOn, partners } = proposal;
   return {
     holder: { organisationId, beneficiary, siret, country, registration, deMinimisCents },
-    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn, yearlyReportOn },
+    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn, yearlyReportOn, partners },
   };
 }
 
@@ -95,8 +96,15 @@ export function readChange(read: Reader, award: Award, organisationIds: readonly
   const terms = {
     tranches,
     cents: sumCents(tranches.map((one) => one.cents)),
-    stake: award.proposal.stake === null ? null : read.share('stake'),
-    finalReportOn: nextDay('finalReportOn'),
+    stake:
+      award.proposal.stake !== null || (award.instrument === 'equity' && read.has('stake'))
+        ? read.share('stake')
+        : null,
+    finalReportOn:
+      isImported(award) && !read.has('finalReportOn')
+        ? award.proposal.finalReportOn
+        : nextDay('finalReportOn'),
+    partners: read.has('asksPartners') ? readPartners(read) : award.proposal.partners,
     yearlyReportOn: readYearlyDay(read, award),
   };
   const isKept =
@@ -142,7 +150,7 @@ export function changeObstacles(
   if (!isImported(award) && terms.cents > award.askedCents && terms.cents > limit)
     found.push({ field: null, code: 'OVER_PROJECT_COST', amount: terms.cents, limit, share: costShare });
   const share = award.call.rules.privateShareMin;
-  const amount = sumCents(award.proposal.partners.flatMap((one) => one.cents ?? []));
+  const amount = sumCents(terms.partners.flatMap((one) => one.cents ?? []));
   if (share !== null && amount * 10_000n < (amount + terms.cents) * BigInt(share))
     found.push({ field: null, code: 'PRIVATE_SHARE', amount, share, limit: amount + terms.cents });
   const moves = isOtherHolder(award, holder);

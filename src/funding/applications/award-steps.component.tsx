@@ -9,6 +9,7 @@ import { stateChoices } from '#kit/lists/states.ts';
 import { actTitles, awaitedNames, selectionWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { steps } from '../model/application-state.rules.ts';
+import { awaitsFollowUp } from '../model/closure.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions, mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { type ActName, awardActs, selectionPath, waitsFor } from '../model/selection.rules.ts';
@@ -64,5 +65,6 @@ export function awardActions(visit: Visit, awards: readonly Application[]): Bulk
   const { today } = actionContextOf(visit);
   const acts: ActName[] = awardActs.filter((act) => awards.some((one) => waitsFor(one, act)));
   if (awards.some((one) => lateReport(one, today))) acts.push('relance');
+  if (awards.some(awaitsFollowUp)) acts.push('reouverture');
   return acts.map((act) => ({ path: selectionPath, act, label: actTitles[act][lang] }));
 }

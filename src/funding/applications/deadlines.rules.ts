@@ -1,6 +1,12 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { addMonths, daysBetween } from '#kit/dates/calendar.ts';
-import { type Application, isAward, isImported } from '../model/application.rules.ts';
+import {
+  type Application,
+  finalReportDay,
+  isAward,
+  isFollowed,
+  isImported,
+} from '../model/application.rules.ts';
 import { needsClaim, stateOf, tranchesNow } from '../model/application-state.rules.ts';
 import { yearlyDaysOwed } from '../model/yearly-report.rules.ts';
 
@@ -26,7 +32,7 @@ export function acceptBy({ call, decision, entries }: Application): string | nul
 
 /** What is still owed, the earliest first (F2.15). A guarantee that nobody calls is not late. */
 export const duesOf = memoize((application: Application, today: string): readonly Due[] => {
-  if (!isAward(application) || isImported(application)) return [];
+  if (!isAward(application) || !isFollowed(application)) return [];
   const due = (what: Due['what'], day: string, rank = 0): Due => {
     const left = daysBetween(today, day);
     return { what, rank, day, stage: left < 0 ? 'late' : left <= noticeDays ? 'soon' : 'later' };
@@ -35,13 +41,15 @@ export const duesOf = memoize((application: Application, today: string): readonl
   const last = acceptBy(application);
   if (state === 'awarded' && last !== null) return [due('agreement', last)];
   if (state !== 'running') return [];
-  const tranches = application.instrument === 'guarantee' ? [] : tranchesNow(application);
+  const tranches =
+    application.instrument === 'guarantee' || isImported(application) ? [] : tranchesNow(application);
   const hasFinal = application.reports.some(
     (one) => one.kind === 'final' && one.review?.outcome !== 'returned',
   );
+  const final = finalReportDay(application);
   const reports = [
     ...yearlyDaysOwed(application, today).map((day) => due('yearly', day)),
-    due('final', application.proposal.finalReportOn),
+    ...(final === null ? [] : [due('final', final)]),
   ];
   return [
     ...tranches

@@ -5,7 +5,7 @@ import type { Filed } from '#kit/questionnaire/files.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '../calls/schedule.rules.ts';
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
-import { storedStatements } from '../model/application.rules.ts';
+import { type Partner, storedStatements } from '../model/application.rules.ts';
 import { acceptedReports, nextTranche } from '../model/application-state.rules.ts';
 import { awaitsSiret, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Call, callAt, callState, type Instrument, trancheBases } from '../model/call.rules.ts';
@@ -156,6 +156,21 @@ type TermsRefusal =
   | 'PRIVATE_SHARE'
   | 'CHANGED_MEANWHILE';
 
+export function readFirstYearlyDay(
+  read: Pick<FormReader<'DAY_BEFORE'>, 'has' | 'day' | 'object'>,
+  today: string,
+): string | null {
+  const day = read.has('yearlyReportOn') ? read.day('yearlyReportOn') : null;
+  if ((day ?? today) < today) read.object('yearlyReportOn', 'DAY_BEFORE', { day: today });
+  return day;
+}
+
+export function readPartners(read: Pick<FormReader, 'rows' | 'text' | 'optional'>): Partner[] {
+  return read
+    .rows('partner')
+    .map((row) => ({ name: read.text(`${row}name`), cents: read.optional('amount', `${row}amount`) }));
+}
+
 /** The terms that a manager proposes, held to the rules of the call (FND-02, FND-03). The amount is the sum of the tranches. */
 export function readTerms(form: Form, application: Application, awards: readonly Award[], today: string) {
   const { rules } = application.call;
@@ -188,15 +203,13 @@ export function readTerms(form: Form, application: Application, awards: readonly
     tranches,
     cents: sumCents(tranches.map((one) => one.cents)),
     finalReportOn: nextDay('finalReportOn'),
-    yearlyReportOn: read.has('yearlyReportOn') ? read.day('yearlyReportOn') : null,
-    partners: read
-      .rows('partner')
-      .map((row) => ({ name: read.text(`${row}name`), cents: read.optional('amount', `${row}amount`) })),
+    yearlyReportOn: readFirstYearlyDay(read, today),
+    partners: readPartners(read),
     stake: application.instrument === 'equity' ? read.share('stake') : null,
     seat: read.optional('text', 'seat'),
     pariPassu: read.has('pariPassu') ? read.choice('pariPassu', ['yes', 'no']) : null,
   };
-  if ((terms.yearlyReportOn ?? today) < today) read.object('yearlyReportOn', 'DAY_BEFORE', { day: today });
+
   if (terms.cents > application.askedCents)
     read.object(null, 'OVER_ASKED', { amount: terms.cents, limit: application.askedCents });
   if (rules.demands.includes('seat') && terms.seat === null) read.object('seat', 'SEAT_REQUIRED');

@@ -283,8 +283,8 @@ export const declineWords = {
 
 export const stepLeads = {
   reopen: {
-    fr: 'Pour une aide soldée par erreur. Son rapport final devient un rapport d’étape, et les rapports suivants sont de nouveau attendus. Les montants ne changent pas : pour rétablir un solde dégagé, préparez un avenant.',
-    en: 'For an award that was closed by mistake. Its final report becomes a progress report, and later reports are due again. Amounts do not change: to restore a released balance, prepare an amendment.',
+    fr: 'Pour une aide soldée par erreur, ou un investissement importé encore en cours. Son rapport final devient un rapport d’étape, et les rapports suivants sont de nouveau attendus. Les montants ne changent pas : pour rétablir un solde dégagé, préparez un avenant.',
+    en: 'For an award that was closed by mistake, or an imported investment that is still held. Its final report becomes a progress report, and later reports are due again. Amounts do not change: to restore a released balance, prepare an amendment.',
   },
   decline: {
     fr: 'Vous renoncez à toute l’aide et quittez la liste des lauréats. Son montant peut aller à un candidat de la liste d’attente.',

@@ -83,7 +83,8 @@ const columns = `
     from funding.entry where award_id = asked order by seq`)} as entries,
   ${one(`select reasons, on_day as day from funding.report_waiver
     where seq = (select max(seq) from funding.report_waiver ${its}) and reasons is not null`)} as "reportWaiver",
-  ${all(`select reopening_reasons as reasons, on_day as day from funding.report_waiver ${its}
+  ${all(`select reopening_reasons as reasons, on_day as day, yearly_report_on as "yearlyReportOn", terms_version as "termsVersion"
+    from funding.report_waiver ${its}
     and reopening_reasons is not null order by seq`)} as reopenings,
   (select max(on_day) from funding.reminder ${its} and about like 'manual/%') as "remindedOn",
   ${one(`select published_on as "publishedOn", declared_on as "declaredOn"
@@ -138,6 +139,9 @@ function revived({
   });
   const terms = (row: Proposal): Proposal => ({
     ...priced(row),
+    yearlyReportOn:
+      rest.reopenings.find(({ termsVersion }) => row.version <= (termsVersion ?? 0))?.yearlyReportOn ??
+      row.yearlyReportOn,
     partners: row.partners.map(priced),
     tranches: row.tranches.map(priced),
   });

@@ -3,6 +3,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
+import { countHolders } from '#people/public.ts';
 import { amendmentSteps } from '../amendments/section.component.tsx';
 import { duesOf, hasLapsed, lateReport } from '../applications/deadlines.rules.ts';
 import { exchangeActions } from '../applications/filing.component.tsx';
@@ -10,18 +11,18 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { openSteps, stepTitle } from '../applications/section.component.tsx';
 import { awaitsCommittee } from '../committee/queries.ts';
-import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import {
   acceptedReports,
   awardTotals,
+  isPaidInFull,
   type Step,
   stateOf,
   steps,
   tranchesNow,
   waitingReport,
 } from '../model/application-state.rules.ts';
-import { awaitsClosing, closureToReview } from '../model/closure.rules.ts';
+import { awaitsAccount, awaitsClosing, awaitsFollowUp, closureToReview } from '../model/closure.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
 import { mayPrepare, type Order, orderVerbs } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
@@ -65,7 +66,8 @@ function awaitedSteps(application: Application, today: string): Step[] {
     recover: debt === 'claimed',
     noteInsolvency: insolvencyDeadlines(application) !== null,
     waiveReport: awaitsClosing(application),
-    changeAccount: needsNewAccount(application),
+    reopen: awaitsFollowUp(application),
+    changeAccount: awaitsAccount(application),
     report: stateOf(application) === 'running' && (!debt || duesOf(application, today).length > 0),
   };
   return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
@@ -116,6 +118,26 @@ function reminderLinks({ visit, application }: Reading): Crumb[] {
   ];
 }
 
+/** Inviting an imported award's beneficiary comes next while it has to give an account, or has nobody to report. */
+async function invitationLinks({ visit, application }: Reading): Promise<Record<'next' | 'other', Crumb[]>> {
+  const isOffered =
+    isImported(application) &&
+    stateOf(application) === 'running' &&
+    application.accounts.length === 0 &&
+    withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application));
+  if (!isOffered) return { next: [], other: [] };
+  const links = [
+    {
+      path: `${applicationPath(application.id)}/invitation`,
+      label: applicationWords.inviteHolder[visit.lang],
+    },
+  ];
+  const isDone =
+    isPaidInFull(application) &&
+    (await countHolders(visit.ctx, [application.organisationId], ['beneficiary'])) > 0;
+  return isDone ? { next: [], other: links } : { next: links, other: [] };
+}
+
 /** The main button is what this reader has to do next. There is none when it is somebody else's turn. */
 export async function applicationActions(
   reading: Reading,
@@ -144,11 +166,7 @@ export async function applicationActions(
   const hasCommittee = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
   const committee = { path: `${envelopePath(call.envelope)}/comite`, label: w.committee };
   const [urgent, others] = exchangeActions(reading);
-  const needsContact =
-    isImported(application) &&
-    stateOf(application) === 'running' &&
-    application.accounts.length === 0 &&
-    withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application));
+  const invitation = await invitationLinks(reading);
   const payments =
     reader === 'overseer' && payable > paid
       ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
@@ -156,7 +174,7 @@ export async function applicationActions(
   const awaitsApproval = orders.some((one) => one.state === 'prepared');
   const next = [
     ...urgent,
-    ...(needsContact ? [{ path: `${applicationPath(id)}/invitation`, label: w.inviteHolder }] : []),
+    ...invitation.next,
     ...(awaitsVote ? [committee] : []),
     ...(await orderLinks(reading)),
     ...approvalLinks(reading, orders),
@@ -172,6 +190,7 @@ export async function applicationActions(
     ...(awaitsApproval ? payments : []),
     ...(reader === 'overseer' && hasCommittee && !awaitsVote ? [committee] : []),
     ...links(rest),
+    ...invitation.other,
     ...others,
   ];
 }

@@ -17,6 +17,7 @@ import { isAdvance, isOnCosts, reportKinds } from '../applications/forms.rules.t
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
+import { isImported } from '../model/application.rules.ts';
 import { isOpenTo, lastResult, nextTranche, returnedReport } from '../model/application-state.rules.ts';
 import { conditionIn } from '../model/call.rules.ts';
 import { startupsPath } from '../model/paths.rules.ts';
@@ -67,7 +68,13 @@ function kindQuestion(application: Application, today: string, lang: Lang): Ques
     hints.push(worded(reportingWords.yearlyOpens, { day: reportOpensOn(yearly.day) }, lang));
   if (kinds.includes('final') && next && instrument !== 'guarantee') hints.push(costWords.oneReport[lang]);
   if (kinds.includes('final') && proposal && endsEarly(application, today))
-    hints.push(worded(reportingWords.finalCloses, { day: proposal.finalReportOn }, lang));
+    hints.push(
+      worded(
+        isImported(application) ? reportingWords.stillHeld : reportingWords.finalCloses,
+        { day: proposal.finalReportOn },
+        lang,
+      ),
+    );
   return {
     kind: 'choice',
     name: 'kind',

@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { applicationWords } from '../applications/messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
+import { isImported } from '../model/application.rules.ts';
 import { measures } from '../model/results.rules.ts';
 import { fallingTotals, lastTotal, type TotalName } from '../model/running-totals.rules.ts';
 import { endsEarly } from './report-due.rules.ts';
@@ -42,6 +43,11 @@ export const reportingWords = {
     en: 'Report returned for correction on {day}: {text}',
   },
   reopened: { fr: 'Aide rouverte le {day}', en: 'Award reopened on {day}' },
+  followed: { fr: 'Suivi ici depuis le {day}', en: 'Followed here since {day}' },
+  stillHeld: {
+    fr: 'Cet investissement est toujours en cours. Après un rapport final, aucun autre rapport ne sera demandé.',
+    en: 'This investment is still held. After a final report, no further report will be requested.',
+  },
   remind: { fr: 'Relancer le bénéficiaire', en: 'Send a reminder' },
   reminded: { fr: 'Dernière relance le {day}.', en: 'Last reminder on {day}.' },
 } as const;
@@ -69,6 +75,12 @@ export function reportWarnings(application: Application, report: Report, lang: L
     ),
   );
   if (application.proposal && report.kind === 'final' && endsEarly(application, report.day))
-    warnings.push(worded(reportingWords.endsEarly, { day: application.proposal.finalReportOn }, lang));
+    warnings.push(
+      worded(
+        isImported(application) ? reportingWords.stillHeld : reportingWords.endsEarly,
+        { day: application.proposal.finalReportOn },
+        lang,
+      ),
+    );
   return warnings;
 }

@@ -8,6 +8,7 @@ import { reissueDocuments } from '../agreements/documents.actions.ts';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
+import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
 import { abandonAmendment, approveAmendment, draftAmendment } from '../amendments/actions.ts';
 import { abandonForm, approvalForm, draftForm } from '../amendments/forms.component.tsx';
 import { accountQuestions } from '../applications/abroad.component.tsx';
@@ -16,9 +17,10 @@ import { applicationWords, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
-import { isAward } from '../model/application.rules.ts';
+import { isAward, isFollowed } from '../model/application.rules.ts';
 import { type Step, unclaimedTranches } from '../model/application-state.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
+import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import { statementQuestion } from '../payments/account.component.tsx';
 import {
   abandonRecovery,
@@ -145,8 +147,12 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
       },
     ],
   })),
-  reopen: stepForm('reopen', reopenAward, (_, { ask, w }) => ({
-    questions: [{ ...ask.reasons, hint: w.waiverHint }],
+  reopen: stepForm('reopen', reopenAward, ({ application, visit }, { ask, w, lang }) => ({
+    values: { yearlyReportOn: proposedYearlyDay(application, actionContextOf(visit).today) ?? '' },
+    questions: [
+      ...(isFollowed(application) ? [] : [yearlyQuestion(lang)]),
+      { ...ask.reasons, hint: w.waiverHint },
+    ],
   })),
   recover: stepForm('recover', recordReturn, ({ application, visit }, { ask, w, lang }) => ({
     values: { day: actionContextOf(visit).today, ...claimValues(application) },

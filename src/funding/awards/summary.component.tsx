@@ -47,9 +47,17 @@ export function Reports({ reports, ...reading }: Reading & { readonly reports: r
         </dl>
       )}
       {reading.reader !== 'public' &&
-        reading.application.reopenings.map(({ day, reasons }) => (
+        reading.application.reopenings.map(({ day, reasons }, rank) => (
           <dl key={day} class="facts">
-            <Fact term={worded(reportingWords.reopened, { day }, reading.visit.lang)}>
+            <Fact
+              term={worded(
+                rank === 0 && isImported(reading.application)
+                  ? reportingWords.followed
+                  : reportingWords.reopened,
+                { day },
+                reading.visit.lang,
+              )}
+            >
               <TypedText text={reasons} />
             </Fact>
           </dl>
@@ -262,7 +270,7 @@ export function Terms({ visit: { lang }, application }: Reading) {
             {leverage.partial && `(${w.partial})`}
           </Fact>
         )}
-        {firstYearlyDay(proposal) && (
+        {firstYearlyDay(application) && (
           <Fact term={w.yearlyReportOn}>{formatPartialDate(proposal.yearlyReportOn, lang)}</Fact>
         )}
         {!isImported(application) && (

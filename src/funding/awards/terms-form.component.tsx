@@ -3,6 +3,7 @@ import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { partnersQuestion, partnerValues } from '../agreements/partners-question.component.ts';
 import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import { isOnCosts } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
@@ -23,7 +24,7 @@ export function termsForm(reading: Reading): StepPage {
   const { application } = reading;
   const { lang } = reading.visit;
   const [w, said] = [inLang(stepWords, lang), inLang(applicationWords, lang)];
-  const { checklist, demands, privateShareMin } = application.call.rules;
+  const { checklist, demands } = application.call.rules;
   const { today } = actionContextOf(reading.visit);
   const schedule = scheduleOf(application);
   const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
@@ -35,17 +36,7 @@ export function termsForm(reading: Reading): StepPage {
       hint: w.seatHint,
       optional: !demands.includes('seat'),
     },
-    {
-      kind: 'rows',
-      name: 'partner',
-      label: said.partner,
-      more: w.morePartners,
-      optional: privateShareMin === null,
-      questions: [
-        { kind: 'text', name: 'name', label: w.name },
-        { kind: 'amount', name: 'amount', label: w.brings, optional: true },
-      ],
-    },
+    partnersQuestion(application, lang),
     {
       kind: 'choice',
       name: 'pariPassu',
@@ -128,10 +119,7 @@ function lastTerms({ proposal, answers }: Application, lang: Lang): Record<strin
     ...Object.fromEntries([
       ...answers.map((_, rank) => [`met${rank}`, 'yes']),
       ...trancheValues(proposal.tranches, lang),
-      ...proposal.partners.flatMap(({ name, cents }, index) => [
-        [`partner-${index + 1}-name`, name],
-        [`partner-${index + 1}-amount`, typedAmount(cents, lang)],
-      ]),
     ]),
+    ...partnerValues(proposal.partners, lang),
   };
 }

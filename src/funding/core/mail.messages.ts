@@ -5,8 +5,8 @@ export const mailWords = {
   },
   /** In French, `text` starts with « de » or « d’ ». */
   invitedToAward: {
-    fr: 'Vous pouvez suivre les aides {text} et en demander le solde. Connectez-vous avec cette adresse électronique.',
-    en: 'You can track the awards made to {text} and claim the remaining payments. Sign in with this e-mail address.',
+    fr: 'Vous pouvez suivre les aides {text}, remettre leurs rapports et demander ce qui reste dû. Connectez-vous avec cette adresse électronique.',
+    en: 'You can track the awards made to {text}, submit their reports and claim any remaining payments. Sign in with this e-mail address.',
   },
   invited: {
     fr: 'Vous pouvez déposer une demande au nom {text}. Connectez-vous avec cette adresse électronique.',

@@ -42,6 +42,7 @@ export const fundingWords = {
 
 /** The steps that work on a selection, by `act`. */
 export const actTitles = {
+  reouverture: { fr: 'Rouvrir les investissements importés', en: 'Reopen imported investments' },
   relance: { fr: 'Relancer les bénéficiaires', en: 'Send reminders' },
   convention: { fr: 'Accepter les conventions signées', en: 'Accept the signed agreements' },
   rapport: { fr: 'Accepter les rapports', en: 'Accept the reports' },
@@ -52,6 +53,10 @@ export const actTitles = {
 } as const;
 
 export const actsDone = {
+  reouverture: {
+    fr: 'Les investissements sont rouverts. Invitez chaque bénéficiaire depuis son dossier.',
+    en: 'The investments have been reopened. Invite each beneficiary from its award’s page.',
+  },
   relance: { fr: 'Les relances sont enregistrées.', en: 'The reminders have been recorded.' },
   convention: {
     fr: 'Conventions acceptées. Ce qui peut être payé est dans les paiements.',

@@ -85,7 +85,12 @@ export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
     .execute();
   const envelopes = await readEnvelopes(ctx);
   return rows.flatMap(({ id, slug, envelope_id, later, reportForm, startingGrid, ...published }) => {
-    const first = { ...published, version: 1, reason: null };
+    // Imported awards answered no call here, so their envelope's axis decides.
+    const isForAccelerators =
+      published.rules.imported &&
+      envelopes.some((one) => one.id === envelope_id && one.axis === 'acceleration');
+    const purpose = isForAccelerators ? 'accelerator' : published.purpose;
+    const first = { ...published, purpose, version: 1, reason: null };
     const versions = [first, ...later.map((one) => ({ ...one, publishedAt: new Date(one.publishedAt) }))];
     const last = versions.at(-1) ?? first;
     return envelopes

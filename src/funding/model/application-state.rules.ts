@@ -2,7 +2,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
 import { approvedAmendments, pendingAmendment } from './amendment.rules.ts';
-import { type Application, isImported, type Report, type Tranche } from './application.rules.ts';
+import { type Application, isFollowed, isImported, type Report, type Tranche } from './application.rules.ts';
 import { entriesOfReview, lastCostReport } from './costs.rules.ts';
 import { hasOpenDebt } from './debt.rules.ts';
 import { balancesAfter, isStandingPayment, type Posting } from './entry.rules.ts';
@@ -74,6 +74,12 @@ export function isPaidInFull(application: Pick<Application, 'entries'>): boolean
   return paid > 0n && paid === committed;
 }
 
+/** An investment that was paid in full, then wholly sold, repaid or written off. */
+export function hasExited(application: Application): boolean {
+  const { outstanding } = awardTotals(application);
+  return application.instrument !== 'grant' && isPaidInFull(application) && outstanding === 0n;
+}
+
 /** Read from the records and the ledger, so that a reversal needs no second correction. */
 export function stateOf(application: Application): ApplicationState {
   const { decision, proposal, agreedOn } = application;
@@ -87,7 +93,8 @@ export function stateOf(application: Application): ApplicationState {
 }
 
 function lacksFinalReport(application: Application): boolean {
-  return !isImported(application) && !acceptedReports(application).some((one) => one.kind === 'final');
+  if (!isFollowed(application) || (isImported(application) && hasExited(application))) return false;
+  return !acceptedReports(application).some((one) => one.kind === 'final');
 }
 
 /** The state allows it, and there is something to do it to. */
@@ -125,11 +132,13 @@ export function isOpenTo(application: Application, step: Step): boolean {
   return needs[step] ?? true;
 }
 
-/** A final report or a waiver ended its reporting, and no payment or debt is pending. */
+/** A final report or a waiver ended its reporting, or it was imported without any, and no payment or debt is pending. */
 function isReopenable(application: Application): boolean {
   const { payable, paid } = awardTotals(application);
   const hasEnded = !lacksFinalReport(application) || application.reportWaiver !== null;
-  return hasEnded && !isImported(application) && payable === paid && !hasOpenDebt(application);
+  const mayReport =
+    !isImported(application) || (application.instrument !== 'grant' && !hasExited(application));
+  return hasEnded && mayReport && payable === paid && !hasOpenDebt(application);
 }
 
 /** Nothing was paid or is being paid, and no report was accepted. */

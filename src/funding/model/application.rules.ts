@@ -328,6 +328,14 @@ export interface Recovery {
   readonly entryIds: readonly string[];
 }
 
+interface Reopening {
+  readonly reasons: string;
+  readonly day: string;
+  /** For an imported investment: its first yearly report, under its terms up to that version. */
+  readonly yearlyReportOn: string | null;
+  readonly termsVersion: number | null;
+}
+
 /** An application with all that followed it. Lists go from the oldest. */
 export interface Application extends Request {
   readonly id: string;
@@ -379,7 +387,7 @@ export interface Application extends Request {
   readonly recoveries: readonly Recovery[];
   /** The manager's decision to close the award without a final report. */
   readonly reportWaiver: { readonly reasons: string; readonly day: string } | null;
-  readonly reopenings: readonly { readonly reasons: string; readonly day: string }[];
+  readonly reopenings: readonly Reopening[];
   /** When the manager last sent a reminder. */
   readonly remindedOn: string | null;
   readonly insolvency: { readonly publishedOn: string | null; readonly declaredOn: string | null } | null;
@@ -410,4 +418,14 @@ export function decisionRound({ withdrawnRefusals }: Application): number {
 /** It was decided before this instance. Its request, its project's cost and its deadlines are not known. */
 export function isImported({ call }: Pick<Application, 'call'>): boolean {
   return call.rules.imported === true;
+}
+
+/** Reports are expected. An imported investment is followed once its import or its manager has reopened it. */
+export function isFollowed(application: Application): boolean {
+  return !isImported(application) || application.reopenings.length > 0;
+}
+
+/** Null for an imported award: an investment then runs until its exit. */
+export function finalReportDay(application: Application): string | null {
+  return isImported(application) ? null : (application.proposal?.finalReportOn ?? null);
 }

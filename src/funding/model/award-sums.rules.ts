@@ -2,7 +2,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { totalsOf } from './accounts.rules.ts';
-import { type Award, isImported } from './application.rules.ts';
+import type { Award } from './application.rules.ts';
 import { awardTotals, lastResult } from './application-state.rules.ts';
 import { legalUnitOf } from './beneficiary.rules.ts';
 import { balancesAfter, type Entry } from './entry.rules.ts';
@@ -95,9 +95,6 @@ export function sumAwards(awards: readonly Award[], year?: number): AwardSums {
   };
 }
 
-/** An imported award answered no call here, so its envelope's axis decides. */
 export function fundsAccelerator(award: Award): boolean {
-  return isImported(award)
-    ? award.call.envelope.axis === 'acceleration'
-    : award.call.purpose === 'accelerator';
+  return award.call.purpose === 'accelerator';
 }

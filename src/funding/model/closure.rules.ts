@@ -1,6 +1,8 @@
 import { isClosedOn } from '#register/public.ts';
+import { needsNewAccount } from './amendment.rules.ts';
 import type { Application } from './application.rules.ts';
-import { awardTotals, isOpenTo, isPaidInFull, stateOf } from './application-state.rules.ts';
+import { isFollowed, isImported } from './application.rules.ts';
+import { awardTotals, hasExited, isOpenTo, isPaidInFull, stateOf } from './application-state.rules.ts';
 import { openRecovery } from './recovery.rules.ts';
 
 /** Its company's closure would call for a decision: the award runs or is still owed, and no recovery or insolvency is under way. */
@@ -20,13 +22,17 @@ export function closureToReview(application: Application, today: string): 'close
   return company.isArchived ? 'archived' : null;
 }
 
-/** An investment that was paid in full, then wholly sold, repaid or written off. */
-export function hasExited(application: Application): boolean {
-  const { outstanding } = awardTotals(application);
-  return application.instrument !== 'grant' && isPaidInFull(application) && outstanding === 0n;
-}
-
 /** Only the lack of a final report keeps an exited investment open. */
 export function awaitsClosing(application: Application): boolean {
   return hasExited(application) && application.reportWaiver === null && isOpenTo(application, 'waiveReport');
+}
+
+/** An imported investment that is still held, and on which no report is expected. */
+export function awaitsFollowUp(application: Application): boolean {
+  return !isFollowed(application) && application.instrument !== 'grant' && isOpenTo(application, 'reopen');
+}
+
+/** An imported award that was paid in full needs no account. */
+export function awaitsAccount(application: Application): boolean {
+  return needsNewAccount(application) && !(isImported(application) && isPaidInFull(application));
 }

@@ -10,7 +10,7 @@ export const selectionPath = `${paymentsPath}/selection`;
 export const awardActs = ['convention', 'rapport', 'cloture'] as const;
 export const paymentActs = ['ordre', 'approbation', 'confirmation'] as const;
 export type AwardAct = (typeof awardActs)[number];
-export type ActName = AwardAct | 'relance' | (typeof paymentActs)[number];
+export type ActName = AwardAct | 'relance' | 'reouverture' | (typeof paymentActs)[number];
 
 export function waitsFor(award: Application, act: AwardAct): boolean {
   if (act === 'convention') return isOpenTo(award, 'reviewCopy');

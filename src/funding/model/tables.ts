@@ -249,7 +249,13 @@ export type FundingTables = {
   'funding.recovery_abandonment': Dated & { recovery_id: string; reasons: string };
   'funding.insolvency': OfApplication & Ordered & { published_on: string | null; declared_on: string | null };
   'funding.report_waiver': OfApplication &
-    Ordered & { reasons: string | null; reopening_reasons: string | null; reopened_report_id: string | null };
+    Ordered & {
+      reasons: string | null;
+      reopening_reasons: string | null;
+      reopened_report_id: string | null;
+      yearly_report_on: string | null;
+      terms_version: number | null;
+    };
   'funding.reminder': { application_id: string; about: string; stage: 'soon' | 'late'; on_day: string };
   'funding.entry': Dated &
     Ordered & {

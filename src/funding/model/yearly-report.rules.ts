@@ -1,9 +1,13 @@
 import { addMonths } from '#kit/dates/calendar.ts';
-import type { Application, Proposal, Report } from './application.rules.ts';
-import { hasExited } from './closure.rules.ts';
+import type { Application, Report } from './application.rules.ts';
+import { finalReportDay, isFollowed } from './application.rules.ts';
+import { hasExited } from './application-state.rules.ts';
 
 /** The first yearly report that pages propose for an investment. */
-export function proposedYearlyDay({ instrument }: Application, today: string): string | null {
+export function proposedYearlyDay(
+  { instrument }: Pick<Application, 'instrument'>,
+  today: string,
+): string | null {
   return instrument === 'grant' ? null : addMonths(today, 12);
 }
 
@@ -13,8 +17,9 @@ export function reportOpensOn(deadline: string): string {
 }
 
 /** Null too when the final report comes first. */
-export function firstYearlyDay({ yearlyReportOn, finalReportOn }: Proposal): string | null {
-  return yearlyReportOn && yearlyReportOn < finalReportOn ? yearlyReportOn : null;
+export function firstYearlyDay(application: Application): string | null {
+  const [first, final] = [application.proposal?.yearlyReportOn, finalReportDay(application)];
+  return first && isFollowed(application) && (final === null || first < final) ? first : null;
 }
 
 function givesResults({ kind, results, review }: Report): boolean {
@@ -22,13 +27,15 @@ function givesResults({ kind, results, review }: Report): boolean {
 }
 
 /** The missed deadlines, then the next one. Results are running totals, so one report answers all the deadlines before it. */
-function unansweredDays({ proposal, reports, agreedOn }: Application, today: string): string[] {
+function unansweredDays(application: Application, today: string): string[] {
+  const { proposal, reports, agreedOn } = application;
+  const final = finalReportDay(application);
   if (!proposal?.yearlyReportOn || agreedOn === null) return [];
   const reportedOn = reports.findLast(givesResults)?.day ?? '';
   const days: string[] = [];
   for (let years = 0; (days.at(-1) ?? '') < today; years += 1) {
     const day = addMonths(proposal.yearlyReportOn, 12 * years);
-    if (day >= proposal.finalReportOn) break;
+    if (final !== null && day >= final) break;
     if (day > agreedOn && reportedOn < reportOpensOn(day)) days.push(day);
   }
   return days;

@@ -6,6 +6,7 @@ import { actTitles } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { awardsPath, inBooks, paymentsPath } from '../model/paths.rules.ts';
 import type { AwardAct } from '../model/selection.rules.ts';
+import { selectionPath } from '../model/selection.rules.ts';
 import type { Payment } from '../payments/list.page.tsx';
 
 /** The task of one file, with the list that shows all the files at that step. */
@@ -15,6 +16,13 @@ export interface FileTask extends Task {
 
 export function inAwardList(task: Task, act: AwardAct): FileTask {
   return { ...task, list: { path: `${awardsPath}?etape=${act}`, label: actTitles[act] } };
+}
+
+export function inReopeningList(task: Task): FileTask {
+  return {
+    ...task,
+    list: { path: `${selectionPath}?act=reouverture&selection=tout`, label: actTitles.reouverture },
+  };
 }
 
 export function inPaymentList(

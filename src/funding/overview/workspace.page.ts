@@ -23,7 +23,7 @@ import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { needsNewAccount, pendingAmendment } from '../model/amendment.rules.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
 import { type Application, presentName } from '../model/application.rules.ts';
 import {
   acceptedReports,
@@ -38,7 +38,7 @@ import {
 import type { Call } from '../model/call.rules.ts';
 import { isPublished } from '../model/call.rules.ts';
 import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
-import { awaitsClosing } from '../model/closure.rules.ts';
+import { awaitsAccount, awaitsClosing, awaitsFollowUp } from '../model/closure.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -70,7 +70,13 @@ import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
 import { withCallSteps } from './call-tasks.page.ts';
-import { type FileTask, groupTasks, inAwardList, inPaymentList } from './grouped-tasks.page.ts';
+import {
+  type FileTask,
+  groupTasks,
+  inAwardList,
+  inPaymentList,
+  inReopeningList,
+} from './grouped-tasks.page.ts';
 import { withWaitingLists } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
@@ -147,7 +153,7 @@ export function applicantTasks({ today }: ActionContext, application: Applicatio
 function holderTasks(application: Application): Task[] {
   const recovery = openRecovery(application);
   const tasks: Task[] = [];
-  if (needsNewAccount(application) && isOpenTo(application, 'changeAccount'))
+  if (awaitsAccount(application) && isOpenTo(application, 'changeAccount'))
     tasks.push(stepTask(application, 'changeAccount'));
   if (recovery?.state === 'notified')
     tasks.push(stepTask(application, 'replyToRecovery', recovery.replyUntil));
@@ -206,6 +212,7 @@ const managerTasks = memoize((application: Application, today: string): readonly
     tasks.push(inAwardList(stepTask(application, 'reviewCopy'), 'convention'));
   if (waitsFor(application, 'cloture')) tasks.push(inAwardList(stepTask(application, 'decommit'), 'cloture'));
   if (awaitsClosing(application)) tasks.push(stepTask(application, 'waiveReport'));
+  if (awaitsFollowUp(application)) tasks.push(inReopeningList(stepTask(application, 'reopen')));
   tasks.push(...followUpTasks(application, today));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))

@@ -3,6 +3,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { addMonths } from '#kit/dates/calendar.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -26,7 +27,14 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { nextRank, recordAmendment, tranchesWithout } from './amend.actions.ts';
+import {
+  insertPartners,
+  lastChangeDay,
+  nextRank,
+  recordAmendment,
+  termsBefore,
+  tranchesWithout,
+} from './amend.actions.ts';
 import { type NewTranche, newTranches, postingsOf, withAct } from './entries.rules.ts';
 import { openSince } from './likeness.rules.ts';
 import { pastWords } from './messages.ts';
@@ -171,14 +179,18 @@ async function changeAwards(
   const written: Written[] = [];
   for (const [rank, award] of awards.entries()) {
     reportProgress(hand.ctx, 'writing', items.length + rank, items.length + awards.length);
-    const { moves, line } = present(changes.get(award.id), 'it was asked for');
+    const { moves, line, terms } = present(changes.get(award.id), 'it was asked for');
     const [added] = newTranches(moves, false, hand.today, () => newId(at));
-    if (added)
+    if (added || terms)
       await recordAmendment(tx, award, {
-        tranches: [...unchanged(award).terms.tranches, { ...added, rank: nextRank(award) }],
+        tranches: [
+          ...unchanged(award).terms.tranches,
+          ...(added ? [{ ...added, rank: nextRank(award) }] : []),
+        ],
+        terms,
         act: storedWords.amended,
         reasons: storedWords.source(stored.file_name, line, stored.file_sha256),
-        day: added.since,
+        day: added?.since ?? lastChangeDay(award),
         at,
       });
     const open = tranchesNow(award).map(({ id, balances }) => ({
@@ -218,6 +230,27 @@ function newAward(item: PlannedAward, today: string, at: Date): NewAward {
   };
 }
 
+/** As the manager's reopening does, without a mail. The first yearly report is never late on arrival. */
+async function followInvestments(
+  tx: Tx,
+  awards: readonly NewAward[],
+  { followUp }: ImportSource,
+  today: string,
+): Promise<void> {
+  const investments = awards.filter((one) => one.instrument !== 'grant');
+  if (!followUp || investments.length === 0) return;
+  let day = followUp.yearlyReportOn;
+  while (day !== null && day < today) day = addMonths(day, 12);
+  const rows = investments.map(({ row }) => ({
+    ...row,
+    on_day: today,
+    reopening_reasons: storedWords.followed,
+    yearly_report_on: day,
+    terms_version: day === null ? null : 1,
+  }));
+  await tx.withTables<FundingTables>().insertInto('funding.report_waiver').values(rows).execute();
+}
+
 async function addAwards(
   tx: Tx,
   hand: ActionContext,
@@ -252,13 +285,14 @@ async function addAwards(
     on_day: one.day,
     at,
   }));
-  const proposals = awards.map(({ row, proposalId, cents }) => ({
+  const proposals = awards.map(({ row, proposalId, cents, terms }) => ({
     ...row,
     id: proposalId,
     version: 1,
     asked_cents: cents,
     cents,
     final_report_on: hand.today,
+    stake: terms?.stake ?? null,
   }));
   const tranches = awards.flatMap((award) =>
     award.tranches.map(({ id, cents, dueOn, condition }, index) => ({
@@ -289,17 +323,23 @@ async function addAwards(
   await db.insertInto('funding.application').values(applications).execute();
   await db.insertInto('funding.proposal').values(proposals).execute();
   await db.insertInto('funding.tranche').values(tranches).execute();
+  await insertPartners(tx, awards);
   await db.insertInto('funding.decision').values(decisions).execute();
   await db.insertInto('funding.agreement').values(agreements).execute();
   await db.insertInto('funding.imported_award').values(imported).execute();
-  return awards.map(({ id, act, moves, tranches: own }) => ({
+  await followInvestments(tx, awards, stored.source, hand.today);
+  return awards.map((one) => entriesOf(one, envelope.id));
+}
+
+function entriesOf({ id, act, moves, tranches }: NewAward, envelopeId: string): Written {
+  return {
     id,
-    postings: postingsOf(moves, [], own).map((one) => ({
+    postings: postingsOf(moves, [], tranches).map((one) => ({
       ...withAct(one, act),
-      envelopeId: envelope.id,
+      envelopeId,
       awardId: id,
     })),
-  }));
+  };
 }
 
 /** Reverses the import's entries on their own days, so that past balances are again what they were. The envelope is locked. */
@@ -319,15 +359,20 @@ export async function undoImport(
   const reversals: Unkeyed[] = [];
   for (const [rank, award] of awards.filter(isAward).entries()) {
     reportProgress(hand.ctx, 'undoing', rank, awards.length);
-    reversals.push(...(await undoAward(tx, hand, award, stored.id)));
+    reversals.push(...(await undoAward(tx, hand, award, stored)));
   }
   const events = await post(tx, hand, `${entryKeyPrefix(stored.id)}undo`, reversals);
   return events.ok ? ok([...awardEvents('award.import_undone', stored.added), ...events.value]) : events;
 }
 
 /** The reversals of what one import posted for an award. Amended terms fix the amount, so a further amendment restores them. */
-async function undoAward(tx: Tx, hand: ActionContext, award: Award, importId: string): Promise<Unkeyed[]> {
-  const own = importedEntries(award, importId);
+async function undoAward(
+  tx: Tx,
+  hand: ActionContext,
+  award: Award,
+  stored: Open['stored'],
+): Promise<Unkeyed[]> {
+  const own = importedEntries(award, stored.id);
   const standing = own.filter((one) => !one.reversedBy);
   // A payment that was reversed by hand stood until that day, and so must its commitment.
   const since = award.entries.flatMap((one) =>
@@ -337,14 +382,16 @@ async function undoAward(tx: Tx, hand: ActionContext, award: Award, importId: st
   const dayAfter = (day: string): string => [day, ...since].sort().at(-1) ?? day;
   const changes = standing.filter(({ kind }) => kind === 'commitment' || kind === 'decommitment');
   const [change] = changes;
-  if (change && award.entries[0] !== own[0] && approvedAmendments(award).length > 0) {
+  const terms = termsBefore(award, stored.file_sha256);
+  if ((change || terms) && award.entries[0] !== own[0] && approvedAmendments(award).length > 0) {
     const tranches = tranchesWithout(award, changes);
     const { undone } = storedWords;
     await recordAmendment(tx, award, {
       tranches,
+      terms,
       act: undone,
       reasons: undone,
-      day: dayAfter(change.day),
+      day: dayAfter(change?.day ?? lastChangeDay(award)),
       at: hand.ctx.now(),
     });
   }
@@ -363,6 +410,7 @@ async function post(
   key: string,
   postings: readonly Unkeyed[],
 ): ImportResult<JournalEvent[]> {
+  if (postings.length === 0) return ok([]);
   const keyed = postings.map((one, rank) => ({ ...one, key: `${key}/${rank}` }));
   const payments = keyed
     .filter((one) => one.kind === 'past_payment' && !one.reverses)

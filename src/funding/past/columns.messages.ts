@@ -56,6 +56,11 @@ const headings: Readonly<Record<FieldName, string>> = {
   territory: 'commune, ville, city',
   funder: 'nom attribuant, attribuant, funder, funding org name',
   books: 'comptes, accounts',
+  stake:
+    'part au capital, part détenue, capital détenu, pourcentage du capital, taux de détention, détention, equity stake, ownership, shareholding',
+  privateMoney: `co-investissement, co-investissement privé, co-investissements privés, montant co-investi, apport privé, fonds privés,
+    financement privé, investissement privé, co-investment, private co-investment, private money, private funding`,
+  partners: 'co-investisseur, co-investisseurs, co-investor, co-investors',
 };
 
 function optionsOf(names: Readonly<Record<string, Said>>): ValueOption[] {
@@ -65,6 +70,7 @@ function optionsOf(names: Readonly<Record<string, Said>>): ValueOption[] {
 const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
   siret: { holds: 'siren' },
   amount: { type: 'amount' },
+  privateMoney: { type: 'amount' },
   day: { type: 'date' },
   paid: { type: 'amount', expectsTotal: () => true, decides: true, repeats: true },
   paidOn: { type: 'date', decides: true, repeats: true },
@@ -119,6 +125,7 @@ function describesGrants(heading: string, cells: Sequence<string>): boolean {
 function byValues(field: string | null, heading: string, cells: readonly string[]): string | null {
   if (repaymentHeading.test(heading) || (field === 'instrument' && describesGrants(heading, cells)))
     return null;
+  if (field === 'partners' && cells.length > 0 && mostly('number', cells)) return 'privateMoney';
   const isDecision = /^(?:decision|avis|deliberation)\b/.test(heading);
   if (isDecision && field !== 'day' && cells.length > 0) {
     if (field === null && mostly('date', cells)) return null;

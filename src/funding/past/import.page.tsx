@@ -3,10 +3,13 @@ import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
 import { ApplicationTable } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
@@ -17,6 +20,7 @@ import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { envelopePath } from '../model/paths.rules.ts';
 import { keepsBooks, manages } from '../model/rights.rules.ts';
+import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './actions.ts';
 import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
@@ -37,16 +41,25 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
     return envelope;
   },
   path: (envelope) => `${envelopePath(envelope)}/imports`,
-  page: ({ lang }, envelope) => ({
+  page: ({ ctx, lang }, envelope) => ({
     title: pastWords.title[lang],
     kicker: envelope.name[lang],
     lead: pastWords.lead[lang],
+    questions: [{ ...yearlyQuestion(lang), hint: pastWords.yearlyHint[lang] }],
+    values: { yearlyReportOn: proposedYearlyDay({ instrument: 'equity' }, civilDay(ctx.now())) ?? '' },
     crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
   }),
-  readSource: (_, envelope) => ok({ envelopeId: envelope.id }),
+  readSource: (form, { id: envelopeId }) => {
+    if (form.values['yearlyReportOn'] === undefined) return ok({ envelopeId });
+    const read = new FormReader(form);
+    return read.result({
+      envelopeId,
+      followUp: { yearlyReportOn: read.has('yearlyReportOn') ? read.day('yearlyReportOn') : null },
+    });
+  },
   owns: (envelope, source) => source.envelopeId === envelope.id,
   target: () => awardsTarget,
-  plan: (hand, { place }, file) => planAwards(hand, place, file),
+  plan: (hand, { place, stored }, file) => planAwards(hand, place, file, stored.source),
   preview,
   added: async (visit, { added }) => (
     <ApplicationTable

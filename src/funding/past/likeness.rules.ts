@@ -35,6 +35,7 @@ export interface KnownAward extends PastAward {
   readonly rows: AwardRow[];
   /** What the import adds to it. */
   readonly moves: Move[];
+  terms?: PastAward['terms'];
 }
 
 export function amountOf({ steps }: KnownAward): Cents {

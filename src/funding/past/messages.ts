@@ -8,6 +8,10 @@ export const pastWords = {
     fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions, sauf si le fichier laisse penser le contraire : la question est alors posée. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
     en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants; you are asked if the file suggests otherwise. The awards and the file’s name will be public. You will see a preview before importing.',
   },
+  yearlyHint: {
+    fr: 'Pour les prêts, avances, garanties et participations en cours. Laissez vide pour ne pas en demander. L’import n’envoie aucun e-mail.',
+    en: 'For the loans, advances, guarantees and stakes still held. Leave it blank to ask for none. The import sends no email.',
+  },
   target: { fr: 'Des aides antérieures', en: 'Earlier awards' },
   awards: { fr: 'Aides antérieures', en: 'Earlier awards' },
   totals: { fr: 'Ce que l’import ajoute aux comptes', en: 'What the import adds to the accounts' },
@@ -23,8 +27,8 @@ export const pastWords = {
     en: 'Undoing the import reverses all its entries. The awards that it added stay visible, marked as cancelled.',
   },
   inviteLead: {
-    fr: 'Cette personne pourra indiquer le compte bancaire et remettre le rapport. Les deux sont nécessaires pour payer le solde.',
-    en: 'This person will be able to enter the bank details and submit the report required for the balance to be paid.',
+    fr: 'Cette personne pourra remettre les rapports et, s’il reste un solde à payer, indiquer le compte bancaire.',
+    en: 'This person will be able to submit the reports and, if a balance is still to be paid, enter the bank details.',
   },
 } as const;
 
@@ -46,6 +50,9 @@ export const columnNames = {
   share: { fr: 'Part du bénéficiaire', en: 'Beneficiary’s share' },
   funder: { fr: 'Financeur', en: 'Funder' },
   books: { fr: 'Comptes réels ou d’essai', en: 'Real or practice accounts' },
+  stake: { fr: 'Part du capital', en: 'Stake' },
+  privateMoney: { fr: 'Apport des co-investisseurs', en: 'Amount from co-investors' },
+  partners: { fr: 'Noms des co-investisseurs', en: 'Names of the co-investors' },
 } as const;
 
 const notMade = {
@@ -186,6 +193,14 @@ export const rowFaults = {
   },
   PAID_BEFORE: { fr: 'Le versement précède l’attribution.', en: 'The payment is dated before the award.' },
   DAY_TO_COME: { fr: 'Une date est dans le futur.', en: 'A date is in the future.' },
+  STAKE_INVALID: {
+    fr: 'La part du capital doit être un pourcentage, par exemple 20 %.',
+    en: 'The stake must be a percentage, such as 20%.',
+  },
+  PRIVATE_MONEY_INVALID: {
+    fr: 'L’apport des co-investisseurs doit être un montant en euros.',
+    en: 'The amount from co-investors must be in euros.',
+  },
   DE_MINIMIS_INVALID: {
     fr: 'Dans la colonne de minimis, écrivez oui ou non.',
     en: 'In the de minimis column, write yes or no.',

@@ -7,16 +7,19 @@ import { isInterested } from '../model/rights.rules.ts';
 import { planRows } from './planner.actions.ts';
 import { earlierImports, readRoom } from './queries.ts';
 import { readRows } from './rows.actions.ts';
-import type { PlannedAward } from './rules.ts';
+import type { ImportSource, PlannedAward } from './rules.ts';
+import { withTerms } from './terms.actions.ts';
 
 /** Reads the books that a file is compared with, and plans its rows. */
 export async function planAwards(
   hand: ActionContext,
   envelope: Envelope,
   file: ImportFile,
+  { followUp }: ImportSource,
 ): Promise<ImportPlan<PlannedAward>> {
   const { ctx, today } = hand;
-  const read = readRows(file, envelope.standing, today);
+  const stated = readRows(file, envelope.standing, today);
+  const read = followUp ? withTerms(stated, file) : stated;
   const rows = [...read.values()].filter((row) => typeof row !== 'string');
   const awards = await readAwards(ctx, (call) => call.envelope.standing === envelope.standing);
   const applications = await applicationsOfUnits(ctx, rows.map(legalUnitOf));

@@ -46,6 +46,7 @@ import {
   sumOf,
   takeRoom,
 } from './rules.ts';
+import { addedTerms, termsText } from './terms.actions.ts';
 
 /** What a file is compared with. */
 export interface Books {
@@ -122,9 +123,26 @@ class Planner {
     const recorded = [...this.#byId.values()];
     for (const known of recorded) if (known.rows.length > 0) this.#addPaymentsSince(known);
     for (const row of rows) if (row.cents < 0n) this.#takeBack(row);
-    const changed = recorded.filter((one) => one.moves.length > 0);
+    for (const known of [...this.#added, ...recorded]) this.#addTerms(known);
+    const changed = recorded.filter((one) => one.moves.length > 0 || one.terms);
     for (const row of rows) this.#noteNotMade(row);
     return { items: this.#items([...this.#added, ...changed]), rows: this.#previewRows() };
+  }
+
+  #addTerms(known: KnownAward): void {
+    const row = known.rows.find((one) => one.terms);
+    // An amendment must match the ledger, so terms wait for a file that does not also lower the award.
+    const isLowered = known.recorded !== null && sumOf(known.moves, 'decommitment') > 0n;
+    known.terms = row && !isLowered && this.#fault(known, []) === null ? addedTerms(known) : undefined;
+    const before = row && this.#outcomes.get(row.line);
+    if (!known.terms || !before) return;
+    const text = termsText(known.terms, this.#file.lang);
+    this.#outcomes.set(
+      before.line,
+      before.outcome === 'unchanged'
+        ? { ...before, outcome: 'updated', detail: text }
+        : { ...before, detail: `${before.detail} ${text}` },
+    );
   }
 
   #currency(cells: ImportRow): string {

@@ -268,3 +268,13 @@ export const awardQuestions = {
     released: 'skip',
   }),
 } as const;
+
+export const stakeQuestion: ImportQuestion = {
+  name: 'stake-unit',
+  label: { fr: 'Dans la part du capital, que veut dire 0,2 ?', en: 'In the stake, what does 0.2 mean?' },
+  options: [
+    { value: 'fraction', label: { fr: '20 %', en: '20%' } },
+    { value: 'percent', label: { fr: '0,2 %', en: '0.2%' } },
+  ],
+  remembered: true,
+};

@@ -3,16 +3,23 @@ import type { Objection } from '#kit/http/objection.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { storedActs } from '../ledger/acts.rules.ts';
 import type { Account } from '../model/accounts.rules.ts';
-import type { Application } from '../model/application.rules.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
+import type { Application, Proposal } from '../model/application.rules.ts';
 import type { Identity } from '../model/beneficiary.rules.ts';
 import type { Instrument } from '../model/call.rules.ts';
 import { moves as accountsMoved, type Entry } from '../model/entry.rules.ts';
 
 export interface ImportSource {
   readonly envelopeId: string;
+  /** Absent from the upload of an earlier release: its investments are not followed, and their terms are not read. */
+  readonly followUp?: { readonly yearlyReportOn: string | null };
 }
 
+export type InvestmentTerms = Pick<Proposal, 'stake' | 'partners'>;
+
 export interface PastAward extends Identity {
+  /** For a recorded award, only if the file gives what it lacks. */
+  readonly terms?: InvestmentTerms | undefined;
   readonly line: number;
   /** The hash of the row that added it. With a version, it keeps two imports from adding one award at once. */
   readonly key: string;
@@ -51,6 +58,8 @@ export const storedWords = {
   paid: 'Versé avant l’import',
   undated: storedActs.undated,
   balance: 'Solde restant dû',
+  partners: 'Non nommés / Not named',
+  followed: 'Investissement importé / Imported investment',
   amended: storedActs.amended,
   undone: storedActs.undone,
   source: (file: string, line: number, hash: string): string =>
@@ -106,6 +115,8 @@ export type RowFault =
   | 'PAID_BEFORE'
   | 'DAY_TO_COME'
   | 'DE_MINIMIS_INVALID'
+  | 'STAKE_INVALID'
+  | 'PRIVATE_MONEY_INVALID'
   | 'PERIOD_CLOSED'
   | 'OVER_ENVELOPE'
   | 'OVER_CREDITS'
@@ -217,7 +228,7 @@ export function movementOf(award: Application, importId: string): Movement | nul
   const entries = importedEntries(award, importId);
   const own = new Set<string | null>(entries.map((one) => one.id));
   const [first] = entries;
-  if (!first) return null;
+  if (!first) return pendingAmendment(award) ? 'HAS_AMENDMENT' : null;
   const isLater = (at: string): boolean => new Date(at) >= first.at;
   const importActs: readonly unknown[] = [storedWords.amended, storedWords.undone];
   const amendments = award.amendments.filter(

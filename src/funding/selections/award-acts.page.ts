@@ -6,11 +6,13 @@ import type { Visit } from '#kit/http/visit.ts';
 import { missingWords } from '../agreements/parties.messages.ts';
 import { missingSides } from '../agreements/parties.queries.ts';
 import { reviewCopy } from '../agreements/signed-copy.actions.ts';
+import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
 import { lateReport } from '../applications/deadlines.rules.ts';
-import { applicationWords } from '../applications/messages.ts';
+import { applicationWords, stepWords } from '../applications/messages.ts';
 import { decommitAward } from '../awards/award.actions.ts';
 import { settlementFacts } from '../awards/costs.messages.ts';
 import { remindBeneficiary } from '../awards/reminder.actions.ts';
+import { reopenAward } from '../awards/report-waiver.actions.ts';
 import { reportWarnings } from '../awards/reporting.messages.ts';
 import { acceptReport } from '../awards/review.actions.ts';
 import { consequences } from '../awards/review-form.component.tsx';
@@ -25,10 +27,12 @@ import {
   unclaimedTranches,
   waitingReport,
 } from '../model/application-state.rules.ts';
+import { awaitsFollowUp } from '../model/closure.rules.ts';
 import type { Side } from '../model/parties.rules.ts';
 import { mayQuestion } from '../model/rights.rules.ts';
 import { waitsFor } from '../model/selection.rules.ts';
 import { copySlot, copyVersion } from '../model/signed-copy.rules.ts';
+import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import type { SelectionAct } from './act.page.ts';
 import { effectWords, pageWords } from './messages.ts';
@@ -156,4 +160,38 @@ export const remindAct: SelectionAct = {
         action: (context, sent) => remindBeneficiary(context, award, sent),
       });
     },
+};
+
+export const reopenAct: SelectionAct = {
+  list: 'awards',
+  may: mayQuestion,
+  planner:
+    async ({ lang }) =>
+    ({ award }) => {
+      if (!awaitsFollowUp(award)) return refuse({ field: null, code: 'NOTHING_TO_REOPEN' });
+      return ok({
+        cents: 0n,
+        effects: [worded(effectWords.reopened, { amount: awardTotals(award).outstanding }, lang)],
+        seen: {},
+        action: (context, sent) => reopenAward(context, award, sent),
+      });
+    },
+  asks: (visit) => ({
+    questions: [
+      yearlyQuestion(visit.lang),
+      {
+        kind: 'long',
+        name: 'reasons',
+        label: applicationWords.reasons[visit.lang],
+        hint: stepWords.waiverHint[visit.lang],
+      },
+    ],
+    values: {
+      yearlyReportOn: proposedYearlyDay({ instrument: 'equity' }, actionContextOf(visit).today) ?? '',
+    },
+  }),
+  fields: (read) => ({
+    reasons: read.text('reasons', 2000),
+    yearlyReportOn: read.has('yearlyReportOn') ? read.day('yearlyReportOn') : '',
+  }),
 };

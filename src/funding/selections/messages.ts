@@ -2,6 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 import { bankRefusals } from '../payments/messages.ts';
 
 export const actLeads = {
+  reouverture: {
+    fr: 'Ils seront suivis comme un nouvel investissement, jusqu’à leur cession, leur remboursement ou leur perte. Les montants ne changent pas.',
+    en: 'They will be followed like a new investment, until they are sold, repaid or written off. Amounts do not change.',
+  },
   relance: {
     fr: 'Ce rappel s’adresse à chaque bénéficiaire coché, avec le lien de son dossier.',
     en: 'This reminder is for each ticked beneficiary, with a link to its award.',
@@ -37,6 +41,7 @@ const toPay = { fr: 'Montant à payer', en: 'Amount to pay' } as const;
 
 export const amountHeads = {
   relance: null,
+  reouverture: null,
   convention: toPay,
   rapport: toPay,
   cloture: { fr: 'Montant dégagé', en: 'Amount released' },
@@ -79,6 +84,10 @@ export const pageWords = {
 } as const;
 
 export const effectWords = {
+  reopened: {
+    fr: 'L’investissement est rouvert. Encours : {amount}.',
+    en: 'The investment is reopened. Outstanding: {amount}.',
+  },
   copyAccepted: {
     fr: 'La convention de {amount} est acceptée.',
     en: 'The agreement for {amount} is accepted.',
@@ -111,6 +120,10 @@ export const effectWords = {
 export const rowRefusals = {
   ...bankRefusals,
   NOT_YOURS: { fr: 'Vous ne gérez pas cette enveloppe.', en: 'You do not manage this budget.' },
+  NOTHING_TO_REOPEN: {
+    fr: 'Ce n’est pas un investissement importé qui reste à rouvrir, ou un paiement ou une dette est en attente.',
+    en: 'This is not an imported investment that is still to be reopened, or a payment or a debt is pending.',
+  },
   NO_COPY_WAITS: {
     fr: 'Aucune convention signée n’attend de vérification.',
     en: 'No signed agreement is waiting to be checked.',

@@ -31,7 +31,7 @@ import { paymentsList } from '../payments/list.page.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import type { Plan, SelectionAct } from './act.page.ts';
 import { type RowJob, type RowResult, refusing, runRows } from './actions.ts';
-import { closeAct, copyAct, remindAct, reportAct } from './award-acts.page.ts';
+import { closeAct, copyAct, remindAct, reopenAct, reportAct } from './award-acts.page.ts';
 import { actLeads, amountHeads, pageWords, rowRefusals, selectionRefusals } from './messages.ts';
 import { approveAct, confirmAct, prepareAct } from './payment-acts.page.ts';
 import { rowsQuestion } from './rows.component.tsx';
@@ -50,6 +50,7 @@ const acts: Readonly<Record<ActName, SelectionAct>> = {
   rapport: reportAct,
   cloture: closeAct,
   relance: remindAct,
+  reouverture: reopenAct,
   ordre: prepareAct,
   approbation: approveAct,
   confirmation: confirmAct,
@@ -143,7 +144,7 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
     ready,
     (one) =>
       Boolean(one.attestation || one.warnings?.length) ||
-      (name !== 'relance' && accountNeedsAttention({ ...one, accounts })),
+      (amountHeads[name] !== null && accountNeedsAttention({ ...one, accounts })),
   );
   const [marked = [], ticked = []] = [byAttention.get(true), byAttention.get(false)];
   const isPractice =

@@ -138,7 +138,7 @@ onEmpty('an imported territory signs up as itself, once the office has checked w
   const office = await (await ownProgramme(world)).person('Olga', ['programme_office', 'office']);
   await importAnswering(office, '/labels/imports', officeFixture('labels'));
   await publishLabelCall(office, 1, { selfSignUp: true });
-  Object.assign(world.parts, { mail: 'smtp' });
+  Object.assign(world.parts, { smtp: true });
   const before = (await storedRows(world, 'people.organisation')).length;
   for (const [slug, name] of [
     ['odon-tech', 'Odon Tech'],

@@ -6,7 +6,7 @@ import type { ImportFile } from '#kit/imports/spec.ts';
 import { askTerritories } from '#label/parts.tsx';
 import { type LastingTerritory, lastYearAsPart, matchesOf, type Territories } from '#label/public.ts';
 import { territoryOfMember } from '../members/sources.rules.ts';
-import { isRead, nameKey, yearOf } from '../model/member.rules.ts';
+import { isRead, type Member, nameKey, yearOf } from '../model/member.rules.ts';
 import { spreadsheetWords } from './messages.ts';
 import type { Destination, DestinationOf } from './plan.rules.ts';
 
@@ -52,7 +52,7 @@ function askAddsUp(
   return answer === 'add';
 }
 
-/** A part of a territory has its own spreadsheet, and its other names share one. `part` and `new` ask for another. */
+/** Each name has its own spreadsheet, but a correction goes to the one that has that year. `part` and `new` ask for another. */
 function chooseSheet(
   file: ImportFile,
   sheets: readonly Sheet[],
@@ -64,7 +64,7 @@ function chooseSheet(
   if (own && (isPart || own.isPart)) return own;
   const peers = sheets.filter((one) => !one.isPart && isLabelledPart(one.name) === isPart);
   const holder = peers.find((one) => years.some((year) => one.years.has(year)));
-  if (!holder) return own ?? (isPart ? undefined : peers[0]) ?? 'new';
+  if (!holder) return own ?? 'new';
   const rival = years
     .map((year) => holder.years.get(year))
     .find((one) => one && nameKey(one) !== nameKey(name));

@@ -7,6 +7,7 @@ import {
   measures,
   sumAwards,
 } from '#funding/public.ts';
+import { sumCents } from '#kit/base/money.ts';
 import type { AmountKey, Figure } from './figure.rules.ts';
 
 /** An award as a list shows it, from the ledger or from the reading of an office. Amounts are cents. */
@@ -36,7 +37,8 @@ export function reportedFigures(
 export function returnFigures(awards: readonly Award[], about: Omit<Figure, 'key' | 'value'>): Figure[] {
   const investments = awards.filter((one) => one.instrument !== 'grant');
   if (investments.length === 0) return [];
-  const { proceeds, interest, writtenOff } = holdingTotals(investments);
+  const { proceeds, interest, writtenOff, gain } = holdingTotals(investments);
+  const losses = investments.map((one) => holdingTotals([one]).gain).filter((cents) => cents < 0n);
   const figure = (key: Figure['key'], cents: bigint): Figure => ({
     ...about,
     key,
@@ -44,9 +46,11 @@ export function returnFigures(awards: readonly Award[], about: Omit<Figure, 'key
     isOnlyInFiles: cents === 0n,
   });
   return [
-    figure('saleProceeds', proceeds),
+    { ...figure('saleProceeds', proceeds), cost: Number(proceeds - gain) },
     figure('interestReceived', interest),
     figure('writtenOff', writtenOff),
+    { ...figure('saleCost', proceeds - gain), isOnlyInFiles: true },
+    figure('saleLoss', -sumCents(losses)),
   ];
 }
 

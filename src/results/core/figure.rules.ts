@@ -16,6 +16,8 @@ const moneyKeys = [
   'saleProceeds',
   'interestReceived',
   'writtenOff',
+  'saleCost',
+  'saleLoss',
   'raised',
   'listedRaised',
   'investment',
@@ -66,6 +68,8 @@ export interface Figure {
   readonly declared?: number | null;
   /** The part of it in territories whose label has ended, which the network leaves out. */
   readonly afterLabel?: number;
+  /** For the proceeds of sales: what the shares had cost. */
+  readonly cost?: number;
   /** For the labelled territories: how many have each kind of label. */
   readonly kinds?: readonly { readonly kind: string; readonly count: number }[];
   /** Pages and documents show a fuller figure in its place. */

@@ -401,6 +401,19 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.ledger,
   },
+  saleCost: {
+    name: { fr: ['payés pour les parts cédées'], en: ['paid for the shares sold'] },
+    definition: { fr: 'Prix d’achat des parts cédées.', en: 'What the shares that were sold had cost.' },
+    source: sources.ledger,
+  },
+  saleLoss: {
+    name: { fr: ['de moins-values de cession'], en: ['lost on share sales'] },
+    definition: {
+      fr: 'Prix d’achat moins prix de vente, pour les participations cédées à perte. Les gains des autres ne sont pas déduits.',
+      en: 'Cost less proceeds, for the holdings sold at a loss. Gains on the others are not deducted.',
+    },
+    source: sources.ledger,
+  },
   interestReceived: {
     name: { fr: ['d’intérêts et de dividendes'], en: ['of interest and dividends'] },
     definition: {

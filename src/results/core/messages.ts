@@ -16,6 +16,7 @@ export const resultWords = {
     fr: (percent: string) => `${percent}\u00a0% du budget versés`,
     en: (percent: string) => `${percent}% of the budget paid`,
   },
+  boughtFor: { fr: (cost: string) => `achetées ${cost}`, en: (cost: string) => `bought for ${cost}` },
   restated: { fr: 'départ recalculé', en: 'baseline restated' },
   afterLabel: {
     fr: (part: string) => `dont ${part} là où le label a pris fin`,

@@ -62,6 +62,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
   return [
     years,
     ...(figure.kinds ?? []).map(({ kind, count }) => kindText(kind, count, lang)),
+    figure.cost && w.boughtFor[lang](valueText({ ...figure, value: figure.cost }, lang)),
     figure.isRestated && w.restated[lang],
     declaredText(figure, lang),
     figure.afterLabel && w.afterLabel[lang](formatNumber(figure.afterLabel, lang)),

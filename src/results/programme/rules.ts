@@ -141,7 +141,15 @@ function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figu
   const sheet = sheets.find((one) => one.kind === 'envelope' && one.slug === wording[axis].sheet);
   const money = axisMoney(axis, ledger, sheet, period);
   if (axis === 'acceleration') return money;
-  if (axis === 'attractiveness') return [...money, ...missionFigures(records.missions, ledger)];
+  if (axis === 'attractiveness') {
+    // Files gave the missions' figures before these two existed.
+    const later = money.filter(({ key }) => key === 'saleCost' || key === 'saleLoss');
+    return [
+      ...money.filter((one) => !later.includes(one)),
+      ...missionFigures(records.missions, ledger),
+      ...later,
+    ];
+  }
   const keys: readonly FigureKey[] = [
     ...changeHeadlines(total),
     'jobsTotal',
