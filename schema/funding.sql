@@ -964,13 +964,16 @@ CREATE TABLE funding.report_waiver (
   at timestamptz NOT NULL,
   reopening_reasons text,
   reopened_report_id uuid,
+  yearly_report_on date,
+  terms_version integer,
   PRIMARY KEY (seq),
   CONSTRAINT report_reopened_once UNIQUE (reopened_report_id),
   FOREIGN KEY (application_id) REFERENCES funding.agreement(application_id),
   FOREIGN KEY (reopened_report_id) REFERENCES funding.report(id),
   CONSTRAINT reopening_waives_nothing CHECK (reasons IS NULL OR reopening_reasons IS NULL),
   CHECK (reasons <> ''),
-  CHECK (reopening_reasons <> '')
+  CHECK (reopening_reasons <> ''),
+  CONSTRAINT yearly_report_has_terms CHECK ((yearly_report_on IS NULL) = (terms_version IS NULL))
 );
 CREATE INDEX report_waiver_application ON funding.report_waiver (application_id);
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.report_waiver FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();

@@ -1413,6 +1413,33 @@ CREATE TABLE label.summary (
 );
 CREATE TRIGGER summary_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.summary FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE label.territory_link (
+  territory_id uuid NOT NULL,
+  other_id uuid NOT NULL,
+  kind text NOT NULL,
+  since text,
+  label_slug text,
+  PRIMARY KEY (territory_id, other_id, kind),
+  FOREIGN KEY (other_id) REFERENCES people.organisation(id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (territory_id <> other_id),
+  CHECK ((kind = 'successor') = (since IS NOT NULL)),
+  CHECK (kind IN ('same', 'successor', 'unrelated')),
+  CHECK (since ~ '^\d{4}-\d{2}-\d{2}$')
+);
+CREATE UNIQUE INDEX territory_merged_once ON label.territory_link (territory_id) WHERE kind = 'same';
+
+CREATE TABLE label.territory_name (
+  name_key text NOT NULL,
+  territory_id uuid NOT NULL,
+  name text NOT NULL,
+  shown_since text,
+  label_slug text,
+  PRIMARY KEY (name_key),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (shown_since ~ '^\d{4}-\d{2}-\d{2}$')
+);
+
 CREATE TABLE label.waiver (
   id uuid NOT NULL,
   candidature_id uuid NOT NULL,

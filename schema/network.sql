@@ -80,7 +80,7 @@ CREATE TABLE network.member (
   CHECK (state IN ('asked', 'active', 'removed'))
 );
 CREATE UNIQUE INDEX member_applicant ON network.member (territory_id) WHERE state = 'active' AND kind = 'instance';
-CREATE UNIQUE INDEX member_label ON network.member (label_slug) WHERE state = 'active';
+CREATE UNIQUE INDEX member_label ON network.member (label_slug) WHERE state = 'active' AND kind <> 'spreadsheet';
 CREATE UNIQUE INDEX member_name ON network.member (name_key) WHERE state = 'active';
 CREATE UNIQUE INDEX member_remote ON network.member (remote_id) WHERE state = 'active';
 CREATE UNIQUE INDEX member_request ON network.member (territory_id) WHERE state = 'asked';

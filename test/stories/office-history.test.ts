@@ -33,7 +33,8 @@ const areas = [
 ];
 
 const files = 5;
-const jobs = fc.integer({ min: 1, max: 900 });
+// From 500, a site's company would count only for its local jobs.
+const jobs = fc.integer({ min: 1, max: 499 });
 const file = fc.nat(files - 1);
 const figure = (min: number, max: number) => fc.record({ year: fc.integer({ min, max }), jobs, file });
 

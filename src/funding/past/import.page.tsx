@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { parseDate } from '#kit/dates/parse-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
@@ -25,7 +25,7 @@ import { applyImport, type ImportEvent, undoImport, writeImport } from './action
 import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
-import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
+import { dayOf, type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
 
 /** /financements/enveloppes/:slug/imports */
 export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
@@ -50,12 +50,13 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
     crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
   }),
   readSource: (form, { id: envelopeId }) => {
-    if (form.values['yearlyReportOn'] === undefined) return ok({ envelopeId });
-    const read = new FormReader(form);
-    return read.result({
-      envelopeId,
-      followUp: { yearlyReportOn: read.has('yearlyReportOn') ? read.day('yearlyReportOn') : null },
-    });
+    const typed = form.values['yearlyReportOn']?.trim();
+    if (typed === undefined) return ok({ envelopeId });
+    const date = parseDate(typed);
+    const yearlyReportOn = dayOf(date.ok && date.value);
+    if (typed !== '' && yearlyReportOn === null)
+      return refuse({ field: 'yearlyReportOn', code: 'DAY_INVALID' });
+    return ok({ envelopeId, followUp: { yearlyReportOn } });
   },
   owns: (envelope, source) => source.envelopeId === envelope.id,
   target: () => awardsTarget,

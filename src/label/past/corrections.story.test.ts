@@ -105,7 +105,7 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
     const page = await office.get(columns);
     // « Armor » only resembles a known territory, so the page asks.
     const question = questionName('territory', 'armor');
-    const isAsked = page.root.querySelector(`[name="${question}"]`) !== null;
+    const isAsked = page.root.querySelector(`[name="${question}"][value="+"]`) !== null;
     return office.send(page.form(choiceWords.check), isAsked ? { [question]: '+' } : {});
   };
   const slugs = async () => (await labelsOn(world.ctx, '2025-01-01')).map((one) => one.slug);

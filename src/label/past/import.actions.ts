@@ -14,7 +14,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { readTerritories } from '../territories/queries.ts';
 import { hasCycle } from '../territories/rules.ts';
-import { addTerritoryLink, forgetImportedLinks } from '../territories/writes.ts';
+import { addTerritoryLink, forgetImportedLinks, lockTerritories } from '../territories/writes.ts';
 import { editionFor, stopIfInTeam, storePastCandidature, storePastStep } from './actions.ts';
 import { standingLabels } from './import.queries.ts';
 import { basisOf, type PlannedLabel } from './import.rules.ts';
@@ -30,7 +30,10 @@ export function writeImport(
   return runAction<readonly JournalEvent[], FormRefusal<string>>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
     once,
-    work,
+    work: async (tx) => {
+      await lockTerritories(tx);
+      return work(tx);
+    },
     events: (events) => [...events, { event: `past_import.${event}`, subject: `label/import/${id}` }],
     constraints: {
       organisation_slug_key: 'IMPORT_CHANGED',

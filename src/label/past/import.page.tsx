@@ -13,7 +13,6 @@ import { type PastFault, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 import { readTerritories } from '../territories/queries.ts';
 import { historyPath } from '../territories/rules.ts';
-import { lockTerritories } from '../territories/writes.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './import.actions.ts';
 import { importWords } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
@@ -75,7 +74,7 @@ export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, Im
   },
   added,
   write: writeImport,
-  lock: lockTerritories,
+
   apply: (tx, hand, _, labels) => applyImport(tx, hand, labels),
   undo: (tx, hand, { stored }) => undoImport(tx, hand, stored.added),
 };

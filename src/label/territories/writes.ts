@@ -1,18 +1,16 @@
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { territoryKey } from './names.rules.ts';
-import { readTerritories } from './queries.ts';
-import { entryIds, type LastingTerritory, type Territories, type TerritoryLink } from './rules.ts';
+import { entryIds, type LastingTerritory, type TerritoryLink } from './rules.ts';
 
 function eventOf(event: string, id: string, data: JournalEvent['data']): JournalEvent {
   return { event, subject: `label/territory/${id}`, data };
 }
 
 /** Links are written one at a time, so that none closes a cycle. */
-export async function lockTerritories(tx: Tx): Promise<Territories> {
+export async function lockTerritories(tx: Tx): Promise<void> {
   await sql`select pg_advisory_xact_lock(hashtext('label.territory_link'))`.execute(tx);
-  return readTerritories({ db: readOnly(tx) });
 }
 
 export async function addTerritoryLink(

@@ -43,7 +43,8 @@ async function changeTerritory(ctx: Ctx, id: string, once: string, change: Chang
     allowed: office,
     once,
     work: async (tx) => {
-      const all = await lockTerritories(tx);
+      await lockTerritories(tx);
+      const all = await readTerritories({ db: readOnly(tx) });
       const territory = all.byId.get(id);
       const events = territory?.id === id ? await change(tx, territory, all) : 'TERRITORY_CHANGED';
       if (typeof events === 'string') return refuse(events);
