@@ -1,16 +1,17 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { parseDate } from '#kit/dates/parse-date.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
 import { ApplicationTable } from '../applications/list.component.tsx';
+import { applicationWords } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { instrumentNames, totalNames } from '../core/messages.ts';
@@ -25,7 +26,12 @@ import { applyImport, type ImportEvent, undoImport, writeImport } from './action
 import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
-import { dayOf, type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
+import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
+
+const yearlyField = ask
+  .day(applicationWords.yearlyReportOn, { hint: pastWords.yearlyHint })
+  .optional()
+  .ifAbsent(undefined);
 
 /** /financements/enveloppes/:slug/imports */
 export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
@@ -45,18 +51,18 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
     title: pastWords.title[lang],
     kicker: envelope.name[lang],
     lead: pastWords.lead[lang],
-    questions: [{ ...yearlyQuestion(lang), hint: pastWords.yearlyHint[lang] }],
+    questions: yearlyField.parts.questions('yearlyReportOn', lang),
     values: { yearlyReportOn: proposedYearlyDay({ instrument: 'equity' }, civilDay(ctx.now())) ?? '' },
     crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
   }),
-  readSource: (form, { id: envelopeId }) => {
-    const typed = form.values['yearlyReportOn']?.trim();
-    if (typed === undefined) return ok({ envelopeId });
-    const date = parseDate(typed);
-    const yearlyReportOn = dayOf(date.ok && date.value);
-    if (typed !== '' && yearlyReportOn === null)
-      return refuse({ field: 'yearlyReportOn', code: 'DAY_INVALID' });
-    return ok({ envelopeId, followUp: { yearlyReportOn } });
+  readSource: async (form, { id: envelopeId }, { ctx, lang }) => {
+    const read = await readValues(
+      { yearlyReportOn: yearlyField },
+      { form, lang, today: civilDay(ctx.now()) },
+    );
+    if (!read.ok) return read;
+    const { yearlyReportOn } = read.value;
+    return ok({ envelopeId, ...(yearlyReportOn !== undefined && { followUp: { yearlyReportOn } }) });
   },
   owns: (envelope, source) => source.envelopeId === envelope.id,
   target: () => awardsTarget,

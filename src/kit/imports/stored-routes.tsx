@@ -50,7 +50,11 @@ export interface StoredImportSpec<Place, Source, Item, Event>
   extends ImportSpec<Place, OpenImport<Place, Source>, Item, Event> {
   readonly table: ImportTable;
   readonly undoHint: Said;
-  readSource(form: Form, place: Place): Result<Source, FormRefusal<string>>;
+  readSource(
+    form: Form,
+    place: Place,
+    visit: Visit,
+  ): Result<Source, FormRefusal<string>> | ImportResult<Source>;
   /** Whether an import belongs to this place. */
   owns?(place: Place, source: Source): boolean;
   /** The records that it added. */
@@ -151,7 +155,7 @@ class StoredImportPages<Place, Source, Item, Event> {
 
   async #start(visit: Visit, place: Place, { files: [file], form: sent, once }: Sent): ImportResult<string> {
     const spec = this.#spec;
-    const source = spec.readSource(sent, place);
+    const source = await spec.readSource(sent, place, visit);
     const bytes = await readTableUpload(file, { field: 'file', lang: visit.lang });
     if (!file || !bytes.ok || !source.ok)
       return refuse(...(bytes.ok ? [] : bytes.refusals), ...(source.ok ? [] : source.refusals));
