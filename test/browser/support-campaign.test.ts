@@ -173,6 +173,7 @@ async function winVote(team: Walker): Promise<void> {
   await team.follows(dossierNavWords.councilNote);
   await team.heading(noteWords.title);
   await team.page.locator('[contenteditable=true]').fill(announcement.pitch);
+  await team.page.getByText(noteWords.morePledges.fr).first().click();
   await team.fills({
     council,
     'pledges-1-wording': 'Financer un poste',
