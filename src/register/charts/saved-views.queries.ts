@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
+import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
 import { everyActor, facets, withoutValues } from '../model/filters.rules.ts';
@@ -25,14 +26,14 @@ export interface SavedView {
   readonly withdrawnAt: Date | null;
 }
 
+const standingRows = keptDuringEdits(
+  (ctx): Promise<Row[]> =>
+    views(ctx).where('w.at', 'is', null).orderBy('v.saved_at', 'desc').orderBy('v.id').execute(),
+);
+
 /** The views that stand, the last saved first. */
 export async function listSavedViews(ctx: Reader): Promise<SavedView[]> {
-  const rows = await views(ctx)
-    .where('w.at', 'is', null)
-    .orderBy('v.saved_at', 'desc')
-    .orderBy('v.id')
-    .execute();
-  return readViews(ctx, rows);
+  return readViews(ctx, await standingRows(ctx));
 }
 
 /** A view by the word of its address, withdrawn or not; null when none bears it. */

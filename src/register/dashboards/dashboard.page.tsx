@@ -10,6 +10,7 @@ import { Fold } from '#kit/ui/fold.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
+import { keptDuringEdits } from '../core/cache.queries.ts';
 import { readDescription } from '../core/description.queries.ts';
 import { asMinimum, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
@@ -297,6 +298,8 @@ function oursSaid(board: Board, slug: string, { lang }: Visit): string {
   );
 }
 
+const keptDescription = keptDuringEdits(readDescription);
+
 /** The numbers of a perimeter and of a year, each with its definition, its coverage and the list behind it. */
 export async function drawDashboard(visit: Visit, filters: ActorFilters, href: Href): Promise<Drawing> {
   const { lang } = visit;
@@ -306,7 +309,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const token = visit.path.endsWith('.csv') ? '' : usualToken(filters);
   const [board, description, views] = await Promise.all([
     readBoard(visit.ctx, visit.url.searchParams, filters, today, token),
-    readDescription(visit.ctx),
+    keptDescription(visit.ctx),
     viewPerimeters(visit.ctx),
   ]);
   const slugs = [description, ...board.indicators].flatMap((one) => one?.beside || []);
