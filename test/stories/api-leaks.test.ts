@@ -49,7 +49,8 @@ async function linkCase(api: ApiClient, actorId: string, targetId: string): Prom
   const { id } = await api.done('POST', '/links', { actorId, targetId, type: 'partner_of' });
   return {
     secrets: [hiddenRecord(id, team)],
-    write: { data: { actorId, targetId, type: 'member_of' }, patch: { since: '2020' }, id },
+    // A real change would give the link a new id, and the next request needs this one.
+    write: { data: { actorId, targetId, type: 'member_of' }, patch: { since: null }, id },
   };
 }
 
