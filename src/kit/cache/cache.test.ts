@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { createCache, createPinnedCache, dropUnusedValues } from './cache.ts';
 import { keepAlive } from './in-use.ts';
-import { replaceRows } from './sorted-rows.ts';
+import { exchangeRows, replaceRows } from './sorted-rows.ts';
 
 const unused = () => assert.fail('not expected');
 
@@ -93,4 +93,15 @@ test('replaced rows keep the order, and the array when nothing differs', () => {
   assert.deepEqual(replace([4], [9, 1, 5]), [1, 2, 5, 6, 8, 9]);
   assert.deepEqual(replace([2, 8], []), [4, 6]);
   assert.equal(replace([4, 6], [6, 4]), rows);
+});
+
+test('a list that kept its rows over equal copies still loses them when the copies change', () => {
+  const byId = (a: { id: number }, b: { id: number }): number => a.id - b.id;
+  for (const changed of [1, 20]) {
+    const rows = Array.from({ length: 30 }, (_, id) => ({ id, town: 'Meylan' }));
+    const copies = structuredClone(rows.slice(0, changed));
+    const kept = exchangeRows(rows, rows.slice(0, changed), copies, byId);
+    const moved = copies.map(({ id }) => ({ id, town: 'Eybens' }));
+    assert.deepEqual(exchangeRows(kept, copies, moved, byId), [...moved, ...rows.slice(changed)]);
+  }
 });

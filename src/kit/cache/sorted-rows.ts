@@ -37,7 +37,8 @@ export function exchangeRows<Row>(
   fresh: readonly Row[],
   compare: (a: Row, b: Row) => number,
 ): readonly Row[] {
-  const [removed, added] = [outdated.toSorted(compare), fresh.toSorted(compare)];
+  const removed = outdated.map((row) => heldRow(rows, row, compare)).sort(compare);
+  const added = fresh.toSorted(compare);
   if (isDeepStrictEqual(removed, added)) return rows;
   let result: Row[];
   if (removed.length + added.length <= splicesMax) {
@@ -54,6 +55,13 @@ export function exchangeRows<Row>(
   }
   differences.set(result, { before: new WeakRef(rows), removed, added });
   return result;
+}
+
+/** A list that is derived from another may hold an earlier, equal copy of that one's row. */
+function heldRow<Row>(rows: readonly Row[], row: Row, compare: (a: Row, b: Row) => number): Row {
+  const place = placeOf(rows, row, 0, compare);
+  const [held, tied] = rows.slice(place, place + 2).filter((one) => compare(one, row) === 0);
+  return held !== undefined && tied === undefined ? held : row;
 }
 
 function merge<Row>(kept: readonly Row[], added: readonly Row[], compare: (a: Row, b: Row) => number): Row[] {
