@@ -6,7 +6,7 @@ import type { CellValue } from '#kit/fields/field.ts';
 import { sizeBandOf } from '#sirene/public.ts';
 import { type FactContent, isYearTotal } from '../../figure-data/fact.rules.ts';
 import { indicatorType, kindOf } from '../../figure-data/figures.queries.ts';
-import type { YearlyType } from '../../figure-data/figures.rules.ts';
+import { raisedToDateCode, type YearlyType } from '../../figure-data/figures.rules.ts';
 import { isSameThing } from '../../figure-data/same-thing.rules.ts';
 import { fundsRaisedField, yearlyAmountOf } from '../amounts/rules.ts';
 import {
@@ -138,20 +138,31 @@ function overlap(a: FactContent, b: FactContent): boolean {
   return isSameThing(a, b) || (isSameYear && (isYearTotal(a) || isYearTotal(b)));
 }
 
+/** A null for each stated total to date, so that `totalRaised` works out that company's cell. */
+function statedTotals(those: ActorCondition): RawBuilder<unknown> {
+  return sql`union all select f.actor_id, 'null' from register.actor_figure as f
+    where f.indicator_id = any(array(select id from register.indicator where code = ${raisedToDateCode})) and ${those('f.actor_id')}`;
+}
+
 /** Of one year, or of all. */
-function raisedSource(key: string, year: number | null, years: TableYears): ValueSource<RoundRow> {
+function raisedSource(key: string, year: number | null, years: TableYears): ValueSource<RoundRow | null> {
   return {
     family: 'figures',
     keys: [key],
     years,
     select: (those) => sql`
       select f.actor_id, json_build_array(f.date, ${kindOf('f')}, f.cents::text, f.currency, f.euro_cents::text, f.separate)::text
-      from register.standing_company_fact as f where f.type = 'round' and ${those('f.actor_id')}`,
+      from register.standing_company_fact as f where f.type = 'round' and ${those('f.actor_id')}
+      ${year === null ? statedTotals(those) : sql``}`,
     isPlain: (rows) =>
       rows.length <= plainRoundsMax &&
+      rows.every((row) => row !== null) &&
       rows.map(roundOf).every((one, at, all) => all.slice(0, at).every((other) => !overlap(one, other))),
     values: (rows) => {
-      const rounds = rows.map(roundOf).filter(({ date }) => year === null || date.startsWith(String(year)));
+      const rounds = rows
+        .filter((row) => row !== null)
+        .map(roundOf)
+        .filter(({ date }) => year === null || date.startsWith(String(year)));
       const known = rounds.flatMap((one) => one.euroCents ?? []);
       return { [key]: known.length === 0 ? null : String(sumCents(known)) };
     },
