@@ -31,7 +31,8 @@ export const addressQuestionWords = {
     en: 'The previous contact’s phone number was removed.',
   },
   inTable: {
-    fr: 'Est-ce la même personne ? Répondez depuis l’accueil : « Vérifier les changements d’adresse ».',
-    en: 'Is this the same person? Answer from the home page, under “Check address changes”.',
+    fr: 'Est-ce la même personne ?',
+    en: 'Is this the same person?',
   },
+  answerLink: { fr: 'Vérifier les changements d’adresse', en: 'Check address changes' },
 } as const;

@@ -4,10 +4,12 @@ import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { undo as undoImport } from '../../../test/harness/list-versions.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
+import { createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import { rowsOf, save, undo } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { remarkWords } from '../imports/rows.messages.ts';
 import { ownPageWords } from '../own-page/messages.ts';
+import { invitationStates } from '../survey/messages.ts';
 import { addressQuestionWords } from './address-questions.messages.ts';
 import { addressQuestionsPath, mailStatusPath } from './paths.rules.ts';
 
@@ -45,10 +47,15 @@ onPeople(
     await holds(maud);
 
     const { id } = await storedRow(world, 'register.contact');
+    const survey = await createSurvey(lead, { year: '2026', closesOn: '2027-02-28' });
+    await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout');
     await saveForm(lead, `${mailStatusPath}?ligne=${id}`, { status: 'objected' });
-    await type({ contact_email: 'direction@algolab.example' });
+    const asked = await type({ contact_email: 'direction@algolab.example' });
+    assert.equal(asked.link?.href, addressQuestionsPath);
     const answer = (await lead.get(addressQuestionsPath)).root.querySelector('[value="other"]');
     await saveForm(lead, addressQuestionsPath, { [answer?.getAttribute('name') ?? assert.fail()]: 'other' });
+    const invitations = await lead.get(`${survey}/invitations`);
+    assert.ok(invitations.root.querySelector('main tbody')?.text.includes(invitationStates.unsent.fr));
     await holds(nothing);
 
     await type({ contact_phone: maud.phone });

@@ -25,6 +25,12 @@ interface InvitationList extends List<InvitationRow> {
   readonly rows: readonly InvitationRow[];
 }
 
+/** What went to a contact's former address was not sent to the present one. */
+function withoutFormerSending(one: Invitation): Invitation {
+  const isFormer = one.contactId !== null && !one.hasLink && !one.isMailed && awaitsAnswer(one);
+  return isFormer ? { ...one, sentAt: null, messageId: null } : one;
+}
+
 async function withStates({ ctx }: Visit, all: readonly Invitation[]): Promise<InvitationRow[]> {
   const messages = await messageStates(
     ctx,
@@ -52,6 +58,7 @@ export async function invitationList(visit: Visit): Promise<InvitationList> {
   const w = inLang(invitationWords, lang);
   const path = campaignPath(campaign, 'invitations');
   const isOpen = campaign.closesOn >= civilDay(ctx.now());
+  const invitations = await readInvitations(ctx, campaign.id);
   const inviteAll = `/territoire/acteurs/selection/enquete?selection=tout&enquete=${campaign.id}`;
   return {
     campaign,
@@ -61,7 +68,7 @@ export async function invitationList(visit: Visit): Promise<InvitationList> {
     exportNames: invitationExportNames,
     actionParameters: ['envoi=premier'],
     count: (count) => counted(count, lang, 'invitation'),
-    rows: await withStates(visit, await readInvitations(ctx, campaign.id)),
+    rows: await withStates(visit, isOpen ? invitations.map(withoutFormerSending) : invitations),
     key: (row) => row.id,
     name: (row) => `${row.actorName} ${row.contactName ?? row.email ?? ''}`,
     columns: [

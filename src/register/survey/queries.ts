@@ -53,6 +53,8 @@ export interface Invitation extends Invited {
   /** When its last link was mailed or downloaded. */
   readonly sentAt: Date | null;
   readonly isMailed: boolean;
+  /** A change of its contact's address deletes its links. */
+  readonly hasLink: boolean;
   readonly isRevoked: boolean;
   /** Through any of the organisation's links. A refused answer does not count. */
   readonly hasAnswered: boolean;
@@ -70,6 +72,7 @@ export async function readInvitations(
   const { rows } = await sql<Invitation>`
     select i.id, ${invited}, c.id as "contactId", c.name as "contactName", c.email, i.message_id as "messageId",
       i.sent_at as "sentAt", i.mailed as "isMailed", i.revoked_at is not null as "isRevoked",
+      i.id in (select invitation_id from register.survey_link) as "hasLink",
       bool_or(i.id in (select invitation_id from register.survey_answer where state in ('waiting', 'accepted')))
         over (partition by a.id) as "hasAnswered"
     from register.survey_invitation as i ${withProfile}

@@ -458,6 +458,7 @@ class ActorGrid {
   answered(answer: GridAnswer): void {
     if (this.#api.isDestroyed()) return;
     this.say(answer.message, answer.undo !== null);
+    if (answer.link) this.#status.append(' ', Object.assign(document.createElement('a'), answer.link));
     this.#root.querySelector('[data-change]')?.remove();
     if (answer.needsReload) visit(location.href);
     const { total, groups } = this.sheet.page;

@@ -12,6 +12,7 @@ import { isFromProgram, Questions } from '#kit/imports/questions.ts';
 import { readAddressQuestions } from '#people/public.ts';
 import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
+import { addressQuestionsPath } from '../contacts/paths.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
@@ -129,18 +130,22 @@ export const saveGridCells: Screen = async (visit) => {
   const contacts = rows.flatMap(({ actor, shown }) =>
     actor && [...shown.keys()].some(isContactKey) ? actor.id : [],
   );
+  const isAsked = await awaitsAddressCheck(visit, contacts);
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
     rows.some((row) => row.hasSuccessor) && addressQuestionWords.cleared[lang],
-    (await awaitsAddressCheck(visit, contacts)) && addressQuestionWords.inTable[lang],
     mailed?.to && visit.site.mail !== 'none' && mailedText(mailed, lang),
     changeId !== null &&
       rows.some((row) => row.shown.has(visibilityKey)) &&
       (await stillPublishedText(visit, changeId)),
+    isAsked && addressQuestionWords.inTable[lang],
   ];
   return privateJson({
     message: sentences.filter(Boolean).join(' '),
+    ...(isAsked && {
+      link: { href: visit.href(addressQuestionsPath), text: addressQuestionWords.answerLink[lang] },
+    }),
     undo: changeId && undoAddress(visit, changeId),
     rows: rows.map(({ actor, shown, faults }) => ({
       row:

@@ -124,6 +124,8 @@ export interface GridQuestion {
 
 export interface GridAnswer {
   readonly message: string;
+  /** Follows the message. */
+  readonly link?: { readonly href: string; readonly text: string };
   /** Where to post to undo it; null when nothing was changed. */
   readonly undo: string | null;
   /** After a save, in the order of the rows sent. */
