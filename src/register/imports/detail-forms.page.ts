@@ -17,6 +17,7 @@ import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
+import { withEffects } from './identity/effects.queries.ts';
 import { type RowPairs, rowPairs } from './identity/pairs.queries.ts';
 import { doubtQuestions, linesWithReasons, matchQuestions } from './identity/questions.page.ts';
 import { importsPath, ownImport } from './layout.page.tsx';
@@ -63,7 +64,7 @@ export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Previ
     asked,
     acceptable: alerts.rows.filter((row) => row.outcome === 'alert' && isAcceptable(row.remarks)),
     moreAlerts: alerts.total - alerts.rows.length,
-    doubtful: await rowPairs(ctx, draft, ['MAY_BE_KNOWN']),
+    doubtful: await withEffects(ctx, draft, await rowPairs(ctx, draft, ['MAY_BE_KNOWN'])),
     matched: await rowPairs(ctx, draft, ['MATCHED', 'FOUND_AGAIN']),
   };
 }
@@ -138,7 +139,7 @@ export const confirmForm = declareForm({
     const withoutChanges = content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
     return {
       path: `${importsPath}/${id}/application`,
-      hidden: { ...progressField, difference: judged?.difference ?? '' },
+      hidden: { ...progressField, difference: judged?.difference ?? '', asksNames: 'yes' },
       data: { import: 'preview' },
       intro: content?.summary,
       questions: [
@@ -171,6 +172,7 @@ export const confirmForm = declareForm({
     const ticked = {
       accepted: lines('accept'),
       same,
+      ...(form.text('asksNames') !== '' && { respelled: lines('rename') }),
       apart: lines('apart'),
       replaced: lines('replace'),
       which,

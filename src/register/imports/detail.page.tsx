@@ -19,10 +19,11 @@ import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { importProgressPage, jobOnImport } from './batches/job.page.ts';
 import { amountTotals } from './changes/amount-totals.queries.ts';
+import { Closed } from './changes/closed.component.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
 import { appliedHeadings, isExport } from './changes/edits.queries.ts';
 import { remarkHeadings } from './changes/export-names.rules.ts';
-import { departures } from './changes/same-list.queries.ts';
+import { departures, undatedClosures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, doubtfulCodes, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, firstRemarkedRows, type RemarkCount } from './changes/summary.queries.ts';
@@ -205,6 +206,15 @@ async function drawChanges(
   );
 }
 
+async function drawClosed(
+  visit: Visit,
+  one: ImportNow,
+  remarks: readonly RemarkCount[],
+): Promise<VNode | null> {
+  if (one.state === 'undone' || !remarks.some(({ code }) => code === 'LISTED_HAS_CLOSED')) return null;
+  return <Closed visit={visit} actors={await undatedClosures(visit.ctx, one.id)} />;
+}
+
 async function drawSummary(
   visit: Visit,
   one: ImportNow,
@@ -260,6 +270,7 @@ async function drawSummary(
         />
       )}
       {draft && (await headlineTable(visit, storedGain(made)))}
+      {await drawClosed(visit, one, remarks)}
       {await linksSummary(visit, one)}
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
       {await drawChanges(visit, one, judged, remarks)}

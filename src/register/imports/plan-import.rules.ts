@@ -214,6 +214,14 @@ function hasClosed({ cells, values }: ReadRow, { columns }: ImportTerms): boolea
   return isSaid && !values.some(({ field }) => field === 'active_until');
 }
 
+function withListedClosure(remarks: readonly RowRemark[], found: Recognised): readonly RowRemark[] {
+  if (found.as !== 'known' || found.actor.state !== 'listed' || found.actor.id.startsWith('line:'))
+    return remarks;
+  return remarks.map((one) =>
+    one.code === 'HAS_CLOSED' ? { code: 'LISTED_HAS_CLOSED', slug: found.actor.slug } : one,
+  );
+}
+
 function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }: Matching): Met {
   if (isHeaderAgain(row, terms.columns))
     return { remarks: [{ code: 'HEADER_REPEATED' }], outcome: 'unchanged', actor: null, creates: 'no' };
@@ -228,6 +236,14 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
     ...addressRemarks(row, list),
   ];
   const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;
+  if (stopped === 'alert' && hasClosed(row, terms)) {
+    const closed = index.recognise(
+      soughtOfRow(withTrustedTown(row, terms.columns), row.slug),
+      list,
+      contacts,
+    );
+    return { remarks: withListedClosure(remarks, closed), outcome: stopped, actor: null, creates: 'no' };
+  }
   if (stopped !== null) return { remarks, outcome: stopped, actor: null, creates: 'no' };
   const apart = terms.apart?.get(row.line);
   const slug = above.get(terms.sameAs?.get(row.line) ?? '') ?? row.slug;

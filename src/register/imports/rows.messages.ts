@@ -122,6 +122,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'déjà dans l’annuaire public, et y reste : changez sa visibilité dans le tableau',
     en: 'already in the public directory, and stays there: change its visibility in the table',
   },
+  LISTED_HAS_CLOSED: {
+    fr: 'déjà dans l’annuaire et fermée selon le fichier, qui ne donne pas la date',
+    en: 'already in the directory, and closed according to the file, which gives no date',
+  },
   HAS_CLOSED: {
     fr: 'fermée selon le fichier ; si elle est dans l’annuaire, saisissez-y sa fin d’activité',
     en: 'closed according to the file; if it is in the directory, enter its closing date there',
@@ -201,6 +205,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
   MAIL_REFUSED: { fr: 'adresse exclue des envois groupés', en: 'address excluded from mailings' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },
+  MAIN_CONTACT_CHANGED: {
+    fr: 'le contact du fichier devient le contact principal ; le précédent reste parmi les contacts',
+    en: 'the file’s contact becomes the main contact; the previous one remains a contact',
+  },
+  MAIN_CONTACT_KEPT: {
+    fr: 'le contact principal, qui reçoit vos envois, ne change pas ; vous pouvez en choisir un autre dans les contacts de l’organisation',
+    en: 'the main contact, who gets your mail, does not change; you can choose another among the organisation’s contacts',
+  },
   CONTACT_REPLACED: {
     fr: 'autre personne à cette adresse : le téléphone et la fonction du contact précédent sont retirés',
     en: 'another person at this address: the previous contact’s phone number and job title are removed',

@@ -29,6 +29,7 @@ export type RowAlertCode =
   | 'NOT_AN_ACTOR'
   | 'ROW_HIDDEN'
   | 'HAS_CLOSED'
+  | 'LISTED_HAS_CLOSED'
   | 'NAME_IS_URL'
   | 'NAME_IS_SENTENCE'
   | 'NAME_IS_PERSON'
@@ -126,6 +127,8 @@ export type RowNoteCode =
   | 'MAIL_REFUSED'
   | 'EMAIL_UNREAD'
   | 'CONTACT_REPLACED'
+  | 'MAIN_CONTACT_CHANGED'
+  | 'MAIN_CONTACT_KEPT'
   | 'CONTACT_ERASED'
   | 'OWN_VALUE'
   | 'OWN_VALUE_UNREAD'
@@ -165,6 +168,8 @@ export interface RowRemark<Code extends RowCode = RowCode> {
     readonly firstName?: string | null;
     /** The id of the contact whose corrected address it replaces. */
     readonly replaces?: string;
+    /** The id of the main contact whose place it takes. */
+    readonly succeeds?: string;
   };
   /** What the list's earlier versions gave and this row does not. `gone`: the contents that will no longer be shown, nor replaced. */
   readonly superseded?: {
@@ -191,6 +196,7 @@ const held: readonly RowCode[] = [
   'NOT_AN_ACTOR',
   'ROW_HIDDEN',
   'HAS_CLOSED',
+  'LISTED_HAS_CLOSED',
   'NAME_IS_URL',
   'NAME_IS_SENTENCE',
   'NAME_IS_PERSON',

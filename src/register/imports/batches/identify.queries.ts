@@ -16,7 +16,7 @@ import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
 import { type EarlierFindings, findInEarlierEditions } from '../changes/same-list.queries.ts';
 import { nearbyNamesakes } from '../identity/nearby.rules.ts';
-import { doubtOf, lineOfActor } from '../identity/remarks.rules.ts';
+import { doubtOf, isNearSpelling, lineOfActor } from '../identity/remarks.rules.ts';
 import { withLocalRows } from '../perimeter/rows.rules.ts';
 import {
   type ActorLines,
@@ -37,6 +37,8 @@ export interface Ticked {
   readonly accepted: ReadonlySet<number>;
   /** They are the listed actor that they resemble. */
   readonly same?: ReadonlySet<number>;
+  /** Of those with a near spelling, the ones that give the actor their name. All do if it is absent. */
+  readonly respelled?: ReadonlySet<number>;
   /** They are not the actor that they were matched with. */
   readonly apart?: ReadonlySet<number>;
   /** They replace what was typed in Totem since the last import. */
@@ -76,7 +78,7 @@ export async function identifyRows(
     ([line]) => !earlier.repeated.has(line),
   );
   const renamed = new Map([...nearby, ...earlier.renamed]);
-  const { sameAs, apart, said } = await settledLines(first, { ...earlier, renamed }, ticked);
+  const { sameAs, apart, said, keptNames } = await settledLines(first, { ...earlier, renamed }, ticked);
   const last =
     sameAs.size + apart.size > 0
       ? await matchRows(
@@ -90,12 +92,18 @@ export async function identifyRows(
     const remark = said.get(met.row.line);
     return remark ? { ...met, remarks: [...met.remarks, remark] } : met;
   };
-  const matched = last.rows.map(withRenaming);
+  const matched = last.rows.map((met) => withName(withRenaming(met), keptNames.get(met.row.line)));
   const chosen = terms.columns.find(({ localRows }) => localRows)?.localRows;
   return {
     rows: chosen ? await withLocalRows(matched, actors, chosen, terms.perimeter ?? []) : matched,
     repeated: last.repeated,
   };
+}
+
+function withName(met: MatchedRow, name: string | undefined): MatchedRow {
+  if (name === undefined) return met;
+  const values = met.row.values.map((one) => (one.field === 'name' ? { ...one, content: name } : one));
+  return { ...met, row: { ...met.row, values } };
 }
 
 /** A remark names namesakes in this order. */
@@ -152,6 +160,8 @@ interface SettledLines {
   readonly apart: Map<number, RowRemark>;
   /** A remark to add to the row. */
   readonly said: Map<number, RowRemark>;
+  /** The actor's name, where it stays in place of the row's. */
+  readonly keptNames: Map<number, string | undefined>;
 }
 
 async function settledLines(
@@ -159,8 +169,13 @@ async function settledLines(
   { repeated, renamed }: EarlierFindings,
   ticked: Ticked,
 ): Promise<SettledLines> {
-  const settled: SettledLines = { sameAs: new Map(repeated), apart: new Map(), said: new Map() };
-  const { sameAs, apart, said } = settled;
+  const settled: SettledLines = {
+    sameAs: new Map(repeated),
+    apart: new Map(),
+    said: new Map(),
+    keptNames: new Map(),
+  };
+  const { sameAs, apart, said, keptNames } = settled;
   if (![repeated, renamed, ticked.same, ticked.apart, ticked.which].some((lines) => lines?.size))
     return settled;
   for await (const { row, remarks, actor } of withPauses(first.rows)) {
@@ -180,7 +195,11 @@ async function settledLines(
       // A row that repeats a row above goes where that one goes.
       const above = lineOfActor(actor) ?? line;
       if (sameAs.has(above) || apart.has(above)) sameAs.set(line, actor);
+      if (keptNames.has(above)) keptNames.set(line, keptNames.get(above));
     }
+    const keepsName = repeated.has(line) || ticked.respelled?.has(line) === false;
+    if (remark && keepsName && isNearSpelling(remark.reason) && sameAs.get(line) === remark.slug)
+      keptNames.set(line, remark.actors?.[0]);
   }
   return settled;
 }

@@ -129,7 +129,7 @@ async function planBatch(
   rows = withOutdatedFigures(rows, columns, figures, planning);
   rows = await withEarlierLinks(ctx.db, rows, matched, columns, planning.linksOfRepeated);
   rows = await addOwnValues(ctx, planning, rows, matched);
-  rows = await withContacts(ctx, rows, columns, ticked.replaced);
+  rows = await withContacts(ctx, rows, columns, planning.isRepeated, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));
   if (isOwnFile(one) || earlier.size > 0)
     rows = await withOwnNews(ctx, rows, { ...planning, standing, earlier });

@@ -10,6 +10,7 @@ import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
+import { changeMainContacts, restoreMainContacts } from '../versions/main-contact.actions.ts';
 
 export type GivenContact = NonNullable<RowRemark['contact']> & { readonly actorId: string };
 
@@ -35,6 +36,7 @@ export async function writeContacts(
       select ${importId}::uuid, id, before from jsonb_to_recordset(${undoData}::jsonb) as one (id uuid, before jsonb)`.execute(
       writer.db,
     );
+    await changeMainContacts(writer.db, importId, given);
     advance(given.length);
   }
   await sql`update register.import set seen = jsonb_set(seen, '{sheets}', '[]') where id = ${importId}::uuid`.execute(
@@ -47,6 +49,7 @@ export async function undoImportedContacts(
   importId: string,
   { at, data }: Revocation,
 ): Promise<void> {
+  await restoreMainContacts(tx, importId);
   const { rows: all } = await sql<{ id: string }>`select contact_id as id from register.contact_undo
     where import_id = ${importId}::uuid`.execute(tx);
   for (const ids of inBatches(

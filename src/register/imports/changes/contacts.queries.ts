@@ -16,6 +16,8 @@ import type { RowRemark } from '../../model/import-row.rules.ts';
 import { addressFaults } from '../../updates/claims.rules.ts';
 import { contactGroups } from '../contact-columns.rules.ts';
 import { type PlannedRow, storedIds } from '../plan-import.rules.ts';
+import { replaceableContacts, withMainContact } from '../versions/main-contact.queries.ts';
+import { replacedImports } from '../versions/replaced.rules.ts';
 
 type Listed = Pick<Contact, 'name' | 'email'>;
 
@@ -40,11 +42,48 @@ function withRemarks(
   return { ...row, remarks: [...row.remarks, ...remarks, ...warning] };
 }
 
+interface ReadContact {
+  readonly contact: Pick<Contact, 'name' | 'firstName' | 'jobTitle' | 'email' | 'phone'>;
+  /** As written, even if it is wrong. */
+  readonly address: string | null;
+  readonly isWrong: boolean;
+}
+
+function readContact(
+  row: PlannedRow,
+  group: readonly MappedColumn[],
+  held: readonly Contact[] = [],
+): ReadContact {
+  const cell = (...fields: ImportField[]): string | null =>
+    fields
+      .flatMap((field) => group.filter((one) => one.field === field))
+      .map(({ index }) => cleanCell(row.cells[index] ?? '').text)
+      .join(' ')
+      .trim()
+      .slice(0, 200) || null;
+  const address = cell('contact_email')?.toLowerCase() ?? null;
+  const isWrong = address !== null && addressFaults(address, null).length > 0;
+  const [firstName, name] = [cell('contact_first_name'), cell('contact_name')];
+  // A first name alone does not replace the name that the contact has.
+  const isNamed = held.some((one) => address && one.email === address && one.name);
+  const alone = name ?? (isNamed ? null : firstName);
+  const contact = {
+    // The other column may hold the surname or the full name.
+    name: firstName && name ? fullName(firstName, name).slice(0, 200) : alone,
+    firstName,
+    jobTitle: cell('contact_job'),
+    email: isWrong ? null : address,
+    phone: cell('contact_phone'),
+  };
+  return { contact, address, isWrong };
+}
+
 /** Adds to each row its contacts, unless the organisation has them already. */
 export async function withContacts(
   ctx: Reader,
   rows: readonly PlannedRow[],
   columns: readonly MappedColumn[],
+  isRepeated: (actor: string) => boolean,
   replaced?: ReadonlySet<number>,
 ): Promise<readonly PlannedRow[]> {
   const groups = contactGroups(columns);
@@ -63,27 +102,7 @@ export async function withContacts(
   };
   const remarksOf = (row: PlannedRow, group: readonly MappedColumn[]): RowRemark[] => {
     if (row.actor === null) return [];
-    const cell = (...fields: ImportField[]): string | null =>
-      fields
-        .flatMap((field) => group.filter((one) => one.field === field))
-        .map(({ index }) => cleanCell(row.cells[index] ?? '').text)
-        .join(' ')
-        .trim()
-        .slice(0, 200) || null;
-    const address = cell('contact_email')?.toLowerCase() ?? null;
-    const isWrong = address !== null && addressFaults(address, null).length > 0;
-    const [firstName, name] = [cell('contact_first_name'), cell('contact_name')];
-    // A first name alone does not replace the name that the contact has.
-    const isNamed = held.get(row.actor)?.some((one) => address && one.email === address && one.name);
-    const alone = name ?? (isNamed ? null : firstName);
-    const contact = {
-      // The other column may hold the surname or the full name.
-      name: firstName && name ? fullName(firstName, name).slice(0, 200) : alone,
-      firstName,
-      jobTitle: cell('contact_job'),
-      email: isWrong ? null : address,
-      phone: cell('contact_phone'),
-    };
+    const { contact, address, isWrong } = readContact(row, group, held.get(row.actor));
     if (
       isErased({ ...contact, email: address }) &&
       !held.get(row.actor)?.some((one) => isListedAs(one, contact))
@@ -93,7 +112,7 @@ export async function withContacts(
     const isHeld = held
       .get(row.actor)
       ?.some((one) => keys.every((key) => [null, one[key]].includes(contact[key])));
-    const remarks: RowRemark[] = isWrong ? [{ code: 'EMAIL_UNREAD', text: address }] : [];
+    const remarks: RowRemark[] = isWrong ? [{ code: 'EMAIL_UNREAD', text: address ?? '' }] : [];
     const same = held
       .get(row.actor)
       ?.find((one) =>
@@ -113,15 +132,27 @@ export async function withContacts(
     else if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
       remarks.push({
         code: 'CONTACT',
-        text: Object.values({ ...contact, firstName: contact.name ? null : firstName })
+        text: Object.values({ ...contact, firstName: contact.name ? null : contact.firstName })
           .filter(Boolean)
           .join(', '),
         contact: corrected ? { ...contact, replaces: corrected } : contact,
       });
     return remarks;
   };
+  const versions = replacedImports(columns);
+  // Another row about the same organisation may still name its main contact.
+  const replaceable = await replaceableContacts(
+    ctx.db,
+    versions,
+    ids.filter((id) => !isRepeated(id)),
+  );
   return rows.map((row) => {
     const remarks = groups.flatMap((group) => remarksOf(row, group));
-    return withRemarks(row, remarks, held.get(row.actor ?? ''));
+    const own = held.get(row.actor ?? '');
+    if (!own || versions.length === 0) return withRemarks(row, remarks, own);
+    const listed = groups
+      .map((group) => readContact(row, group, own).contact)
+      .filter(({ name, email, phone }) => name ?? email ?? phone);
+    return withRemarks(row, withMainContact(remarks, listed, own, replaceable), own);
   });
 }

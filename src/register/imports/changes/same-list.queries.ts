@@ -4,7 +4,7 @@ import { withPauses } from '#kit/base/sequence.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import { ActorIndex, type KnownActor } from '../../actors/name-index.rules.ts';
-import type { Reader } from '../../core/territory.queries.ts';
+import { owned, type Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { sourceWords } from '../../sources/rules.ts';
@@ -64,12 +64,26 @@ export async function departures(ctx: Reader, one: ImportNow): Promise<Departure
   const asked = one.state === 'draft' ? await rowsRemarked(ctx, one.id, 'MAY_BE_KNOWN') : [];
   const { rows } = await sql<Departures['actors'][number]>`select slug, name, rank from register.actor
     where id = any(array(${actorsOf(previous.id)} except ${actorsOf(one.id)})) and state = 'listed'
-      and slug <> all(${asked.map(({ remark }) => remark.slug)}::text[])
+      and slug <> all(${asked.map(({ remark }) => remark.slug)}::text[]) and slug not in (${closedSlugs(one.id)})
     order by sort_name collate "C" limit ${named.size === 0 ? departuresMax : null}`.execute(ctx.db);
   const actors: Departures['actors'][number][] = [];
   for await (const actor of withPauses(rows))
     if (!named.has(nameKey(actor.name)) && actors.push(actor) >= departuresMax) break;
   return actors.length > 0 ? { number: previous.number, actors } : null;
+}
+
+function closedSlugs(importId: string): RawBuilder<unknown> {
+  return sql`select remark ->> 'slug' from register.import_row, jsonb_array_elements(remarks) as remark
+    where import_id = ${importId}::uuid and outcome = 'alert' and remark ->> 'code' = 'LISTED_HAS_CLOSED'`;
+}
+
+/** The listed organisations without a closing date, of which the file has only rows marked as closed. */
+export async function undatedClosures(ctx: Reader, importId: string): Promise<Departures['actors']> {
+  const { rows } = await sql<Departures['actors'][number]>`select slug, name, rank from register.actor
+    where id = any(array(select id from register.actor where slug = any(array(${closedSlugs(importId)})) except ${actorsOf(importId)}))
+      and ${owned(ctx)} and state = 'listed' and active_until is null
+    order by sort_name collate "C" limit ${departuresMax}`.execute(ctx.db);
+  return rows;
 }
 
 /** The last earlier edition that shares an organisation with a previewed import. */

@@ -71,6 +71,19 @@ export const summaryWords = {
     fr: (count: number) => `dont ${count} sans changement visible`,
     en: (count: number) => `${count} of them with no visible change`,
   },
+  closed: {
+    fr: 'Organisations de l’annuaire fermées selon le fichier',
+    en: 'Listed organisations that the file marks as closed',
+  },
+  closedLead: {
+    fr: 'Elles comptent dans vos chiffres tant que leur fin d’activité n’est pas saisie. Vous pouvez la saisir avant ou après l’import.',
+    en: 'They count in your figures until you enter their closing date. You can enter it before or after the import.',
+  },
+  closeOne: {
+    fr: (name: string): string => `${name} : saisir la fin d’activité`,
+    en: (name: string): string => `${name}: enter the closing date`,
+  },
+  closeAll: { fr: 'Saisir la même date pour toutes', en: 'Enter the same date for all' },
   left: { fr: 'Organisations qui ne figurent plus dans la liste', en: 'Organisations no longer in the list' },
   leftLead: {
     fr: (number: string) =>

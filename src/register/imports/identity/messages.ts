@@ -9,6 +9,31 @@ export const identityWords = {
     fr: 'Vous pouvez importer sans répondre : une ligne non cochée crée une organisation, sans modifier l’autre. Les doublons possibles vous attendront dans « À traiter ».',
     en: 'You can import without answering: a row that you do not select creates an organisation and leaves the other unchanged. Possible duplicates will be in your inbox.',
   },
+  ifTicked: {
+    fr: (effects: readonly string[]): string =>
+      `Si vous cochez : ${['la ligne met à jour cette organisation', ...effects].join(' ; ')}.`,
+    en: (effects: readonly string[]): string =>
+      `If selected: ${['the row updates this organisation', ...effects].join('; ')}.`,
+  },
+  nameStays: {
+    fr: (name: string): string => `son nom reste « ${name} »`,
+    en: (name: string): string => `its name stays “${name}”`,
+  },
+  nameBecomes: {
+    fr: (name: string): string => `son nom devient « ${name} »`,
+    en: (name: string): string => `its name becomes “${name}”`,
+  },
+  websiteReplaced: { fr: 'son site est remplacé', en: 'its website is replaced' },
+  cleared: {
+    fr: (field: string): string => `la valeur « ${field} » est effacée`,
+    en: (field: string): string => `“${field}” is cleared`,
+  },
+  renameLabel: { fr: 'Prendre aussi l’orthographe du fichier', en: 'Also use the file’s spelling' },
+  renameHint: { fr: 'Seulement pour les lignes cochées ci-dessus.', en: 'Only for the rows selected above.' },
+  rename: {
+    fr: (before: string, after: string): string => `Renommer « ${before} » en « ${after} »`,
+    en: (before: string, after: string): string => `Rename “${before}” to “${after}”`,
+  },
   sameAll: { fr: 'Accepter tout un groupe', en: 'Accept a whole group' },
   sameAllHint: {
     fr: 'Parcourez d’abord ses lignes ci-dessous : un homonyme peut s’y trouver.',

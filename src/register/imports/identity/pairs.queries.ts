@@ -1,7 +1,9 @@
 // The rows of a preview that are, or may be, another organisation, with what tells the two apart.
+
 import { sql } from 'kysely';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { owned, type Reader } from '../../core/territory.queries.ts';
+import type { ActorField } from '../../model/actor-fields.rules.ts';
 import type { MatchReason } from '../../model/identity.rules.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowCode, RowRemark } from '../../model/import-row.rules.ts';
@@ -9,6 +11,8 @@ import type { ImportNow } from '../queries.ts';
 import { lineOfActor } from './remarks.rules.ts';
 
 export interface PairSide {
+  /** Of a stored organisation. */
+  readonly id?: string;
   readonly name: string;
   readonly website: string | null;
   readonly town: string | null;
@@ -23,6 +27,15 @@ export interface RowPair {
   readonly other: PairSide;
   /** Set if the other is a row above. */
   readonly otherLine: number | null;
+  readonly cells: readonly string[];
+  /** Of saying that they are the same. */
+  readonly effects?: {
+    readonly replacesName: boolean;
+    readonly replacesWebsite: boolean;
+    readonly clearedFields: readonly ActorField[];
+    /** Their headings. */
+    readonly clearedFigures: readonly string[];
+  };
 }
 
 export interface RowPairs {
@@ -66,7 +79,7 @@ export async function rowPairs(
   const pairs = rows.flatMap(({ line, cells, remark: { slug = '', reason } }) => {
     const other = others.get(slug);
     return other
-      ? { line, reason, row: sideOfCells(cells, columns), other, otherLine: lineOfActor(slug) }
+      ? { line, cells, reason, row: sideOfCells(cells, columns), other, otherLine: lineOfActor(slug) }
       : [];
   });
   return { pairs, total: rows[0]?.total ?? 0 };
@@ -79,7 +92,7 @@ async function sidesOf(
   slugs: readonly string[],
 ): Promise<Map<string, PairSide>> {
   const stored = await sql<PairSide & { slug: string }>`
-    select slug, name, website, coalesce(commune, city, country) as town, coalesce(summary_fr, summary_en) as summary
+    select id, slug, name, website, coalesce(commune, city, country) as town, coalesce(summary_fr, summary_en) as summary
     from register.actor where slug = any(${slugs}::text[]) and ${owned(ctx)}`.execute(ctx.db);
   const lines = slugs.flatMap((slug) => lineOfActor(slug) ?? []);
   const above = await sql<Pick<Remarked, 'line' | 'cells'>>`select line, cells from register.import_row

@@ -57,3 +57,8 @@ export function doubtOf(remarks: readonly RowRemark[]): RowRemark | undefined {
 export function withoutMatch(remarks: readonly RowRemark[]): readonly RowRemark[] {
   return remarks.filter(({ code }) => code !== 'MATCHED');
 }
+
+/** Only a near spelling suggests the match, so the row's name may be a typing mistake. */
+export function isNearSpelling(reason: RowRemark['reason']): boolean {
+  return reason === 'SPELLING' || reason === 'PREVIOUS_EDITION';
+}

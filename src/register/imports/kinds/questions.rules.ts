@@ -81,11 +81,12 @@ export async function askWhoCounts({
   )) {
     const { values, isSure } = closedValues(column, rows);
     if (values.length === 0) continue;
+    const written = firstDistinct(rows.filled(column.index), statusesMax);
     questions.ask({
       name: closedQuestion(column),
       label: words.closed(
         columnName(column),
-        values.map((one) => (one.length > 1 ? one : one.toUpperCase())).join(', '),
+        values.map((one) => written.find((cell) => plainWords(cell) === one)).join(', '),
       ),
       options: (['leave', 'keep'] as const).map((value) => ({ value, label: words[value] })),
       suggested: isSure ? 'leave' : 'keep',

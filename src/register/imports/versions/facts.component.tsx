@@ -10,7 +10,6 @@ import { factText } from '../../company-facts/display.rules.ts';
 import { Left } from '../changes/summary.component.tsx';
 import { summaryWords } from '../changes/summary.messages.ts';
 import type { PlannedImport } from '../facts.queries.ts';
-import type { PlannedFact } from '../facts-plan.rules.ts';
 import { findImport } from '../queries.ts';
 import type { DroppedDeal } from './facts.rules.ts';
 import { versionWords } from './messages.ts';
@@ -26,20 +25,34 @@ export async function versionSummary(
   if (!previous) return null;
   const w = inLang(summaryWords, lang);
   const actors = plan ? [] : await companiesWithoutFacts(ctx.db, id, replaces);
+  const changes = [
+    ...(plan?.dropped ?? [])
+      .filter(({ isSuggested }) => isSuggested)
+      .map(({ company, fact }) => ({ company, before: fact, after: null })),
+    ...(plan?.corrected ?? []).map(({ actor, before, content }) => ({
+      company: actor.name,
+      before,
+      after: content,
+    })),
+  ];
   return (
     <>
       <Notice kind="info" text={versionWords.replaces[lang](previous.number)} />
-      <PagedTable<PlannedFact>
+      <PagedTable<(typeof changes)[number]>
         visit={visit}
         id="corrections"
         size={rowsInSight}
         dense
         caption={w.willChange}
-        rows={plan?.corrected ?? []}
+        rows={changes}
         columns={[
-          { head: w.organisation, cell: ({ actor }) => actor.name },
+          { head: w.organisation, cell: ({ company }) => company },
           { head: w.before, text: true, cell: ({ before }) => before && factText(before, lang) },
-          { head: w.after, text: true, cell: ({ content }) => factText(content, lang) },
+          {
+            head: w.after,
+            text: true,
+            cell: ({ after }) => (after ? factText(after, lang) : versionWords.withdrawn[lang]),
+          },
         ]}
       />
       {actors.length > 0 && <Left visit={visit} left={{ number: previous.number, actors }} />}

@@ -19,6 +19,7 @@ export const versionWords = {
     fr: 'Retirer les opérations qui ne figurent plus dans la liste',
     en: 'Withdraw the deals that are no longer in the list',
   },
+  withdrawn: { fr: 'Retirée, si sa case reste cochée', en: 'Withdrawn, if it stays selected' },
   withdrawHint: {
     fr: 'Une opération non cochée reste comptée. Les totaux ci-dessus suivent les cases proposées.',
     en: 'A deal that you do not select still counts. The totals above follow the suggested selection.',

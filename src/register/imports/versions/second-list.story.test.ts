@@ -13,13 +13,17 @@ import {
 } from '../../../../test/harness/list-versions.ts';
 import { mergeProfiles } from '../../../../test/harness/merge-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
+import { rowsOf } from '../../../../test/harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
+import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { territoryWords } from '../../figures/territory-definitions.rules.ts';
 import { summaryWords } from '../changes/summary.messages.ts';
 import { raisedToDateField } from '../column-values.rules.ts';
+import { identityWords } from '../identity/messages.ts';
 import { remarkWords } from '../rows.messages.ts';
 import { importRefusals, importStepsWords } from '../steps.messages.ts';
+import { versionWords } from './messages.ts';
 
 function preview(lead: Visitor, file: string, answers?: Record<string, string>): Promise<SeenPage> {
   return file.includes('\n')
@@ -106,7 +110,8 @@ onPeople('a next version leaves hand edits and other sources, and is undone firs
   const january = await imported(lead, 'rounds-january');
   const { id } = await storedRow(world, 'register.company_fact', { date: '2025-03-28' });
   await saveForm(lead, `/acteurs/orvandis/faits/nouveau?remplace=${id}`, { value: '9 M€', euros: '' });
-  (await imported(lead, 'rounds-february')).shows(summaryWords.left);
+  const february = (await preview(lead, 'rounds-february')).shows(versionWords.withdrawn);
+  (await applied(lead, february)).shows(summaryWords.left);
   assert.equal((await headline(lead))[2], 22e6);
   const refused = await lead.send(january.form(importStepsWords.undo), {});
   assert.deepEqual(refused.refusals(importRefusals), { _form: 'DECISIONS_REST_ON_IT' });
@@ -127,6 +132,7 @@ onPeople('amounts under any heading are asked about, and a typed town blocks no 
   const file = 'Nom;Type;Ville;Cagnotte\nOrvandis;PME;;€12m\nArdonex;PME;Meylan;€500k';
   const done = await imported(lead, file, { amounts: raisedToDateField });
   await storedRow(world, 'register.standing_figure', { amount_cents: 1_200_000_000n });
+  assert.equal((await rowsOf(lead, 'tri=-funds_raised'))[0]?.cells['name'], 'Orvandis');
   await saveForm(lead, '/acteurs/orvandis/modifier', { commune: 'Eybens' });
   const { rank } = await storedRow(world, 'register.actor', { slug: 'ardonex' });
   await saveForm(lead, `/territoire/decompte/selection/choix?ligne=${rank}`, { [`jobs-${rank}`]: '12' });
@@ -155,7 +161,7 @@ onPeople('a selected company’s likely duplicate is named before its cohort is 
     accounts: 'public',
   });
   const rules = await writeRules(lead, 'Champions', criteriaFields('turnover >= 5 M€'));
-  assert.match((await lead.get(`${rules.path}/publication`)).text, /Tarvelo \/ (?:Groupe )?Tarvelo/);
+  assert.match((await lead.get(`${rules.path}/publication`)).text, /Doublon probable : (?:Groupe )?Tarvelo/);
 });
 
 onPeople('a next version keeps the answers, and stores only the figures that changed', async (world) => {
@@ -229,4 +235,52 @@ onPeople('a column of revenue is turnover once its year is given', async (world)
   const checked = await checkColumns(lead, columns, year);
   await applied(lead, checked.path.includes('/colonnes') ? await checkColumns(lead, checked, {}) : checked);
   await storedRow(world, 'register.actor_figure', { amount_cents: 500_000_000, period: '2025' });
+});
+
+onPeople('a misspelt row says what it clears, and keeps the name in later versions too', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const head = 'Nom;Type;Ville;Site\nArdonex;PME;Meylan;\n';
+  await imported(lead, `${head}Talvenoris;PME;Meylan;capteurs.example`);
+  const next = await preview(lead, `${head}Talvenori;PME;Meylan;`);
+  next.shows(identityWords.cleared.fr(actorFieldNames.website.fr));
+  const form = next.form(
+    next.root.querySelector('form[action$="/application"] button')?.text.replace(/\s/g, ' ') ?? '',
+  );
+  await lead.post(form.action, { ...form.fields, same: '3' });
+  await imported(lead, `${head}Talvenori;PME;Meylan;\nOrvandis;PME;Meylan;`);
+  await storedRow(world, 'register.actor', { name: 'Talvenoris', website: null });
+  assert.equal((await headline(lead))[0], 3);
+});
+
+onPeople('a next version changes the main contact, unless it was edited', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = (name: string): string =>
+    `Nom;Type;Ville;Contact;E-mail du contact\nArdonex;PME;Meylan;${name};${name}@ardonex.example`;
+  const main = (name: string): ReturnType<typeof storedRow> =>
+    storedRow(world, 'register.contact', { main: true, name });
+  await imported(lead, file('Anne'));
+  const second = (await imported(lead, file('Yann'))).shows(remarkWords.MAIN_CONTACT_CHANGED);
+  const third = await imported(lead, file('Anne'));
+  await main('Anne');
+  await undo(lead, third);
+  await main('Yann');
+  await undo(lead, second);
+  const { id } = await main('Anne');
+  await saveForm(lead, `/acteurs/ardonex/contacts/${id}`, { phone: '01 99 00 12 34' });
+  (await imported(lead, file('Lise'))).shows(remarkWords.MAIN_CONTACT_KEPT);
+  await main('Anne');
+});
+
+onPeople('a listed company that a file marks as closed is named until its date is entered', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const head = 'Nom;Type;Ville;Statut\nArdonex;PME;Meylan;En activité\nOrvandis;PME;Meylan;';
+  await imported(lead, `${head}En activité`);
+  const next = await preview(lead, `${head}Fermée\nTarvelo;PME;Meylan;En activité`);
+  assert.match((await lead.get(`${next.path}/colonnes`)).text, /« Fermée »/);
+  const done = await applied(lead, next.shows(summaryWords.closed));
+  done.lacks(summaryWords.left);
+  const offer = done.root.querySelector('[aria-labelledby=closed] a')?.getAttribute('href') ?? assert.fail();
+  await lead.send((await lead.get(offer)).form('Enregistrer'), { value: '2025' });
+  assert.equal((await headline(lead))[0], 2);
+  (await lead.get(done.path)).lacks(summaryWords.closed);
 });

@@ -36,7 +36,10 @@ export interface NextVersion {
 }
 
 /** A cell that is blank or says something else corrects; a missing column or an unreadable cell does not. Names stay, as former ones. */
-function isOutdated({ field, content }: FieldValue, { stated, columns }: NextVersion): boolean {
+function isOutdated(
+  { field, content }: FieldValue,
+  { stated, columns }: Pick<NextVersion, 'columns'> & { readonly stated: Pick<Stated, 'values' | 'filled'> },
+): boolean {
   const { values, filled } = stated;
   if (field === 'name' || values.some((one) => one.field === field && sameContent(one.content, content)))
     return false;
@@ -46,6 +49,23 @@ function isOutdated({ field, content }: FieldValue, { stated, columns }: NextVer
   );
   const isBlank = field !== 'kind' && own.every(({ index }) => !filled.has(index));
   return own.length > 0 && (isBlank || values.some((one) => group.includes(one.field)));
+}
+
+/** The fields that a row's blank cells would leave without a value. `filled` holds the indexes of its other cells. */
+export function clearedFields(
+  { values, choices }: Standing,
+  earlier: ReadonlySet<string>,
+  columns: readonly MappedColumn[],
+  filled: Set<number>,
+): ActorField[] {
+  const goes = (one: FieldValue): boolean =>
+    earlier.has(one.id) &&
+    !one.mergedFrom &&
+    choices.get(one.field) !== one.id &&
+    isOutdated(one, { columns, stated: { values: [], filled } });
+  return [...Map.groupBy(values, ({ field }) => field)].flatMap(([field, own]) =>
+    own.every(goes) ? field : [],
+  );
 }
 
 function shownOf({ values, choices }: Standing, field: ActorField): ValueContent[] {
