@@ -3,6 +3,7 @@ export { assignInput, calibrateInput } from '#jury/public.ts';
 export { type LabelStart, type LabelTarget, labelStarts } from './audits/starts.queries.ts';
 export { labelListing } from './calls/listing.queries.ts';
 export { type Call, findCall, listCalls } from './calls/queries.ts';
+export { openAnnouncements } from './campaign/queries.ts';
 export { type DepositStub, listDeposits } from './candidatures/deposits.queries.ts';
 export { candidatureHistory, type RecordedStep } from './candidatures/history.queries.ts';
 export { presentSiteOf } from './candidatures/origin.queries.ts';

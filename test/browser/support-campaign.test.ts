@@ -147,7 +147,8 @@ async function announce(team: Walker): Promise<void> {
 
 async function supportFromPublicPage(team: Walker, phone: Walker, dossier: string): Promise<void> {
   const email = 'soizic@exemple.invalid';
-  await phone.opens(dossier);
+  await phone.opens('/');
+  await phone.page.locator(`main a[href="${dossier}"]`).click();
   await phone.reads(announcement.hashtag, filled(campaignWords.supporterCount, 3));
   await isAccessible(phone);
   const preview = await phone.page.locator('meta[property="og:image"]').getAttribute('content');

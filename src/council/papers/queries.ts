@@ -37,17 +37,17 @@ async function hasTaken(ctx: Reader, itemId: string, { note, at }: SentPapers): 
   return rows.length > 0;
 }
 
-/** Where the clerk takes these papers: their item's sitting, the next one being prepared, or a new one. */
+/** Where the clerk takes these papers: their item's sitting, or the next one being prepared. */
 export async function takingPath(
   ctx: Reader,
   organisationId: string,
   { item }: WaitingPapers,
-): Promise<string> {
+): Promise<string | null> {
   const { rows } = await sql<{ slug: string }>`
     select s.slug from council.sitting as s join council.assembly as a on a.id = s.assembly_id
     where a.organisation_id = ${organisationId} and s.state = 'drafted' order by s.planned_at limit 1`.execute(
     ctx.db,
   );
   const slug = item?.sitting.slug ?? rows[0]?.slug;
-  return slug ? `/conseil/seances/${slug}/preparation` : '/conseil/seances/nouvelle';
+  return slug ? `/conseil/seances/${slug}/preparation` : null;
 }

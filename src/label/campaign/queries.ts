@@ -81,6 +81,15 @@ export async function takesOffers(ctx: Ctx, { id, organisationId, content }: Pag
   return content.takesOffers && (await openDrafts(ctx, organisationId)).some((one) => one.id === id);
 }
 
+/** Those of a territory's real candidatures that still gather support. */
+export async function openAnnouncements(ctx: Ctx, organisationId: string): Promise<Announced[]> {
+  const own = (await listAnnounced(ctx)).filter(
+    (one) => one.organisationId === organisationId && one.standing === 'real',
+  );
+  const drafts = own.length > 0 ? await openDrafts(ctx, organisationId) : [];
+  return own.filter(({ id }) => drafts.some((one) => one.id === id));
+}
+
 export interface Supporter {
   readonly name: string;
   /** Both come from its public profile, if it has one. */

@@ -3,12 +3,15 @@ import { commitmentsOf } from '#evidence/public.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import { linkIn, translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
+import { addressesOfRole } from '#people/public.ts';
+import { addMessage } from '#people/writes.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { labelPermissions, supportPermissions } from '../core/permissions.ts';
@@ -74,14 +77,30 @@ export function deleteNote(ctx: Ctx, candidatureId: string, id: string): Promise
 interface Sending {
   readonly id: string;
   readonly once: string;
+  /** Given to mail the clerks. */
+  readonly publicUrl?: string;
   /** Null cancels the sending. */
   readonly to: { readonly councilId: string; readonly papers: SentNote } | null;
+}
+
+async function tellClerks(
+  { now }: Ctx,
+  tx: Tx,
+  { councilId, papers }: NonNullable<Sending['to']>,
+  publicUrl: string,
+): Promise<void> {
+  const mail = translatedMail((lang) => ({
+    subject: noteWords.toTake[lang](papers.title[lang]),
+    body: noteWords.mailBody[lang](linkIn(lang, `${publicUrl}/mon-espace`)),
+  }));
+  for (const recipient of await addressesOfRole({ db: readOnly(tx), now }, 'council_secretariat', councilId))
+    await addMessage(tx, { recipient, ...mail }, now());
 }
 
 export function sendNote(
   ctx: Ctx,
   candidatureId: string,
-  { id, to, once }: Sending,
+  { id, to, once, publicUrl }: Sending,
 ): Promise<Result<null, 'COUNCIL_HAS_NOTE' | Repeated>> {
   return runAction<null, 'COUNCIL_HAS_NOTE'>(ctx, {
     allowed: those(labelPermissions, 'candidature.lend'),
@@ -92,6 +111,7 @@ export function sendNote(
         sent = ${to && JSON.stringify(to.papers)}::text::jsonb, sent_at = ${to && ctx.now()} where id = ${id}`.execute(
         tx,
       );
+      if (to && publicUrl) await tellClerks(ctx, tx, to, publicUrl);
       return ok(null);
     },
     constraints: { council_note_sent_once: 'COUNCIL_HAS_NOTE' },

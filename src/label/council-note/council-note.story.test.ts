@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
+import { unzipSync } from 'fflate';
 import { papersRefusals, papersWords } from '#council/papers/messages.ts';
 import { commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { playedSitting } from '../../../test/harness/played-sitting.ts';
-import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
@@ -40,6 +41,7 @@ story('the clerk takes what the lead sent, and reads nothing else of the note', 
 
   await lead.send(note.form(w.send), {});
   assert.ok(await hasTask(clerk, preparation));
+  assert.ok((await outbox(world)).some((one) => one.subject.includes('Digital Grenoble')));
   const changed = await edit(lead, { project: 'Deuxième version' });
   const offered = await clerk.get(preparation);
   offered.shows('Première version');
@@ -54,7 +56,7 @@ story('the clerk takes what the lead sent, and reads nothing else of the note', 
   const item = { item_id: (await storedRow(world, 'council.draft_item', { subject }))['id'] as string };
   assert.match(
     String((await storedRow(world, 'council.item_note', item))['text']),
-    /Deuxième version.*150\s000,50/s,
+    /150\s000,50.*Deuxième version/s,
   );
   assert.match(String((await storedRow(world, 'council.item_text', item))['articles']), /150\s000,50/);
 
@@ -89,6 +91,13 @@ story(
   'a council that does not use Totem gets files, and its pledges follow an adopted vote only',
   async (world) => {
     const team = await world.enter('mandate/territory-editor');
+    await team.post(`/candidatures/${slug}/dossier/engagements`, {
+      wording: 'Aider',
+      owner: 'Criée',
+      kind: 'cash',
+      amount: '10',
+      once: 'partner',
+    });
     const council = 'Pays <fictif> du Val';
     const answers = {
       council,
@@ -129,5 +138,11 @@ story(
     await team.send(form, {});
     await team.send(form, {});
     assert.deepEqual(await pledged(world, council), [5_000_000n, 5_000_000n, null]);
+    const docx = unzipSync(await team.download(`/candidatures/${slug}/dossier.docx`));
+    assert.match(
+      new TextDecoder().decode(docx['word/document.xml']),
+      /100\s000/,
+      'the chart keeps the known part',
+    );
   },
 );

@@ -3,6 +3,7 @@
 import { shortened } from '#champions/public.ts';
 import { draftText } from '#council/parts.tsx';
 import type { ItemPapers } from '#council/public.ts';
+import { sumAmounts } from '#evidence/public.ts';
 import { counted } from '#kit/base/grammar.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -12,7 +13,7 @@ import { asFacts, type PdfBlock, type PdfDocument } from '#kit/pdf/pdf-document.
 import { PrintedFigures } from '../downloads/figures.component.ts';
 import { sourceLine } from '../model/rich-answer-text.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
-import type { NoteContent, Pledge, SentNote } from './rules.ts';
+import { commitmentOf, type NoteContent, type Pledge, type SentNote } from './rules.ts';
 
 const supportersMax = 50;
 const championsMax = 15;
@@ -51,22 +52,21 @@ export function pledgeText(pledge: Pledge): string {
   return `${pledge.wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
 }
 
-function requestBlocks({ pledges }: NoteContent): PdfBlock[] {
+function requestBlocks({ council, pledges }: NoteContent): PdfBlock[] {
   const asked = 'Il est proposé à l’assemblée de soutenir cette candidature';
   if (pledges.length === 0) return [paragraph(`${asked}. Aucun engagement financier ne lui est demandé.`)];
   const cash = pledges.filter(({ kind }) => kind === 'cash');
-  const known = cash.flatMap(({ amountCents }) => (amountCents === null ? [] : BigInt(amountCents)));
-  const total = formatAmount(
-    known.reduce((sum, cents) => sum + cents, 0n),
-    'fr',
+  const { known, knownCount, unknownCount } = sumAmounts(
+    cash.map((one) => commitmentOf(one, council).amountCents),
   );
-  const rest = known.length < cash.length ? ', sans les montants qui restent à fixer' : '';
+  const total = formatAmount(known, 'fr');
+  const rest = unknownCount > 0 ? ', sans les montants qui restent à fixer' : '';
   return [
     paragraph(
       `${asked} et de prendre ${pledges.length > 1 ? 'les engagements suivants' : 'l’engagement suivant'}\u00a0:`,
     ),
     { kind: 'list', items: pledges.map(pledgeText) },
-    ...(known.length > 1 ? [paragraph(`Total des financements demandés\u00a0: ${total}${rest}.`)] : []),
+    ...(knownCount > 0 ? [paragraph(`Incidence financière\u00a0: ${total}${rest}.`)] : []),
   ];
 }
 
@@ -102,6 +102,7 @@ function figureBlocks({ candidature, draft, directory }: NoteFacts): Record<'car
 export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   const { candidature, at } = facts;
   const { cards, sources } = figureBlocks(facts);
+  const closing = facts.closes ? ` Clôture de l’appel\u00a0: ${formatPartialDate(facts.closes, 'fr')}.` : '';
   const purpose = `La candidature ${quoted(candidature.title.fr)}, portée par ${candidature.carrier}, répond à ${callText(facts)}.`;
   return {
     standard: 'ua-1',
@@ -113,10 +114,10 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
       { label: 'Date', value: formatDay(at, 'fr') },
     ],
     blocks: [
-      ...section('Le projet', [paragraph(purpose), { kind: 'markdown', text: note.project }]),
+      ...section('Ce qui est demandé à l’assemblée', [paragraph(purpose + closing), ...requestBlocks(note)]),
+      ...section('Le projet', [{ kind: 'markdown', text: note.project }]),
       ...section('Le territoire en chiffres', [...cards, ...championBlocks(facts)]),
       ...section('Les soutiens', supportBlocks(facts)),
-      ...section('Ce qui est demandé à l’assemblée', requestBlocks(note)),
       ...section('Sources', sources),
     ],
     footer: candidature.standing === 'rehearsal' ? 'Document fictif.' : '',
@@ -140,7 +141,10 @@ function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers[
   const articles = [
     `L’assemblée soutient la candidature ${title}.`,
     ...pledges.map((pledge) => `Elle prend l’engagement suivant\u00a0: ${pledgeText(pledge)}`),
-    'Elle autorise son exécutif à signer tout document nécessaire à l’exécution de la présente délibération.',
+    ...(pledges.some(({ kind, amountCents }) => kind === 'cash' && amountCents !== null)
+      ? ['Les dépenses correspondantes sont engagées sous réserve de l’inscription des crédits au budget.']
+      : []),
+    'L’assemblée autorise l’autorité territoriale à signer tout document nécessaire à l’exécution de la présente délibération.',
   ];
   const lines = (texts: readonly string[]): string =>
     texts.map((text) => `${literal(text)}\u00a0;`).join('\n');
@@ -154,8 +158,9 @@ function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers[
 
 export function resolutionDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   const { candidature, at } = facts;
-  const title = `${note.council}\n${itemTitle(candidature).fr}`;
-  return draftText('fr', title, resolutionText(note, facts), at);
+  const draft = draftText('fr', itemTitle(candidature).fr, resolutionText(note, facts), at);
+  // A council's extract adds these words itself, before the articles.
+  return { ...draft, blocks: draft.blocks.toSpliced(-1, 0, paragraph('Après en avoir délibéré\u00a0:')) };
 }
 
 function markdownOf(block: PdfBlock): string {

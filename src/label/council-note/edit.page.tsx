@@ -31,7 +31,7 @@ import { proposedSummary } from './summary.rules.ts';
 
 const pledgeField: FormField<Pledge> = ask
   .group<Pledge>({
-    wording: ask.text(w.wording, { max: 1000 }),
+    wording: ask.text(w.wording, { hint: w.wordingHint, max: 1000 }),
     kind: ask.choice(w.kind, pledgeKindNames, { among: pledgeKinds }),
     amountCents: ask.amount(w.amount, { min: 0 }).map<string>(String, BigInt).optional().named('amount'),
     due: ask.date(w.due).optional(),

@@ -1,4 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import { lastEdition } from '../calls/queries.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { championsId } from '../dossier/embeds/champions.queries.ts';
@@ -12,6 +13,8 @@ import type { AnswerBlock } from '../model/rich-answer.rules.ts';
 export interface NoteFacts {
   readonly candidature: Candidature;
   readonly organiser: string | null;
+  /** The call's last day, while the dossier is not filed. */
+  readonly closes: string | null;
   readonly draft: Frozen;
   readonly directory: AnswerBlock | null;
   readonly champions: AnswerBlock | null;
@@ -28,9 +31,13 @@ export async function readDraftContent(ctx: Ctx, candidature: Candidature): Prom
 export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
   const letters = (await teamLetters(ctx, candidature.id)).filter(({ state }) => state === 'signed');
   const named = letters.filter((one) => one.isListed).map((one) => one.structureName);
+  const external = candidature.isExternal ? await externalCall(ctx, candidature.id) : null;
+  const call = external ? candidature.call : await lastEdition(ctx, candidature.call.slug);
+  const isDue = candidature.state === 'draft' && !external?.filed_on && candidature.renews === null;
   return {
     candidature,
-    organiser: candidature.isExternal ? (await externalCall(ctx, candidature.id)).organiser : null,
+    closes: isDue ? (call?.closes ?? null) : null,
+    organiser: external?.organiser ?? null,
     draft: await readDraftContent(ctx, candidature),
     directory: await findBlock(ctx, candidature, [], 'figures'),
     champions: await findBlock(ctx, candidature, [], championsId),

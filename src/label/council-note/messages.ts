@@ -17,8 +17,8 @@ export const noteWords = {
   },
   project: { fr: 'Le projet en bref', en: 'The project in brief' },
   projectHint: {
-    fr: 'Proposé d’après le début de vos réponses. Relisez-le : les élus le liront, et il pourra être publié.',
-    en: 'Suggested from the start of your answers. Check it: councillors will read it, and it may be published.',
+    fr: 'Ce texte reprend des passages de vos réponses. Retirez ce qui est confidentiel : il sera public avec la séance.',
+    en: 'This text repeats passages of your answers. Remove anything confidential: it becomes public with the meeting.',
   },
   pledge: { fr: 'Engagement demandé', en: 'Requested commitment' },
   pledgeHint: {
@@ -27,6 +27,10 @@ export const noteWords = {
   },
   morePledges: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   wording: { fr: 'Ce que fera la collectivité', en: 'What the authority will do' },
+  wordingHint: {
+    fr: 'Pour une subvention, nommez son bénéficiaire.',
+    en: 'For a grant, name its beneficiary.',
+  },
   kind: { fr: 'Nature', en: 'Type' },
   amount: { fr: 'Montant total, en euros', en: 'Total amount, in euros' },
   due: { fr: 'Échéance', en: 'Due date' },
@@ -40,8 +44,8 @@ export const noteWords = {
     en: 'Anything already on an agenda or among the application’s commitments stays there.',
   },
   noteFor: {
-    fr: (council: string) => `Note pour ${council}`,
-    en: (council: string) => `Note for ${council}`,
+    fr: (council: string) => `Note et délibération\u00a0: ${council}`,
+    en: (council: string) => `Note and resolution: ${council}`,
   },
   note: { fr: 'Note explicative', en: 'Explanatory note' },
   deliberation: { fr: 'Projet de délibération', en: 'Draft resolution' },
@@ -55,8 +59,8 @@ export const noteWords = {
   send: { fr: 'Envoyer au secrétariat', en: 'Send to the clerk' },
   sendAgain: { fr: 'Envoyer la nouvelle version', en: 'Send the new version' },
   sendHint: {
-    fr: 'Le secrétariat trouvera ces deux textes dans son espace, sans le reste du dossier. Ils deviennent publics avec la séance.',
-    en: 'The clerk will find these two texts in their workspace, without the rest of the application. They become public with the meeting.',
+    fr: 'Le secrétariat reçoit les deux textes ci-dessous. Relisez-les : ils deviennent publics avec la séance.',
+    en: 'The clerk gets the two texts below. Read them first: they become public with the meeting.',
   },
   leadSends: {
     fr: 'La personne responsable du territoire peut envoyer ces textes au secrétariat depuis cette page.',
@@ -98,6 +102,17 @@ export const noteWords = {
     fr: (council: string) => `Confirmer les engagements votés : ${council}`,
     en: (council: string) => `Confirm the commitments that were voted: ${council}`,
   },
+  needsSitting: {
+    fr: 'Créez d’abord la séance : ils vous y seront proposés.',
+    en: 'Create the meeting first: they will be offered there.',
+  },
+  mailBody: {
+    fr: (link: string) =>
+      `Une note explicative et un projet de délibération vous attendent. Vous pouvez les inscrire à l’ordre du jour d’une séance en préparation :\n${link}`,
+    en: (link: string) =>
+      `An explanatory note and a draft resolution are waiting for you. You can add them to the agenda of a meeting being prepared:\n${link}`,
+  },
+  clerks: { fr: 'chaque personne du secrétariat', en: 'each of the council’s clerks' },
   toTake: {
     fr: (title: string) => `Textes reçus pour l’ordre du jour : ${title}`,
     en: (title: string) => `Texts received for the agenda: ${title}`,

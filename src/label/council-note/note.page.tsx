@@ -34,6 +34,7 @@ export async function showNote(visit: Visit): Promise<Response> {
       ...dossierFrame(visit.lang, candidature).crumbs,
       { path: notePath(candidature.slug), label: w.title },
     ],
+    heading: {},
     actions: [{ path: `${path}/modifier`, label: w.edit }],
     body: (
       <>
@@ -90,7 +91,11 @@ export async function showNote(visit: Visit): Promise<Response> {
 export function downloadPaper(name: keyof typeof documents, format: keyof typeof renderers): Screen {
   return async (visit) => {
     const { candidature, note, facts } = await loadSendable(visit);
-    const head = await letterheadOf(visit.ctx, candidature.organisationId);
+    // The resolution is the council's act, so it does not take the team's letterhead.
+    const head =
+      name === 'note'
+        ? await letterheadOf(visit.ctx, candidature.organisationId)
+        : { name: note.council, logo: null, above: '', address: '', contact: '', footer: '' };
     const file = await renderers[format](documents[name](note, facts), head);
     return download(file, `${name}-${candidature.slug}.${format}`, mediaTypes[format]);
   };

@@ -60,12 +60,14 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
       button: note.sent ? w.sendAgain : w.send,
     };
   },
-  act: async ({ ctx }, { candidature, note, papers }, { values, key }) =>
+  mails: { to: noteWords.clerks },
+  act: async ({ ctx, site }, { candidature, note, papers }, { values, key }) =>
     values.seen === sha256(papers.note)
       ? sendNote(ctx, candidature.id, {
           id: note.id,
           to: { councilId: values.council.id, papers },
           once: key,
+          publicUrl: site.publicUrl,
         })
       : refuse('NOTE_CHANGED' as const),
   refusals: noteRefusals,

@@ -18,12 +18,15 @@ export const councilNoteWorkspace: WorkspaceSource = {
 
 async function clerkTasks(ctx: Ctx, councilId: string): Promise<Task[]> {
   const tasks: Task[] = [];
-  for (const papers of await waitingPapers(ctx, councilId, await papersSentTo(ctx, councilId)))
+  for (const papers of await waitingPapers(ctx, councilId, await papersSentTo(ctx, councilId))) {
+    const path = await takingPath(ctx, councilId, papers);
     tasks.push({
-      path: await takingPath(ctx, councilId, papers),
+      path: path ?? '/conseil/seances/nouvelle',
+      ...(path === null && { detail: w.needsSitting }),
       label: { fr: w.toTake.fr(papers.title.fr), en: w.toTake.en(papers.title.en) },
       due: null,
     });
+  }
   return tasks;
 }
 

@@ -9,6 +9,7 @@ import type { Dossier } from '#kit/pdf/dossier.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
+import { lowerBoundWords } from '#register/public.ts';
 import { originWords } from '../core/origin.messages.ts';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
@@ -112,10 +113,7 @@ function chapters<Block>(
       ]),
     ),
     ...chapter(w.governance, governanceBlocks(content, lang)),
-    ...chapter(w.commitments, [
-      ...commitmentBlocks(content.commitments, lang),
-      ...pledgeBlocks(dossier, lang),
-    ]),
+    ...chapter(w.commitments, [...commitmentBlocks(dossier, lang), ...pledgeBlocks(dossier, lang)]),
     ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
     ...chapter(w.letters, letterBlocks(dossier, lang)),
     ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
@@ -249,7 +247,7 @@ function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
   return rows.length === 0 ? [] : [{ kind: 'table', caption: w.pledgesCaption, head, rows }];
 }
 
-function commitmentBlocks(commitments: readonly DepositCommitment[], lang: Lang): PdfBlock[] {
+function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier, lang: Lang): PdfBlock[] {
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cents = ({ amountCents }: DepositCommitment): bigint | null =>
@@ -261,8 +259,16 @@ function commitmentBlocks(commitments: readonly DepositCommitment[], lang: Lang)
     formatPartialDate(one.due, lang),
   ]);
   const cash = commitments.filter((one) => one.kind === 'cash');
+  // Earlier versions keep their bytes.
+  const showsKnownPart = !deposit || (deposit.documentVersion ?? 1) >= 3;
   const bars = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]) => {
-    const { total } = sumAmounts(own.map(cents));
+    const { total, known, knownCount } = sumAmounts(own.map(cents));
+    if (showsKnownPart && total === null && knownCount > 0)
+      return {
+        label,
+        value: Number(known),
+        text: `${lowerBoundWords.atLeast[lang]} ${formatAmount(known, lang)}`,
+      };
     return { label, value: total === null ? null : Number(total), text: formatAmount(total, lang) };
   });
   const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;

@@ -3,7 +3,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const checklistWords = {
   title: { fr: 'Réponses et pièces', en: 'Answers and documents' },
   tick: { fr: 'Cochez ce qui manque ou doit être complété', en: 'Tick what is missing or needs more' },
-  blank: { fr: 'Laissé vide', en: 'Left blank' },
+  blank: { fr: 'Non fourni', en: 'Not provided' },
   blanks: {
     fr: (blank: number, all: number) =>
       `${counted(blank, 'fr', 'élément laissé vide', 'éléments laissés vides')} sur ${all}.`,

@@ -27,6 +27,7 @@ export interface OpenLetterLink {
     readonly carrier: string;
     /** False for a call of the office that the territory follows, which publishes letters as this site does. */
     readonly isExternal: boolean;
+    readonly isFiled: boolean;
     readonly call: { readonly fr: string; readonly en: string };
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
   };
@@ -62,6 +63,9 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
       'invitation.signatory_lists',
       'invitation.team_lists',
     ])
+    .select(
+      sql<boolean>`exists (select from label.deposit where candidature_id = candidature.id)`.as('isFiled'),
+    )
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where(hasSecret(letterLinkKind, secret))
     .where(isNotDeleted)
@@ -88,6 +92,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
       title,
       carrier: row.carrier,
       isExternal: row.isExternal,
+      isFiled: row.isFiled,
       call: { fr: row.name_fr, en: row.name_en },
       oneSignatoryPerStructure: row.content.parameters.oneSignatoryPerStructure,
     },

@@ -13,9 +13,16 @@ export const letterSigningWords = {
   },
   whatForText: {
     fr: (carrier: string, call: string) =>
-      `La candidature, portée par ${carrier}, répond à l’appel « ${call} ». Votre lettre sera jointe au dossier déposé.`,
-    en: (carrier: string, call: string) =>
-      `This application to the call “${call}” is led by ${carrier}. Your letter will be attached when the application is submitted.`,
+      `La candidature, portée par ${carrier}, répond à l’appel « ${call} ».`,
+    en: (carrier: string, call: string) => `This application to the call “${call}” is led by ${carrier}.`,
+  },
+  willBeAttached: {
+    fr: 'Votre lettre sera jointe au dossier déposé.',
+    en: 'Your letter will be attached when the application is submitted.',
+  },
+  alreadyFiled: {
+    fr: 'Le dossier est déjà déposé. L’équipe lira votre lettre, qui ne sera jointe qu’à une éventuelle nouvelle version.',
+    en: 'The application is already submitted. The team will read your letter, which will be attached only if it submits a new version.',
   },
   yourData: { fr: 'Utilisation de vos données', en: 'How your data is used' },
   dataNames: {

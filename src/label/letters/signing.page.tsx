@@ -39,6 +39,7 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
       <p>
         {w.whoAsksText(candidature.title[lang], invitation.structureName)}{' '}
         {w.whatForText(candidature.carrier, candidature.call[lang])}{' '}
+        {candidature.isFiled ? w.alreadyFiled : w.willBeAttached}{' '}
         {candidature.oneSignatoryPerStructure === 'yes' && ruleOne}
       </p>
       {model.summary.fr !== '' && (
@@ -185,7 +186,7 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
         >
           {w.correct}
         </a>
-        <p class="blocked-reason">{w.correctHint}</p>
+        <p class="blocked-reason">{link.candidature.isFiled ? w.alreadyFiled : w.correctHint}</p>
       </div>
     ) : (
       <p key="frozen">{w.frozen}</p>

@@ -32,7 +32,7 @@ async function loadVotes(visit: Visit): Promise<Votes> {
   const votes = await outsideVotes(visit.ctx, 'subject', `label/candidature/${candidature.id}`);
   const { id } = visit.params;
   const awaited = (await notesWithVotes(visit.ctx, candidature))
-    .filter(({ note, isOwnVote }) => !note.sent && !isOwnVote)
+    .filter(({ isOwnVote }) => !isOwnVote)
     .map(({ note }) => note.council);
   return {
     candidature,

@@ -103,11 +103,11 @@ async function figuresBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Direc
   const totals = shown.map((one) => one.total);
   return blockOf('figures', measured, totals, (lang) => ({
     title: blockWords.figures[lang],
-    items: figures[lang].filter(isOfPerimeter).map(({ label, value, isMinimum, note }) => ({
+    items: figures[lang].filter(isOfPerimeter).map(({ label, value, isMinimum, note, href: path }) => ({
       label,
       text: isMinimum ? `${lowerBoundWords.atLeast[lang]} ${value}` : value,
       value: null,
-      note,
+      note: path.startsWith('/acteurs/carte') ? blockWords.townsNote[lang] : note,
     })),
     definition: [
       territoryWords.companiesDefinition[lang],

@@ -19,6 +19,7 @@ export const blockWords = {
     fr: 'Chacune est comptée dans chacun de ses domaines. Celles qui ont le plus d’emplois connus sont citées en premier.',
     en: 'Each is counted in each of its sectors. Those with the most known jobs are named first.',
   },
+  townsNote: { fr: 'd’implantation', en: 'where they are based' },
   onMap: {
     fr: (shown: string, all: string) =>
       `La carte en montre ${shown} sur ${all}. Des communes proches y partagent un disque.`,

@@ -18,6 +18,7 @@ import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
+import { announcedLinks } from './announced.component.tsx';
 import { PageFigure, PageImg } from './image.component.tsx';
 import { LinkCards } from './items.component.tsx';
 import { accessibilityWords, pageWords } from './messages.ts';
@@ -184,6 +185,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
           <Hero {...top} signature={signature} search={await homeSearch(visit)} />
           <div class="page">
             {await labelLine(visit)}
+            {await announcedLinks(visit)}
             {!(await hasAdministrator(visit.ctx)) && (
               <Notice kind="info" text={pageWords.notSetUp[visit.lang]} />
             )}
