@@ -52,6 +52,8 @@ onPeople('a founder finds her trip, and a buyer’s request reaches her at once'
     (await manager.get(await mailedLink(world, { to: email }))).form(companySideWords.accept),
   );
   assert.equal(await toldOfStand(world), 4);
+  (await world.visitor().get(mission)).lacks(w.results);
+  (await team.get(mission)).shows(w.results).lacks(checkWords.invite);
   world.at('2027-03-08T09:00:00Z');
   assert.equal(await askToMeet(world, slug, 'late@fund.invalid'), 'waiting');
 });

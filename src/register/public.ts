@@ -3,6 +3,7 @@ export { plainText } from '#kit/base/text.ts';
 export { readWebsite } from '#kit/base/web-address.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
+export { someLackAccess } from './access/offer.queries.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { askWhichName, nameSettler } from './actors/doubtful-names.rules.ts';
@@ -107,7 +108,12 @@ export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
 export { publicSource, sourceName } from './core/source-name.rules.ts';
-export { championPickPath, delegatePickPath, type TableSelection } from './core/table-selection.rules.ts';
+export {
+  championPickPath,
+  delegatePickPath,
+  invitationPickPath,
+  type TableSelection,
+} from './core/table-selection.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,

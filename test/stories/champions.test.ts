@@ -2,16 +2,20 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { checkWords } from '#champions/cohorts/checks.messages.ts';
 import { cohortWords } from '#champions/cohorts/messages.ts';
+import { overviewWords } from '#champions/overview/messages.ts';
 import { showcaseWords } from '#champions/showcase/messages.ts';
 import { startWords } from '#champions/starts/messages.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { fromTableRefusals, fromTableWords } from '#outreach/from-table/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { championWords } from '#proof/credentials/champion.messages.ts';
+import { invitationWords } from '#register/access/messages.ts';
 import { completionWords } from '#register/completion/messages.ts';
+import { claimWords } from '#register/updates/claims.messages.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { importFacts } from '../harness/fact-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../harness/import-steps.ts';
+import { pdfText } from '../harness/pdf-text.ts';
 import { outbox, storedRow, storedRows } from '../harness/stored.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
 import { territoryLead } from '../harness/territories.ts';
@@ -23,7 +27,7 @@ const table = '/territoire/acteurs';
 const cohortPath = '/champions/cohortes/champions-2026';
 const list = `Nom;Type;Commune;Site web;Description
 Alpha;Start-up;Grenoble;http://alpha.example;Des capteurs pour les usines de la vallée
-Beta *2*;Start-up;Meylan;;
+Beta *2*;Start-up;Meylan;;Valves for the dams that power the valley and its towns
 Gamma;Start-up;Grenoble;;
 Omega;Start-up;Grenoble;;
 `;
@@ -52,7 +56,11 @@ async function namesIn(lead: Visitor, query: string): Promise<unknown[]> {
 onPeople('ticked companies are completed, published as the team’s choice, and announced', async (world) => {
   const [lead, reader] = [await leadWithCompanies(world), world.visitor()];
   const review = await pickTwo(lead);
-  review.row(undefined, 'Alpha').shows(checkWords.logo, checkWords.english, checkWords.uncheckedWebsite);
+  review
+    .row(undefined, 'Alpha')
+    .shows(checkWords.logo, checkWords.english, checkWords.uncheckedWebsite, checkWords.noHeadcount)
+    .lacks(checkWords.french);
+  review.row(undefined, 'Beta *2*').shows(checkWords.french);
   const completion = (await lead.follow(review, checkWords.completeAll)).form(completionWords.save);
   for (const answers of [{}, { 'logo-alpha': new File(['text'], 'logo.png'), 'works-alpha': true }])
     assert.equal((await lead.send(completion, answers)).status, 422);
@@ -60,9 +68,12 @@ onPeople('ticked companies are completed, published as the team’s choice, and 
     'logo-alpha': new File([readFileSync('test/fixtures/logos/clean.svg', 'utf8')], 'logo.svg'),
     'summary_en-alpha': 'Sensors for factories',
     'works-alpha': true,
+    'headcount_2025-alpha': '12',
+    'summary_fr-beta-2': 'Des vannes pour les barrages',
     'contact_email-alpha': 'contact@alpha.example',
   });
   completed.row(undefined, 'Alpha').shows(checkWords.ready);
+  completed.row(undefined, 'Beta *2*').lacks(checkWords.french, checkWords.outdatedEnglish);
   const cohort = await lead.send(completed.form(cohortWords.publish), {
     messageFr: 'Bravo, rendez-vous jeudi.',
   });
@@ -90,6 +101,13 @@ onPeople('ticked companies are completed, published as the team’s choice, and 
     ['contact@beta.example'],
   );
 
+  const invitation = (await lead.follow(cohort, cohortWords.invite)).lacks('Gamma');
+  await lead.send(invitation.form(invitationWords.send), {});
+  (await lead.get(cohortPath)).lacks(cohortWords.invite);
+  (await lead.get('/champions/selections'))
+    .shows(overviewWords.teamChoice)
+    .lacks(overviewWords.isNotPublished);
+
   const holder = '/attestations/cohorte_champions-2026_alpha';
   assert.match(
     (await reader.get(holder)).root.querySelector('main')?.innerHTML ?? '',
@@ -109,12 +127,17 @@ onPeople('the table adds champions to a mission, new or not, and has a column fo
   const lead = await leadWithCompanies(world);
   const headings = async (): Promise<string | undefined> =>
     (await lead.get(`${table}.csv`)).body.split(/\r?\n/)[0];
+  await importFacts(lead, 'Nom;Effectif 2025\nAlpha;12\n');
+  await saveForm(lead, '/acteurs/alpha/contacts/nouveau', { email: 'contact@alpha.example' });
   const before = await headings();
   const cohort = await lead.send((await pickTwo(lead)).form(cohortWords.publish), {});
   const form = (await lead.follow(cohort, cohortWords.takeAbroad)).form(fromTableWords.add);
   const plan = { nameFr: 'Salon', place: 'Cork, Irlande', startsOn: '2027-01-06', endsOn: '2027-01-09' };
   assert.equal((await lead.send(form, { ...plan, endsOn: '2027-01-01' })).status, 422);
-  (await lead.send(form, plan)).shows('Alpha', 'Beta');
+  const mission = (await lead.send(form, plan)).shows('Alpha', 'Beta');
+  (await lead.follow(mission, cohortWords.invite)).shows('contact@alpha.example').lacks('Gamma');
+  const pressKit = await (await lead.raw('/en/international/missions/salon/presse.pdf')).bytes();
+  assert.match(pdfText(pressKit), /Champions 2026.*Headcount: 12 \(2025\).*Beta/);
   assert.deepEqual(await namesIn(lead, 'delegation=salon'), ['Alpha', 'Beta *2*']);
   const addAll = async (): Promise<SeenPage> =>
     lead.send((await lead.get(`${table}/selection/mission?selection=tout`)).form(fromTableWords.add), {});
@@ -185,9 +208,11 @@ onPeople(
     );
     await save(lead, [(await rowsOf(lead))[1], { name: 'Gamma SAS' }]);
     const review = await lead.get(path);
+    assert.match(review.text, /Gamma.*400\s%.*Alpha.*100\s%/s);
     const alpha = review
       .row(undefined, 'Alpha')
       .shows(filled(checkWords.elsewhere, 'Nantes'), filled(checkWords.headcount, 2021));
+    assert.match(alpha.link(checkWords.addFigure), /type=headcount$/);
     for (const fix of [checkWords.seeSources, checkWords.addFigure])
       (await lead.follow(alpha, fix)).withStatus(200);
     (await lead.follow(review.row(undefined, 'Gamma'), checkWords.compare)).shows('Gamma SAS');
@@ -203,3 +228,16 @@ onPeople(
       (await office.get(link.getAttribute('href') ?? '')).withStatus(200);
   },
 );
+
+onPeople('a contact of another domain gets a claim link, and a stranger the same answer', async (world) => {
+  const [lead, visitor] = [await leadWithCompanies(world), world.visitor()];
+  const [contact, stranger] = ['founder@mail.example', 'stranger@mail.example'];
+  await saveForm(lead, '/acteurs/alpha/contacts/nouveau', { email: contact });
+  for (const email of [contact, stranger]) {
+    const form = (await visitor.get('/acteurs/alpha/revendication')).form(claimWords.ask);
+    (await visitor.send(form, { email })).shows(claimWords.DOMAIN_DIFFERS);
+    (await visitor.send(form, { email, known: true })).shows(claimWords.sent);
+    assert.equal((await outbox(world, { to: email })).length, email === contact ? 1 : 0);
+  }
+  assert.equal((await storedRow(world, 'register.claim'))['proof'], 'none');
+});

@@ -42,7 +42,11 @@ function lineOf(check: Check, slug: string, back: string, lang: Lang): Line {
     case 'notLocal':
       return { text: w.notLocal, path: `/acteurs/${slug}/modifier`, fix: w.editTown };
     case 'oldFigure':
-      return { text: w[check.type](check.year), path: `/acteurs/${slug}/faits/nouveau`, fix: w.addFigure };
+      return {
+        text: w[check.type](check.year),
+        path: `/acteurs/${slug}/faits/nouveau?type=${check.type}`,
+        fix: w.addFigure,
+      };
     default:
       return { text: w[check.kind], path: completionAddress([slug], back), fix: w.complete };
   }
@@ -67,8 +71,10 @@ export async function checkTable(
   const mayFix = owner.kind === 'territory';
   const linesOf = ({ id, slug }: CheckedCompany): Line[] =>
     (checks.get(id) ?? []).map((check) => lineOf(check, slug, visit.path, lang));
+  const hasOldHeadcount = ({ id }: CheckedCompany): boolean =>
+    (checks.get(id) ?? []).some((check) => check.kind === 'oldFigure' && check.type === 'headcount');
   const incomplete = rows
-    .filter((one) => linesOf(one).some(({ fix }) => fix === w.complete))
+    .filter((one) => hasOldHeadcount(one) || linesOf(one).some(({ fix }) => fix === w.complete))
     .map((one) => one.slug);
   const cell = (company: CheckedCompany): VNode[] | string => {
     const byFix = [...Map.groupBy(linesOf(company), (line) => line.path)];

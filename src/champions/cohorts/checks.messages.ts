@@ -30,6 +30,8 @@ export const checkWords = {
   },
   addFigure: { fr: 'Ajouter un chiffre', en: 'Add a figure' },
   logo: { fr: 'Pas de logo.', en: 'No logo.' },
+  noHeadcount: { fr: 'Pas d’effectif.', en: 'No headcount.' },
+  french: { fr: 'Pas de texte français.', en: 'No French text.' },
   english: { fr: 'Pas de texte anglais.', en: 'No English text.' },
   outdatedEnglish: { fr: 'Texte anglais à mettre à jour.', en: 'English text out of date.' },
   website: { fr: 'Pas de site web.', en: 'No website.' },

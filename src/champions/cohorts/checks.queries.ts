@@ -14,7 +14,7 @@ import {
   standingsBySlug,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
-import { type Check, oldFigures } from './checks.rules.ts';
+import { type Check, missingHeadcount, oldFigures } from './checks.rules.ts';
 
 type Found = readonly [actorId: string, check: Check];
 
@@ -42,16 +42,19 @@ async function identityChecks(ctx: Ctx, companies: readonly ListedCompany[], lan
 
 async function cardChecks(ctx: Ctx, companies: readonly ListedCompany[], isTeam: boolean): Promise<Found[]> {
   const slugs = companies.map((one) => one.slug);
+  const today = civilDay(ctx.now());
   const shown = await publicFacts(ctx, slugs);
-  const ranked = isTeam ? (await selectableCompanies(ctx)).filter((one) => shown.has(one.slug)) : [];
+  const ranked = isTeam ? (await selectableCompanies(ctx)).filter((one) => slugs.includes(one.slug)) : [];
   return (await readPresentations(ctx, slugs)).flatMap((one) => {
     const readings = [shown.get(one.slug), ranked.find(({ id }) => id === one.id)?.facts].filter(
       (facts) => facts !== undefined,
     );
     const gaps = presentationGaps(one).filter((kind) => isTeam || kind !== 'address');
-    return [...oldFigures(readings, civilDay(ctx.now())), ...gaps.map((kind) => ({ kind }))].map(
-      (check): Found => [one.id, check],
-    );
+    return [
+      ...oldFigures(readings, today),
+      ...missingHeadcount(readings, today),
+      ...gaps.map((kind) => ({ kind })),
+    ].map((check): Found => [one.id, check]);
   });
 }
 

@@ -8,7 +8,7 @@ import {
 
 /** Something to look at before a company is put forward. None prevents a publication. */
 export type Check =
-  | { readonly kind: PresentationGap | 'notLocal' }
+  | { readonly kind: PresentationGap | 'notLocal' | 'noHeadcount' }
   | { readonly kind: 'duplicate'; readonly slug: string; readonly name: string }
   | { readonly kind: 'elsewhere'; readonly field: string; readonly name: string }
   | { readonly kind: 'oldFigure'; readonly type: HeadlineType; readonly year: number };
@@ -27,4 +27,9 @@ export function oldFigures(readings: readonly FactsByType[], today: string): Che
     });
     return years.length > 0 ? [{ kind: 'oldFigure', type, year: Math.min(...years) }] : [];
   });
+}
+
+export function missingHeadcount(readings: readonly FactsByType[], today: string): Check[] {
+  const isKnown = readings.some((facts) => headlineOf(facts, 'headcount', today).facts.length > 0);
+  return isKnown ? [] : [{ kind: 'noHeadcount' }];
 }

@@ -34,6 +34,7 @@ export const cohortWords = {
   writeNews: { fr: 'Relire l’actualité préparée', en: 'Review the news draft' },
   newsPublished: { fr: 'Voir l’actualité publiée', en: 'See the published news' },
   picturesAndBadges: { fr: 'Images et badges à leur envoyer', en: 'Pictures and badges to send them' },
+  invite: { fr: 'Inviter dans leur espace', en: 'Invite to their company page' },
   takeAbroad: { fr: 'Les ajouter à une mission', en: 'Add them to a mission' },
   publishLead: {
     fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa voie de sélection ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou indécises ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',

@@ -2,7 +2,8 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { delegatePickPath } from '#register/public.ts';
+import { findScope } from '#people/public.ts';
+import { delegatePickPath, invitationPickPath, someLackAccess } from '#register/public.ts';
 import { announcementPath, type Cohort, newsParameter } from '../core/cohort.rules.ts';
 import { cohortWords } from './messages.ts';
 import { ChampionPicture } from './picture.component.tsx';
@@ -17,13 +18,18 @@ export async function nextSteps(visit: Visit, cohort: Cohort): Promise<VNode> {
   const members = (await findCohort(ctx, cohort.slug))?.members ?? [];
   const isTeam = cohort.owner.kind === 'territory';
   const post = /^[a-z0-9-]+$/.exec(url.searchParams.get(newsParameter) ?? '')?.[0];
-  const mission = isTeam ? `${delegatePickPath}?selection=tout&champion=${cohort.slug}` : '/international';
+  const selection = `?selection=tout&champion=${cohort.slug}`;
+  const ids = members.map((one) => one.actorId);
+  const territory = isTeam && (await findScope(ctx, 'territory', cohort.owner.id));
+  const invites = territory && (await someLackAccess({ ...ctx, territory }, ids));
+  const mission = isTeam ? delegatePickPath + selection : '/international';
   const steps = [
     !post &&
       (isTeam || !site.identity.territoryId) && {
         path: `/actualites/nouvelle/${cohort.slug}`,
         label: w.writeNews,
       },
+    invites && { path: invitationPickPath + selection, label: w.invite },
     { path: mission, label: w.takeAbroad },
     { path: announcementPath(cohort), label: w.picturesAndBadges },
     post && { path: `/actualites/${post}`, label: w.newsPublished },

@@ -1,13 +1,15 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { companiesPath, handDecisionPath, ruleSetPath } from '../core/paths.rules.ts';
+import { knownText } from '../metrics/messages.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { SameSirenNotice } from '../selection/decisions.component.tsx';
-import { reasonText } from '../selection/messages.ts';
+import { reasonText, selectionWords } from '../selection/messages.ts';
 import type { CurrentRun } from '../selection/queries.ts';
+import { measureFor, trackResults } from '../selection/result.rules.ts';
 import { withVerdict } from '../selection/run.rules.ts';
 import { SharedSirenNotice } from '../selection/shared-sirens.component.tsx';
 import { traceOf } from '../selection/trace.rules.ts';
@@ -16,15 +18,40 @@ import { cohortWords } from './messages.ts';
 
 const tiedShown = 30;
 
+/** By company, in the order of the rankings: its rank and its figure. */
+function rankTexts(run: CurrentRun, lang: Lang): Map<string, string> {
+  const w = inLang(selectionWords, lang);
+  // This page shows no confidential figure, even to the team.
+  const audience = 'office';
+  const texts = new Map<string, string>();
+  for (const { track, selected } of trackResults(run, audience))
+    for (const { decision, rank } of selected) {
+      if (!track.ranking || rank === null) continue;
+      const { id } = decision.company;
+      const measure = measureFor(run, audience, id, track.ranking.by);
+      const figure =
+        measure.value === null && !measure.range ? '' : w.colon + knownText(track.ranking.by, measure, lang);
+      texts.set(id, `${w.rank} ${rank} · ${track.title[lang]}${figure}`);
+    }
+  return texts;
+}
+
 /** What the owner reads before publishing: who is selected, what to check on each, and who is left undecided. */
 export async function publicationReview(visit: Visit, ruleSet: RuleSet, run: CurrentRun): Promise<VNode> {
   const { lang } = visit;
   const w = inLang(cohortWords, lang);
+  const ranks = rankTexts(run, lang);
+  const order = new Map([...ranks.keys()].map((id, place) => [id, place]));
   const selected = withVerdict(run, 'in').map((decision): CheckedCompany => {
     const { id } = decision.company;
     const { slug = '', name = '' } = run.actors.get(id) ?? {};
-    return { id, slug, name, reason: () => reasonText(traceOf(run, decision), lang) };
+    const reason = (): string => {
+      const trace = traceOf(run, decision);
+      return (!trace.hand && ranks.get(id)) || reasonText(trace, lang);
+    };
+    return { id, slug, name, reason };
   });
+  selected.sort((a, b) => (order.get(a.id) ?? order.size) - (order.get(b.id) ?? order.size));
   const undecided = withVerdict(run, 'undecided');
   const tied = undecided
     .filter(({ standings }) => standings.some((one) => one.outcome === 'tied'))

@@ -9,6 +9,11 @@ export const overviewWords = {
   },
   fromEdition: { fr: 'Partir d’une édition nationale', en: 'Start from a national edition' },
   ruleSets: { fr: 'Vos sélections', en: 'Your selections' },
+  method: { fr: 'Méthode', en: 'Method' },
+  teamChoice: { fr: 'Choix de l’équipe', en: 'The team’s choice' },
+  selectionState: { fr: 'État', en: 'Status' },
+  isPublished: { fr: 'Publiée', en: 'Published' },
+  isNotPublished: { fr: 'Non publiée', en: 'Not published' },
   publicLead: {
     fr: 'Chaque promotion est publiée avec sa méthode de sélection.',
     en: 'Each cohort is published with the way in which it was selected.',

@@ -44,6 +44,7 @@ export const showTool: Screen = async (visit) => {
   const isTerritory = owner.kind === 'territory';
   const goals = isTerritory ? await followGoals(ctx) : [];
   const cohorts = await cohortsOfOwner(ctx, owner);
+  const published = new Set(cohorts.filter((one) => !one.withdrawn).map((one) => one.ruleSetId));
   const newPath = `${toolPaths[owner.kind]}/nouvelle`;
   return page(visit, {
     title: w.tool,
@@ -66,6 +67,18 @@ export const showTool: Screen = async (visit) => {
             {
               head: w.title,
               cell: (one) => <a href={visit.href(ruleSetPath(one))}>{one.content.title[lang]}</a>,
+            },
+            {
+              head: w.method,
+              text: true,
+              cell: ({ content: { isPicked, tracks } }) =>
+                isPicked && tracks.length === 0
+                  ? w.teamChoice
+                  : tracks.map((one) => one.title[lang]).join(', '),
+            },
+            {
+              head: w.selectionState,
+              cell: ({ id }) => (published.has(id) ? w.isPublished : w.isNotPublished),
             },
             { head: w.asOf, cell: (one) => formatPartialDate(one.content.asOf, lang) },
             { head: w.version, num: true, cell: (one) => one.version },

@@ -110,3 +110,12 @@ test('a stated total to date is on the card and in the cohort’s funds, and in 
   const { total, years } = cohortTotal([champion], 'round', today);
   assert.deepEqual([total, years.at(-1).total], [millions(31), millions(2)]);
 });
+
+test('a total that includes later rounds says how much of it was stated', () => {
+  const { actor, facts } = company('A', {}, { 2024: 21 });
+  const stated = { period: '2023', readOn: today, content: { is: 'money', cents: millions(19) } };
+  const champion = championOf(actor, { ...facts, [raisedToDate]: stated }, undefined, today);
+  const { value, note } = headlineText(champion.headlines.round, 'en');
+  assert.equal(value, '€40M');
+  assert.match(note, /€19M/);
+});

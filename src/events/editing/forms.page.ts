@@ -50,7 +50,9 @@ function eventField({ lang, site }: Visit, zone: OwnZone): FormField<Changes<Eve
   const choices = timeZoneChoices(lang);
   if (zone && !choices.some((one) => one.value === zone)) choices.push({ value: zone, label: zone });
   return ask.record(eventFormFields, {
-    hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang, zone)})` },
+    hour: {
+      hint: `${editWords.hourZone[lang](timeZoneName(lang, zone))} ${eventFormFields.hour.hint?.[lang] ?? ''}`,
+    },
     timeZone: { choices },
     sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
   });

@@ -16,6 +16,10 @@ export const editWords = {
     fr: 'L’événement reste un brouillon jusqu’à sa publication.',
     en: 'The event stays a draft until you publish it.',
   },
+  hourZone: {
+    fr: (zone: string) => `En ${zone}, sauf si vous choisissez un autre fuseau plus bas.`,
+    en: (zone: string) => `In ${zone}, unless you choose another time zone below.`,
+  },
   moreOptions: {
     fr: 'Fin, fuseau horaire, tarif, places et rappel',
     en: 'End, time zone, price, places and reminder',

@@ -26,19 +26,27 @@ import type { DelegateCard } from './delegation.queries.ts';
 import { pressWords } from './messages.ts';
 import { readDelegation } from './mission.page.tsx';
 
-async function profileOf({ ctx, lang }: Visit, card: DelegateCard): Promise<Profile> {
-  const { actor, name, logo, stand, needs } = card;
+async function profileOf(
+  { ctx, lang }: Visit,
+  card: DelegateCard,
+  figures: readonly string[],
+): Promise<Profile> {
+  const { actor, name, logo, stand, needs, cohorts } = card;
   const pitch = actor && summaryIn(actor, lang);
   const website = actor?.website && websiteStanding(actor.website) === 'linked' ? actor.website : '';
   return {
     name,
     logo: logo ? await logoBytes(ctx, logo.sha256) : null,
     initials: monogramOf(name).letters,
-    badge: stand ? delegationWords.stand[lang](stand) : '',
+    badge: [cohorts[0]?.title[lang], stand && delegationWords.stand[lang](stand)].filter(Boolean).join(' · '),
     detail: actor ? sectorAndTown(actor, lang) : '',
     text: shortened(pitch?.text ?? '', 400),
     lang: pitch?.lang ?? lang,
-    lines: [needs.map((need) => needText(need, lang)).join(' · '), website.replace(/^https?:\/\/|\/$/g, '')],
+    lines: [
+      ...figures,
+      needs.map((need) => needText(need, lang)).join(' · '),
+      website.replace(/^https?:\/\/|\/$/g, ''),
+    ],
   };
 }
 
@@ -53,14 +61,18 @@ async function coverOf({ ctx, lang }: Visit, { picture }: Mission): Promise<Pict
   };
 }
 
-export async function missionBooklet({ visit, mission, cards }: Delegation): Promise<Brochure> {
+/** `figures` are further lines for the cards, by delegate's key. */
+export async function missionBooklet(
+  { visit, mission, cards }: Delegation,
+  figures?: ReadonlyMap<string, readonly string[]>,
+): Promise<Brochure> {
   const { ctx, lang, site } = visit;
   const w = inLang(delegationWords, lang);
   const { owner, intro } = mission;
   const day = civilDay(ctx.now());
   const url = site.publicUrl + visit.href(missionPath(mission));
   const items: Profile[] = [];
-  for (const card of cards) items.push(await profileOf(visit, card));
+  for (const card of cards) items.push(await profileOf(visit, card, figures?.get(card.key) ?? []));
   const story =
     intro &&
     ({

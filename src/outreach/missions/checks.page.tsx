@@ -1,11 +1,14 @@
 // What a team should fix before it sends a mission's link, booklet or press kit.
 import type { VNode } from 'preact';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withWordsLeftOut } from '#kit/pdf/handout.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { needText } from '#register/public.ts';
+import { invitationPickPath, needText, registerPermissions, someLackAccess } from '#register/public.ts';
 import { missionPath, pressPath } from '../core/access.rules.ts';
 import type { MissionPlan } from '../core/model.rules.ts';
 import { isPressEnglishOutdated, readPressSettings } from '../press/queries.ts';
@@ -49,6 +52,24 @@ async function pressFixes({ ctx, lang }: Visit, { owner }: MissionPlan): Promise
   ];
   const path = scopedPath('territory', owner, `${pressPath}/modifier`);
   return labels.map((label) => ({ path, label: label[lang] }));
+}
+
+/** Until the mission ends, for the team whose companies cannot yet see their trip. */
+export async function invitationOffer({ visit, mission, cards }: Delegation): Promise<VNode | null> {
+  const { ctx, lang, viewer } = visit;
+  const { owner, slug, standing, endsOn } = mission;
+  if (!owner || standing === 'rehearsal' || endsOn < civilDay(ctx.now())) return null;
+  if (!mayWithAny(viewer, registerPermissions, 'actor.edit', owner.id)) return null;
+  if (!isOffered(ctx, { path: invitationPickPath })) return null;
+  const ids = cards.flatMap(({ listing }) => (listing?.territory.id === owner.id ? listing.id : []));
+  if (!(await someLackAccess({ ...ctx, territory: owner }, ids))) return null;
+  const path = scopedPath('territory', owner, invitationPickPath);
+  return (
+    <p>
+      {checkWords.noAccess[lang]}{' '}
+      <a href={addressIn(lang, `${path}?selection=tout&delegation=${slug}`)}>{checkWords.invite[lang]}</a>
+    </p>
+  );
 }
 
 async function namesWithoutFont({ visit: { lang }, mission, cards }: Delegation): Promise<string[]> {

@@ -91,6 +91,11 @@ export const checkWords = {
     fr: 'Vérifier l’introduction anglaise du dossier de presse : le français a changé',
     en: 'Check the press kit’s English introduction: the French has changed',
   },
+  noAccess: {
+    fr: 'Certaines entreprises n’ont pas accès à leur espace, où figurent leur stand et leurs rendez-vous.',
+    en: 'Some companies have no access to their own page, which shows their stand and meetings.',
+  },
+  invite: { fr: 'Inviter dans leur espace', en: 'Invite to their company page' },
   pressContact: { fr: 'Ajouter un contact au dossier de presse', en: 'Add a contact to the press kit' },
   noFont: {
     fr: (names: string) =>

@@ -2,23 +2,26 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { missionIntroductions, registerPermissions } from '#register/public.ts';
+import type { Mission } from '../core/model.rules.ts';
 import { missionIntroductionWords } from './messages.ts';
 
 const counts = ['accepted', 'answered', 'meeting', 'contract', 'investment'] as const;
 
 /** The introductions tied to a mission. A territory's team also gets its own counts, however small. */
-export async function introductionResults(visit: Visit, mission: string): Promise<VNode | null> {
+export async function introductionResults(visit: Visit, mission: Mission): Promise<VNode | null> {
   const { ctx, lang, viewer } = visit;
   const w = inLang(missionIntroductionWords, lang);
   const territoryIds = viewer.mandates
     .map((one) => one.organisationId)
     .filter((id) => mayWithAny(viewer, registerPermissions, 'actor.edit', id));
-  const { published, own } = await missionIntroductions(ctx, mission, territoryIds);
+  const { published, own } = await missionIntroductions(ctx, mission.slug, territoryIds);
   if (published.accepted === 0) return null;
+  // Before the trip, a request without an outcome is no result for the public.
+  if (civilDay(ctx.now()) < mission.startsOn && published.answered === 0 && own.accepted === 0) return null;
   return (
     <DataTable
       caption={w.title}

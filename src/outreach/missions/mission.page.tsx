@@ -21,7 +21,7 @@ import { AwardTable, missionCrumbs, whereAndWhen } from '../core/display.compone
 import { words } from '../core/messages.ts';
 import { delegatesOf, type Mission } from '../core/model.rules.ts';
 import { callsOfMission } from './calls.queries.ts';
-import { checksNotice } from './checks.page.tsx';
+import { checksNotice, invitationOffer } from './checks.page.tsx';
 import { publicAddressOf } from './contact.queries.ts';
 import { DelegateCards, type Delegation, DelegationHero } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
@@ -65,15 +65,16 @@ function TeamActions({ visit, mission, cards }: Delegation): VNode {
 async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promise<VNode | null> {
   const w = inLang(all, visit.lang);
   const { award, results } = mission;
-  const introductions = await introductionResults(visit, mission.slug);
+  const introductions = await introductionResults(visit, mission);
   const corrections = await correctionsOn(visit.ctx, visit.path);
   if (results.length + corrections.length === 0 && !introductions && !award) return null;
+  const figures = resultFigures(results, visit.lang, '#sources');
   return (
     <section aria-labelledby="resultats">
       <h2 id="resultats">{w.results}</h2>
-      <LargeFigures lang={visit.lang} figures={resultFigures(results, visit.lang, '#sources')} />
+      <LargeFigures lang={visit.lang} figures={figures} />
       <MethodLink visit={visit} section="missions" />
-      <Fold title={w.details} open={mayEdit} compact>
+      <Fold title={w.details} open={mayEdit || figures.length === 0} compact>
         <div class="stack" id="sources">
           <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
           {introductions}
@@ -149,6 +150,7 @@ export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise
       <>
         {mayEdit && <TeamActions {...delegation} />}
         {mayEdit && (await checksNotice(delegation))}
+        {mayEdit && (await invitationOffer(delegation))}
         <DelegationHero {...delegation} />
         {cards.length > 0 ? (
           <DelegateCards {...delegation} />

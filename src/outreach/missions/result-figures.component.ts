@@ -39,11 +39,13 @@ export function resultFigures(results: readonly MissionResult[], lang: Lang, hre
   }));
 }
 
-/** A mission's results. Until it has any: its companies, and the sectors that their cards show. */
+/** A mission's results. Until it has any: its companies, and all their sectors. */
 export function missionFigures(mission: Mission, day: string, lang: Lang, href: string): LargeFigure[] {
   const results = resultFigures(mission.results, lang, `${href}#sources`);
   if (results.length > 0) return results;
-  const sectors = new Set(delegationOf(mission).flatMap((actor) => sectorsOf(actor)[0]?.name.fr ?? []));
+  const sectors = new Set(
+    delegationOf(mission).flatMap((actor) => sectorsOf(actor).map((one) => one.name.fr)),
+  );
   const counts = [
     { label: delegationWords.delegates[lang], count: delegatesOf(mission).length },
     { label: delegationWords.sectors[lang], count: sectors.size },

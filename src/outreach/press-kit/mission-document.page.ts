@@ -1,13 +1,17 @@
 // A mission's press kit as a PDF: its booklet, with figures, sources and the press contact.
 import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Brochure, BrochureBlock, NoteGroup, Story } from '#kit/pdf/brochure.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
-import type { Mission } from '../core/model.rules.ts';
+import { headlineOf, headlineText, publicFacts } from '#register/public.ts';
+import { delegationOf, type Mission } from '../core/model.rules.ts';
 import { missionBooklet } from '../missions/booklet.page.ts';
 import { readDelegateCards } from '../missions/delegation.queries.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import { all } from './blocks.component.ts';
 import { delegationName, type PressKit, sourceBlocks, territoryIntroduction } from './document.component.ts';
+
+const colons = { fr: '\u00a0: ', en: ': ' } as const;
 
 function factLines(block: PdfBlock, colon: string): readonly string[] {
   if (block.kind === 'facts') return block.rows.map(({ label, value }) => label + colon + value);
@@ -19,7 +23,7 @@ function factLines(block: PdfBlock, colon: string): readonly string[] {
 
 /** One note for each heading of the page's sources: its facts, and beside them its sentences. */
 function sourceNotes(kit: PressKit, firstNumber: number): NoteGroup[] {
-  const colon = kit.visit.lang === 'fr' ? '\u00a0: ' : ': ';
+  const colon = colons[kit.visit.lang];
   const parts: { label: string; blocks: PdfBlock[] }[] = [];
   for (const block of sourceBlocks(kit)) {
     if (block.kind === 'heading') parts.push({ label: block.text, blocks: [] });
@@ -66,14 +70,28 @@ function withPressContact(
   };
 }
 
+/** By slug, each company's public funds and headcount, as on its profile. */
+async function cardFigures(
+  { visit: { ctx, lang } }: PressKit,
+  mission: Mission,
+): Promise<Map<string, string[]>> {
+  const slugs = delegationOf(mission).map((one) => one.slug);
+  const lines = new Map<string, string[]>();
+  for (const [slug, facts] of await publicFacts({ db: ctx.db }, slugs)) {
+    const known = (['round', 'headcount'] as const).flatMap((type) => {
+      const { label, value, note } = headlineText(headlineOf(facts, type, civilDay(ctx.now())), lang);
+      return value === null ? [] : `${label}${colons[lang]}${value} (${note})`;
+    });
+    lines.set(slug, known);
+  }
+  return lines;
+}
+
 export async function missionPressDocument(kit: PressKit, mission: Mission): Promise<Brochure> {
   const { visit, figures } = kit;
   const w = inLang(all, visit.lang);
-  const booklet = await missionBooklet({
-    visit,
-    mission,
-    cards: await readDelegateCards(visit.ctx, mission),
-  });
+  const cards = await readDelegateCards(visit.ctx, mission);
+  const booklet = await missionBooklet({ visit, mission, cards }, await cardFigures(kit, mission));
   const items = figures.map(({ value, label, note }) => ({ value, label, details: [note], number: 1 }));
   const source = { notes: [{ label: booklet.title, number: 1, text: booklet.coverLink ?? '' }], shared: '' };
   return {

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { mergePermissions, registerPermissions } from '../core/permissions.ts';
+import { invitationPickPath } from '../core/table-selection.rules.ts';
 import { invitationForm } from './invitation.page.tsx';
 import { accessReviewForm, accessReviewPath } from './merge.page.ts';
 import { postSeparation, showSeparation } from './separation.page.tsx';
@@ -8,11 +9,7 @@ import { postSeparation, showSeparation } from './separation.page.tsx';
 const merge = those(mergePermissions, 'actors.merge');
 
 export const accessRoutes: readonly Route[] = [
-  ...form(
-    '/territoire/acteurs/selection/invitation',
-    those(registerPermissions, 'actor.edit'),
-    invitationForm,
-  ),
+  ...form(invitationPickPath, those(registerPermissions, 'actor.edit'), invitationForm),
   ...form(accessReviewPath, those(registerPermissions, 'actor.edit'), accessReviewForm),
   at('GET', '/acteurs/:slug/separation', merge, showSeparation),
   at('POST', '/acteurs/:slug/separation', merge, postSeparation),

@@ -51,8 +51,8 @@ export const requestWords = {
   proposedFact: { fr: 'Donnée proposée', en: 'Suggested entry' },
   sender: { fr: 'Expéditeur', en: 'Sender' },
   unproven: {
-    fr: 'L’entreprise n’a pas son propre site web sur sa page. Cette adresse électronique ne prouve donc pas que la demande vient de l’entreprise.',
-    en: 'The company’s own website is not listed on its page, so this e-mail address does not prove that the request comes from the company.',
+    fr: 'Cette adresse électronique ne correspond à aucun site web de l’entreprise indiqué sur sa page. Elle ne prouve donc pas que la demande vient de l’entreprise.',
+    en: 'This e-mail address matches no company website listed on its page, so it does not prove that the request comes from the company.',
   },
   answered: { fr: 'Cette demande a déjà reçu une réponse.', en: 'This request has been answered.' },
   answer: { fr: 'Réponse', en: 'Answer' },

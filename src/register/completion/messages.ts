@@ -7,6 +7,11 @@ export const completionWords = {
   back: { fr: 'Retour', en: 'Back' },
   nothingMissing: { fr: 'Il n’y a rien à compléter.', en: 'There is nothing to complete.' },
   logo: { fr: 'Logo', en: 'Logo' },
+  french: { fr: 'Présentation en français', en: 'Description in French' },
+  headcount: {
+    fr: (year: number) => `Effectif fin ${year}`,
+    en: (year: number) => `Headcount at the end of ${year}`,
+  },
   english: { fr: 'Présentation en anglais', en: 'Description in English' },
   website: { fr: 'Site web', en: 'Website' },
   otherWebsite: { fr: 'Ou une autre adresse, en https://', en: 'Or another address, with https://' },

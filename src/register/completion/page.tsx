@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -14,11 +15,17 @@ import { actingOf } from '../table/change.actions.ts';
 import { tablePath } from '../table/change.rules.ts';
 import { type Completion, completePages } from './actions.ts';
 import { completionRefusals, completionWords } from './messages.ts';
-import { readPresentations } from './queries.ts';
+import { lackingHeadcount, readPresentations } from './queries.ts';
 import { completedMax, completionAddress, type Presentation, presentationGaps } from './rules.ts';
 
+interface Organisation extends Presentation {
+  readonly lacksHeadcount: boolean;
+}
+
 interface Loaded {
-  readonly organisations: readonly Presentation[];
+  readonly organisations: readonly Organisation[];
+  /** Of the headcounts that are asked for: the last one that has ended. */
+  readonly year: number;
   readonly back: string;
   /** To fetch the logos whose addresses an imported list gave. */
   readonly offer: VNode | null;
@@ -28,15 +35,20 @@ async function load(visit: Visit): Promise<Loaded> {
   actingOf(visit);
   const query = visit.url.searchParams;
   const slugs = query.get('entreprises')?.match(/[a-z0-9-]+/g) ?? [];
+  const today = civilDay(visit.ctx.now());
+  const asked = slugs.slice(0, completedMax);
+  const presentations = await readPresentations(visit.ctx, asked);
+  const lacking = await lackingHeadcount(visit.ctx, asked, today);
   return {
-    organisations: await readPresentations(visit.ctx, slugs.slice(0, completedMax)),
+    organisations: presentations.map((one) => ({ ...one, lacksHeadcount: lacking.has(one.id) })),
+    year: Number(today.slice(0, 4)) - 1,
     back: localPath(query.get('retour') ?? '') ?? tablePath,
     offer: await logoOffer(visit),
   };
 }
 
 /** Asks only for what it lacks. Totem never opens the website: the person tries it. */
-function organisationField(one: Presentation, lang: Lang): FormField<Completion> {
+function organisationField(one: Organisation, year: number, lang: Lang): FormField<Completion> {
   const w = inLang(completionWords, lang);
   const { id, slug, name, french } = one;
   const gaps = presentationGaps(one);
@@ -55,6 +67,14 @@ function organisationField(one: Presentation, lang: Lang): FormField<Completion>
     french: ask
       .note('', <blockquote lang="fr">{french}</blockquote>)
       .askedIf(needsEnglish && french !== null),
+    original: ask
+      .note('', <blockquote lang="en">{one.english}</blockquote>)
+      .askedIf(gaps.includes('french') && !needsEnglish),
+    summary: ask
+      .long(w.french, { max: 2000, lines: 3 })
+      .optional()
+      .named(`summary_fr-${slug}`)
+      .askedIf(gaps.includes('french')),
     english: ask
       .long(w.english, { max: 2000, lines: 3 })
       .optional()
@@ -71,22 +91,34 @@ function organisationField(one: Presentation, lang: Lang): FormField<Completion>
       .optional()
       .named(`website-${slug}`)
       .askedIf(gaps.includes('website') || gaps.includes('uncheckedWebsite')),
+    headcount: ask
+      .integer(w.headcount(year), { min: 0, max: 1_000_000 })
+      .optional()
+      .named(`headcount_${year}-${slug}`)
+      .askedIf(one.lacksHeadcount),
     address: ask.email(w.address).optional().named(`contact_email-${slug}`).askedIf(gaps.includes('address')),
   };
   return ask
     .group(ask.section(name, fields, { kind: 'group' }))
-    .map(({ logo, english, works, website, address }) => ({
+    .map(({ logo, summary, headcount, english, works, website, address }) => ({
       id,
       slug,
       logo,
-      texts: { summary_en: english, website: website ?? (works ? secure : null), contact_email: address },
+      texts: {
+        summary_fr: summary,
+        summary_en: english,
+        [`headcount_${year}`]: headcount?.toString() ?? null,
+        website: website ?? (works ? secure : null),
+        contact_email: address,
+      },
     }));
 }
 
 /** /territoire/pages-a-completer?entreprises=SLUG+SLUG&retour=PATH */
 export const completionForm: ActScreens = fieldScreens({
   load,
-  fields: ({ lang }, { organisations }) => ask.each(organisations, (one) => organisationField(one, lang)),
+  fields: ({ lang }, { organisations, year }) =>
+    ask.each(organisations, (one) => organisationField(one, year, lang)),
   page: ({ lang }, { organisations, back, offer }) => {
     const w = inLang(completionWords, lang);
     const outdated = organisations.filter((one) => one.isOutdated);
@@ -99,7 +131,9 @@ export const completionForm: ActScreens = fieldScreens({
         back,
       ),
       crumbs: [{ path: back, label: w.back }],
-      closed: organisations.some((one) => presentationGaps(one).length > 0) ? null : w.nothingMissing,
+      closed: organisations.some((one) => one.lacksHeadcount || presentationGaps(one).length > 0)
+        ? null
+        : w.nothingMissing,
       texts: { saved: Object.fromEntries(outdated.map((one) => [`summary_en-${one.slug}`, one.english])) },
       button: w.save,
     };

@@ -3,9 +3,12 @@ import { countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { standingValues } from '../actors/values.queries.ts';
 import { companyAddressees } from '../companies/people.queries.ts';
+import { selectableCompanies } from '../company-facts/facts.queries.ts';
 import { isAbroad } from '../core/country.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
+import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
+import { isStale } from '../figure-data/summary.rules.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { type FieldValue, isDenial } from '../model/actor-fields.rules.ts';
 import { type CountedPerimeter, townSide } from '../places/in-perimeter.rules.ts';
@@ -29,6 +32,20 @@ export async function readPresentations(ctx: Reader, slugs: readonly string[]): 
     hasLogo: logos.has(row.slug),
     addressCount: addressees.get(row.id)?.length ?? 0,
   }));
+}
+
+/** The ids of the companies among these whose headcount, even a confidential one, is unknown or old. */
+export async function lackingHeadcount(
+  ctx: Reader,
+  slugs: readonly string[],
+  today: string,
+): Promise<Set<string>> {
+  const companies = (await selectableCompanies(ctx)).filter((one) => slugs.includes(one.slug));
+  const lacking = companies.filter((one) => {
+    const latest = latestHeadcount(one.facts, today);
+    return latest === null || isStale(latest, today);
+  });
+  return new Set(lacking.map((one) => one.id));
 }
 
 export interface OtherPlace {

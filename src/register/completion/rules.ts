@@ -21,6 +21,7 @@ export interface Presentation {
 
 export type PresentationGap =
   | 'logo'
+  | 'french'
   | 'english'
   | 'outdatedEnglish'
   | 'website'
@@ -30,6 +31,7 @@ export type PresentationGap =
 export function presentationGaps(one: Presentation): PresentationGap[] {
   const gaps: PresentationGap[] = [];
   if (!one.hasLogo) gaps.push('logo');
+  if (one.french === null) gaps.push('french');
   if (one.english === null || one.english === one.french) gaps.push('english');
   else if (one.isOutdated) gaps.push('outdatedEnglish');
   if (one.website === null) gaps.push('website');

@@ -7,3 +7,4 @@ export interface TableSelection {
 
 export const championPickPath = '/territoire/acteurs/selection/champions';
 export const delegatePickPath = '/territoire/acteurs/selection/mission';
+export const invitationPickPath = '/territoire/acteurs/selection/invitation';

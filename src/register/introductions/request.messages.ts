@@ -14,8 +14,8 @@ export const requestWords = {
     en: (show: string) => `I would like to talk with you following ${show}.`,
   },
   lead: {
-    fr: 'L’équipe transmet votre demande, puis chaque organisation accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
-    en: 'The team passes on your request, then each organisation accepts or declines. Your addresses are exchanged only if it accepts.',
+    fr: 'Confirmez votre demande par courriel. Chaque organisation qui la reçoit accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
+    en: 'Confirm your request by e-mail. Each organisation that receives it accepts or declines. Your addresses are exchanged only if it accepts.',
   },
   companies: { fr: 'Organisations à contacter', en: 'Organisations to contact' },
   atMost: {

@@ -10,12 +10,14 @@ import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { findActors } from '../actors/actor.queries.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { publicText } from '../company-facts/visibility.component.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
+import type { OwnField } from '../core/actor.rules.ts';
 import { factText } from '../figure-data/fact-text.rules.ts';
 import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
@@ -52,6 +54,8 @@ import { type FigureState, ownPageTab, proposedState, waitingListAnswers, wholeF
 export interface OwnPage {
   readonly visit: CompanyVisit;
   readonly published: PageContent;
+  /** The territory's own sectors, which only its team gives. */
+  readonly ownSectors: readonly OwnField[];
   readonly waiting: readonly WaitingChange[];
   readonly listingRequests: readonly ListingRequest[];
   readonly reviewsEdits: boolean;
@@ -76,6 +80,7 @@ export async function loadOwnPage(request: Visit): Promise<OwnPage> {
   return {
     visit,
     published: { facts: found(await shownActor(ctx.db, company.slug)).facts, links },
+    ownSectors: (await findActors(ctx, [company.slug])).get(company.slug)?.subdomains ?? [],
     waiting: await waitingChanges(ctx.db, company),
     listingRequests: await waitingListingRequests(ctx.db, company),
     reviewsEdits: (await readCompanySettings(ctx)).reviewsEdits,

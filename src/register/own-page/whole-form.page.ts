@@ -62,7 +62,7 @@ export const wholePageForm: DeclaredForm<OwnPage> = fieldForm<
   },
   fields: (visit: Visit, page: OwnPage) =>
     ask.group<PageValues>({
-      texts: pageFields(page.published.facts, visit.lang, 'company'),
+      texts: pageFields(page.published.facts, visit.lang, 'company', page.ownSectors),
       ...ask.section(
         w.founders,
         { founders: founderFields(visit, page) },

@@ -27,6 +27,10 @@ export const headlineWords = {
     en: (count: number) => (count === 1 ? '1 published round' : `${count} published rounds`),
   },
   statedTotal: { fr: 'total déclaré', en: 'stated total' },
+  statedAndLater: {
+    fr: (amount: string) => `total déclaré de ${amount} et levées ultérieures`,
+    en: (amount: string) => `stated total of ${amount} plus later rounds`,
+  },
   yearTotals: {
     fr: (count: number) => (count === 1 ? '1 total annuel' : `${count} totaux annuels`),
     en: (count: number) => (count === 1 ? '1 yearly total' : `${count} yearly totals`),
@@ -106,7 +110,10 @@ export function headlineText(
       label: w[type],
       value: atLeast + formatShortAmount(quantity, lang),
       growth: null,
-      note: w.statedTotal,
+      note:
+        stated.content.is === 'money' && stated.content.cents < quantity
+          ? w.statedAndLater(formatShortAmount(stated.content.cents, lang))
+          : w.statedTotal,
     };
   if (!last) return { label: w[type], value: null, growth: null, note: '' };
   const totals = facts.filter(isYearTotal).length;

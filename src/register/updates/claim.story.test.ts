@@ -169,7 +169,7 @@ story(
     const asked = await openFirst(await team(world));
     assert.match(
       asked.text,
-      /Aucune vérification : la page n’indiquait pas le site de l’organisation\. Vérifiez la demande par un autre moyen/,
+      /Aucune vérification : la page n’indiquait pas le site de l’organisation.* Vérifiez la demande par un autre moyen/,
     );
   },
 );

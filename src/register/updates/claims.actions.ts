@@ -93,6 +93,8 @@ export async function eraseClaimContacts(ctx: Ctx): Promise<void> {
 export interface ClaimRequest {
   readonly slug: string;
   readonly email: string;
+  /** The person says that the team has this address, which may then be of any domain. */
+  readonly saysKnown?: boolean;
   readonly lang: Lang;
   readonly once: string;
   /** The public address of a secret's page, in the reader's language. */
@@ -115,8 +117,11 @@ export async function requestClaim(
   const actor = found(await shownActor(ctx.db, given.slug));
   const own = ownDomain(actor.website);
   const email = given.email.trim().toLowerCase();
-  const faults = addressFaults(email, own);
+  const faults = addressFaults(email, given.saysKnown ? null : own);
   if (faults.length > 0) return refuse(...faults.map((code) => ({ code })));
+  const isOutside = addressFaults(email, own).length > 0;
+  // The answer is the same for an unknown address, so that nobody learns who is a contact.
+  const getsLink = !isOutside || (await isContact(ctx.db, actor.id, email));
   const at = ctx.now();
   return runAction<null, ClaimRefusal>(ctx, {
     allowed: everybody(),
@@ -126,11 +131,19 @@ export async function requestClaim(
       const retryAt = await countMailboxRequest(tx, email, at, { form: 'claim', max: 3 });
       if (retryAt !== null) return refuse({ code: 'MAILBOX_LIMIT', retryAt } as const);
       await eraseContacts(tx, at);
-      if ((await countLinks(tx, actor.id, at)) < linksPerActorMax)
-        await sendLink(tx, actor, own === null ? 'none' : 'own_domain', { ...given, email }, at);
+      if ((await countLinks(tx, actor.id, at)) < linksPerActorMax && getsLink)
+        await sendLink(tx, actor, own === null || isOutside ? 'none' : 'own_domain', { ...given, email }, at);
       return ok(null);
     },
   });
+}
+
+async function isContact(db: ReadDb, actorId: string, email: string): Promise<boolean> {
+  const { rows } = await sql`select 1 from register.contact
+    where email = ${email} and deleted_at is null and register.survivor(actor_id) = ${actorId}::uuid`.execute(
+    db,
+  );
+  return rows.length > 0;
 }
 
 /** Two requests at once wait here for each other: without the lock both would count one link less. */

@@ -33,6 +33,14 @@ export const claimWords = {
     fr: (domain: string) => `Par exemple contact@${domain}.`,
     en: (domain: string) => `For example, contact@${domain}.`,
   },
+  known: {
+    fr: 'J’utilise un autre domaine, et l’équipe me connaît déjà',
+    en: 'I use another domain, and the team already knows me',
+  },
+  knownHint: {
+    fr: 'Le lien n’est envoyé que si vous figurez parmi les contacts de cette organisation. Sinon, demandez à l’équipe de vous inviter.',
+    en: 'The link is sent only if you are among this organisation’s contacts. Otherwise, ask the team to invite you.',
+  },
   privacy: {
     fr: 'Seule l’équipe du territoire voit votre adresse. Cette adresse est effacée dès que l’équipe vous a répondu. Si vous n’envoyez pas de demande, elle est effacée à l’expiration du lien (7 jours).',
     en: 'Only the territory’s team sees your address. It is deleted once the team replies or, if you do not send a request, when the link expires (after 7 days).',
@@ -44,8 +52,8 @@ export const claimWords = {
     en: 'Enter one e-mail address, such as name@example.org.',
   },
   DOMAIN_DIFFERS: {
-    fr: 'Cette adresse ne correspond pas au domaine du site affiché sur la page. Saisissez une adresse de ce domaine, ou demandez à un collègue qui en a une.',
-    en: 'This address does not match the domain of the website shown on the page. Enter an address at that domain, or ask a colleague who has one.',
+    fr: 'Cette adresse ne correspond pas au domaine du site affiché sur la page. Saisissez une adresse de ce domaine, ou cochez la case si l’équipe connaît déjà la vôtre.',
+    en: 'This address does not match the domain of the website shown on the page. Enter an address at that domain, or tick the box if the team already knows yours.',
   },
   MAILBOX_LIMIT: {
     fr: 'Trop de liens ont été demandés pour cette adresse en 24 heures. Vous pouvez utiliser un lien déjà reçu.',
@@ -130,6 +138,12 @@ export const claimWords = {
     en: 'Enter at most five addresses, one per line, such as https://exemple.fr/jobs.',
   },
   more: { fr: 'Autres informations', en: 'More details' },
+  ownSectors: {
+    fr: (text: string) =>
+      `Votre page affiche aussi ces domaines, que seule l’équipe du territoire peut modifier : ${text}.`,
+    en: (text: string) =>
+      `Your page also shows these sectors, which only the territory’s team can change: ${text}.`,
+  },
   added: {
     fr: (text: string) => `Affichés : ${text}. Votre saisie sera ajoutée à cette liste.`,
     en: (text: string) => `Shown: ${text}. What you enter will be added.`,

@@ -59,6 +59,9 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
       ),
       questions: [
         { kind: 'email', name: 'email', label: w.email, hint: own === null ? '' : w.emailHint(own.domain) },
+        ...(own === null
+          ? []
+          : [{ kind: 'tick', name: 'known', label: w.known, hint: w.knownHint } as const]),
         { kind: 'note', name: 'privacy', label: w.privacy },
       ],
       button: w.ask,
@@ -67,7 +70,15 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
   mails: toOne,
   act: async ({ ctx, lang, site, href }, { actor: { slug } }, { form, once }) => {
     const linkHref = (token: string): string => site.publicUrl + href(`/acteurs/${slug}/correction/${token}`);
-    const done = await requestClaim(ctx, { slug, email: form.text('email'), lang, once, linkHref });
+    const saysKnown = form.text('known') !== '';
+    const done = await requestClaim(ctx, {
+      slug,
+      email: form.text('email'),
+      saysKnown,
+      lang,
+      once,
+      linkHref,
+    });
     if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE')) return ok(null);
     return { ok: false, refusals: done.refusals.map((one) => ({ ...one, field: 'email' })) };
   },

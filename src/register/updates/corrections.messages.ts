@@ -39,8 +39,8 @@ export const correctionWords = {
     en: 'The organisation’s website is marked “not verified”, so the domain may have changed hands. Check before accepting.',
   },
   proofNone: {
-    fr: 'Aucune vérification : la page n’indiquait pas le site de l’organisation. Vérifiez la demande par un autre moyen avant d’accepter.',
-    en: 'Not verified: the page did not list the organisation’s own website. Verify the request another way before accepting.',
+    fr: 'Aucune vérification : la page n’indiquait pas le site de l’organisation, ou l’adresse est d’un autre domaine. Vérifiez la demande par un autre moyen avant d’accepter.',
+    en: 'Not verified: the page did not list the organisation’s own website, or the address is at another domain. Verify the request another way before accepting.',
   },
   reason: { fr: 'Motif donné', en: 'Reason given' },
   before: { fr: 'Valeur au moment de la demande', en: 'Value at the time of the request' },

@@ -5,6 +5,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import type { OwnField } from '../core/actor.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { claimWords } from './claims.messages.ts';
 import { type CorrectableField, correctableFields, mayBeRemoved, removalOf } from './corrections.rules.ts';
@@ -46,14 +47,20 @@ function removalBoxes(field: CorrectableField, shown: ShownFacts): FormField<rea
     );
 }
 
-function otherField(field: CorrectableField, shown: ShownFacts, lang: Lang): Fields {
+function otherField(field: CorrectableField, shown: ShownFacts, lang: Lang, note = ''): Fields {
   const held = (shown.get(field) ?? []).map((one) => contentText(field, one, lang)).join(', ');
-  const hint = addsUp(field) && held !== '' ? claimWords.added[lang](held) : undefined;
+  const added = addsUp(field) && held !== '' ? claimWords.added[lang](held) : '';
+  const hint = `${added} ${note}`.trim() || undefined;
   return { [field]: valueQuestion(field, hint), [`remove-${field}`]: removalBoxes(field, shown) };
 }
 
 /** The rarer fields are folded. A claim link also asks for a reason. */
-export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'company'): FormField<PageAnswers> {
+export function pageFields(
+  shown: ShownFacts,
+  lang: Lang,
+  use: 'claim' | 'company',
+  ownSectors: readonly OwnField[] = [],
+): FormField<PageAnswers> {
   const others = correctableFields.filter((field) => field !== 'domains' && !mainFields.includes(field));
   const folded: Fields = Object.assign(
     {
@@ -64,6 +71,7 @@ export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'compan
     },
     ...others.map((field) => otherField(field, shown, lang)),
   );
+  const sectors = ownSectors.map((one) => one.name[lang]).join(', ');
   const fields: Fields = {
     name: valueQuestion('name'),
     summary_fr: valueQuestion('summary_fr', claimWords.summaryHint),
@@ -71,7 +79,7 @@ export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'compan
     website: valueQuestion('website'),
     links: ask.long(claimWords.links, { hint: claimWords.linksHint, lines: 2 }).optional().asText(),
     commune: valueQuestion('commune'),
-    ...otherField('domains', shown, lang),
+    ...otherField('domains', shown, lang, sectors && claimWords.ownSectors[lang](sectors)),
     ...ask.section(claimWords.more, folded, { kind: 'group', folded: 'always' }),
     ...Object.fromEntries(mainFields.map((field) => [`remove-${field}`, removalBoxes(field, shown)])),
     ...(use === 'claim' && { reason: reasonField(claimWords.reason) }),
