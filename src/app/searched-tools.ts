@@ -14,7 +14,8 @@ export function toolsOf(visit: Visit): Promise<MandateTools[]> {
       const under = await underMandate(ctx, person, mandate);
       const isAdmitted = ({ path }: Link): boolean =>
         routes.some(
-          (route) => route.method === 'GET' && route.path === path && admits(route.gate, under.viewer),
+          (route) =>
+            route.method === 'GET' && route.path === path.split('#')[0] && admits(route.gate, under.viewer),
         );
       return {
         mandate,

@@ -129,6 +129,7 @@ export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { readObservatory } from './dashboards/observatory/queries.ts';
+export { observatoryPath } from './dashboards/observatory/rules.ts';
 export { countedCompaniesPath, territoryTotalPath } from './dashboards/request.rules.ts';
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms, localTerms } from './dashboards/terms.queries.ts';

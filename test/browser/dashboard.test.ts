@@ -59,3 +59,14 @@ test('without scripts, the perimeter and the year are changed, and a number open
   await page.getByRole('heading', { name: 'Grenoble-Alpes-Métropole, 2013 et 2018' }).waitFor();
   await context.close();
 });
+
+test('the outcomes stay in view when their first year changes', async () => {
+  const page = await browser.newPage();
+  await page.goto(`${app.url}/chiffres`);
+  await page.locator('a[href$="#parcours"]').click();
+  await page.locator('#since').fill('2005');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/depuis=2005#outcomes$/);
+  await page.waitForFunction(() => scrollY > 0);
+  await page.close();
+});

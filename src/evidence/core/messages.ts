@@ -126,6 +126,15 @@ export const figurePageWords = {
     fr: 'Les chiffres ajoutés apparaîtront ici, avec leur périmètre, leur source et leur date.',
     en: 'Figures will appear here once added, with their scope, source and date.',
   },
+  fromDirectory: {
+    fr: 'Chiffres calculés à partir de l’annuaire :',
+    en: 'Figures calculated from the directory:',
+  },
+  dashboard: { fr: 'tableau de bord', en: 'dashboard' },
+  origins: {
+    fr: 'origine, devenir et financement des entreprises',
+    en: 'origins, outcomes and funding of companies',
+  },
   kicker: { fr: 'Chiffre', en: 'Figure' },
   howToRead: { fr: 'Comment lire ces valeurs', en: 'How to read these values' },
   neverPicked: {

@@ -1,4 +1,5 @@
 import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
@@ -31,6 +32,13 @@ export const showFigures: Screen = async (visit) => {
     ],
     body: (
       <>
+        {visit.ctx.territory && isOffered(visit.ctx, { path: '/acteurs/tableau' }) && (
+          <p>
+            {w.fromDirectory} <a href={visit.href('/acteurs/tableau')}>{w.dashboard}</a>
+            {' · '}
+            <a href={visit.href('/acteurs/tableau#parcours')}>{w.origins}</a>
+          </p>
+        )}
         {all.length === 0 && (
           <div class="empty">
             <p>{w.none}</p>

@@ -85,6 +85,8 @@ export interface LargePageKind {
 export interface FixedPage {
   readonly path: string;
   readonly title: Said;
+  /** Shown under the title, and searched. */
+  readonly detail?: Said;
   /** It is listed on the sites that have this section. */
   readonly section: string;
 }

@@ -140,9 +140,14 @@ function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | und
     (questions.get(isOpen)?.length ?? 0) + (values.get(isOpen)?.length ?? 0);
   const fields = (isOpen: boolean): VNode => (
     <>
-      {questions.get(isOpen)?.map((question) => (
-        <QuestionField key={question.name} {...part} question={question} />
-      ))}
+      {questions.get(isOpen)?.map((question) => [
+        <QuestionField key={question.name} {...part} question={question} />,
+        question.columnLink && (
+          <p key={`${question.name}-column`}>
+            <a href={`#f-c${question.columnLink.index}`}>{question.columnLink.label[lang]}</a>
+          </p>
+        ),
+      ])}
       <ValueFields {...part} values={values.get(isOpen) ?? []} />
     </>
   );

@@ -16,6 +16,8 @@ export interface ImportQuestion {
   readonly name: string;
   readonly label: Said;
   readonly hint?: Said;
+  /** A link under the question to the menu of one of the file's columns. */
+  readonly columnLink?: { readonly index: number; readonly label: Said };
   readonly options: readonly ValueOption[];
   /** The answer is a day to type, given as YYYY-MM-DD. There are then no options. */
   readonly isDay?: boolean;

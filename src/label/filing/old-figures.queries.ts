@@ -41,10 +41,15 @@ export async function oldFigures(ctx: Ctx, candidature: Candidature): Promise<Ol
     const figure = presented.get(indicator.key);
     if (!figure) continue;
     const isOld = before && isOldFigure(figure, before, civilDay(ctx.now()));
-    const isCountedHere = figure.definition && !figure.source?.key.startsWith('import-');
+    const isFromDirectory = figure.source?.key === `registre-${figure.id}`;
+    const isCountedHere = figure.definition ? !figure.source?.key.startsWith('import-') : isFromDirectory;
     const count = isOld || isCountedHere ? await registerCount(ctx, id, evidenceSlug(indicator)) : null;
     const hasMoved =
-      count && figure.definition === countDefinitions[count.counted] && figure.value !== count.value;
+      count &&
+      (count.counted === 'research'
+        ? isFromDirectory
+        : figure.definition === countDefinitions[count.counted]) &&
+      figure.value !== count.value;
     if (!isOld && !hasMoved) continue;
     const offered = await figuresForFile(ctx, candidature, indicator);
     old.push({ indicator, figure, newer: newerFigures(figure, offered), count });

@@ -31,7 +31,15 @@ export const directoryPages: PublicPages = {
   fixed: [
     { path: '/acteurs/carte', section: '/acteurs', title: { fr: 'Carte', en: 'Map' } },
     { path: '/acteurs/paysage', section: '/acteurs', title: { fr: 'Paysage', en: 'Landscape' } },
-    { path: '/acteurs/tableau', section: '/acteurs', title: { fr: 'Tableau de bord', en: 'Dashboard' } },
+    {
+      path: '/acteurs/tableau',
+      section: '/acteurs',
+      title: { fr: 'Tableau de bord', en: 'Dashboard' },
+      detail: {
+        fr: 'Emplois, levées de fonds, origine des entreprises (laboratoires, incubateurs) et taux de survie.',
+        en: 'Jobs, funding, origin of companies (laboratories, incubators) and survival rate.',
+      },
+    },
     { path: '/acteurs/chronologie', section: '/acteurs', title: { fr: 'Chronologie', en: 'Timeline' } },
     {
       path: '/acteurs/graphe',

@@ -36,7 +36,7 @@ import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
-import { askWhoCounts } from './kinds/questions.rules.ts';
+import { acquisitionNotes, askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
@@ -295,6 +295,7 @@ async function draw(
   const other = view.target === factsTarget ? actors : factsTarget;
   const otherQuery = new URLSearchParams({ contenu: other.name, feuille: view.sheet.name });
   if (view.choices.answers['confidential']) otherQuery.set('confidentiel', 'yes');
+  const notes = [...privateAmountNotes(view), ...(view.target === factsTarget ? [] : acquisitionNotes(view))];
   return choicesPage(visit, {
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
@@ -322,7 +323,7 @@ async function draw(
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
         {await perimeterOffer(visit, one.id)}
         <FileNotes visit={visit} seen={one.seen} />
-        {privateAmountNotes(view).map((note) => (
+        {notes.map((note) => (
           <Notice key={note.en} kind="info" text={note[lang]} />
         ))}
       </>

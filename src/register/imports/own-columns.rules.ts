@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { withPauses } from '#kit/base/sequence.ts';
 import { cleanCell, isPlaceholderDate } from '#kit/fields/cells.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
@@ -15,7 +16,7 @@ import { partsOf } from '../model/taxonomy.rules.ts';
 import { isTableColumnName } from '../table/columns.rules.ts';
 import type { GivenTo } from './batches/given.rules.ts';
 import { dateText } from './column-values.rules.ts';
-import type { PlannedRow } from './plan-import.rules.ts';
+import type { MatchedRow, PlannedRow } from './plan-import.rules.ts';
 import { readStage, stageField } from './proposals/figure-columns.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 
@@ -177,18 +178,40 @@ export function textOf(
   return mapped.join(' | ');
 }
 
+/** For each listed actor of these rows, the last line that gives a value to each of the columns. */
+export async function lastFillingLines(
+  rows: Iterable<MatchedRow>,
+  columns: readonly FilledColumn[],
+): Promise<Map<string, number[]>> {
+  const lines = new Map<string, number[]>();
+  for await (const { actor, row } of withPauses(rows)) {
+    if (actor === null || actor.startsWith('line:')) continue;
+    const own = lines.get(actor) ?? [];
+    for (const [at, column] of columns.entries()) {
+      const cell = row.cells[column.from.index] ?? '';
+      if (cell === notCalculated || (column.field.type === 'date' && isPlaceholderDate(cell))) continue;
+      const read = column.field.parse(textOf(column, cell, []));
+      if (read.ok && read.value !== null) own[at] = row.line;
+    }
+    lines.set(actor, own);
+  }
+  return lines;
+}
+
 /** What else a row writes: the values of own columns, and an own kind. */
 export interface OwnTerms {
   readonly columns: readonly FilledColumn[];
   readonly kind: { readonly column?: MappedColumn; readonly codes: ReadonlyMap<string, string> };
   readonly actors: readonly StoredActor[];
   readonly givenTo: GivenTo;
+  /** From `lastFillingLines`. A value that a later row replaces is no change. */
+  readonly lastLines: ReadonlyMap<string, readonly number[]>;
 }
 
 /** Adds to each row the own values that it changes, as remarks that the import writes and its undo reads back. An empty cell changes nothing. */
 export function withOwnValues(
   planned: readonly PlannedRow[],
-  { columns, kind, actors, givenTo }: OwnTerms,
+  { columns, kind, actors, givenTo, lastLines }: OwnTerms,
 ): PlannedRow[] {
   const stored = new Map(actors.map((one) => [one.id, one.values]));
   return planned.map((row) => {
@@ -211,7 +234,7 @@ export function withOwnValues(
       );
       remarks.push({ code: 'OWN_VALUE', text, own: { column: from.index, value, before } });
     };
-    for (const column of columns) {
+    for (const [at, column] of columns.entries()) {
       const { from, field } = column;
       const cell = row.cells[from.index] ?? '';
       if (cell === notCalculated) continue;
@@ -220,6 +243,7 @@ export function withOwnValues(
         continue;
       }
       const read = field.parse(textOf(column, cell, remarks));
+      if (read.ok && row.line < (lastLines.get(actor)?.[at] ?? 0)) continue;
       if (read.ok)
         give(from, read.value, stored.get(actor)?.[field.key] ?? null, (value) => field.show(value, 'fr'));
       else remarks.push({ code: 'OWN_VALUE_UNREAD', text: `${from.heading} : ${cell}`.slice(0, 120) });

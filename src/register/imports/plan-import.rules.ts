@@ -270,7 +270,7 @@ async function withLinks(
 ): Promise<CompactList<LinkedMet>> {
   const linked = new CompactList<LinkedMet>(file);
   const targets = new LinkTargets(index, nonCompanies ?? new Set(), back);
-  for (const which of nonCompanies ? (['with acronym', 'all'] as const) : [])
+  for (const which of nonCompanies ? (['identifiers', 'with acronym', 'all'] as const) : [])
     for await (const [{ actor }, given] of withPauses(met))
       for (const link of actor === null ? [] : given) targets.add(link, which);
   for await (const [{ remarks, outcome, actor, creates }, given] of withPauses(met)) {

@@ -38,7 +38,12 @@ export interface GivenLink {
   readonly fromDate: PartialDate | null;
   readonly untilDate: PartialDate | null;
   /** Set if the import was asked about its column's unlisted names. `acronyms` is the cell beside it. */
-  readonly targets?: { readonly kind: Kind | null; readonly acronyms: string; readonly isWholeCell: boolean };
+  readonly targets?: {
+    readonly kind: Kind | null;
+    readonly acronyms: string;
+    readonly isWholeCell: boolean;
+    readonly identifiers?: { readonly column: number; readonly cell: string };
+  };
 }
 
 /**
@@ -68,9 +73,15 @@ function linksByColumn(row: ChosenRow, columns: readonly MappedColumn[]): GivenL
   return columns.flatMap((column) => {
     const type = linkTypes.find(({ field }) => field === column.field)?.type;
     if (!type) return [];
-    const { kind = null, acronymsAt = -1 } = column.linkTargets ?? {};
+    const { kind = null, acronymsAt = -1, identifiersAt = -1 } = column.linkTargets ?? {};
     const parts = partsOf(textOf(column), 'bars only');
-    const targets = { kind, acronyms: textOf(columns[acronymsAt]), isWholeCell: parts.length === 1 };
+    const cell = row.cells[identifiersAt];
+    const targets = {
+      kind,
+      acronyms: textOf(columns[acronymsAt]),
+      isWholeCell: parts.length === 1,
+      ...(cell && { identifiers: { column: identifiersAt, cell } }),
+    };
     return parts.map((part) => ({ type, ...readPart(part), targets }));
   });
 }

@@ -68,6 +68,24 @@ function spellingsOf(name: string): string[] {
   ];
 }
 
+/** A laboratory's acronym is written with or without its institution: « CEA-Leti », « LAAS-CNRS ». */
+function institutionSpellings(name: string): string[] {
+  const bare = name.replace(/^(?:cea|cnrs)[- ]+|[- ]+(?:cea|cnrs)$/i, '');
+  if (!/^[\p{L}\d]{3,7}$/u.test(bare) || /^(?:cea|cnrs|inria|inserm|inrae?|ird)$/i.test(bare)) return [];
+  return bare === name ? ['CEA', 'CNRS'].flatMap((one) => [`${one}-${bare}`, `${bare}-${one}`]) : [bare];
+}
+
+/** The first of an organisation's other names that is written as an acronym, unless its name already has it. */
+export function acronymOf(name: string, otherNames: readonly string[]): string | undefined {
+  const acronym = otherNames.find((one) => /^\S{2,12}$/.test(one) && /\p{Lu}.*\p{Lu}/u.test(one));
+  return acronym && !` ${plainWords(name)} `.includes(` ${plainWords(acronym)} `) ? acronym : undefined;
+}
+
+export function withAcronym(name: string, otherNames: readonly string[]): string {
+  const acronym = acronymOf(name, otherNames);
+  return acronym ? `${name} (${acronym})` : name;
+}
+
 /** Listed organisations come before the others. An acronym alone finds no company, since it may be any startup's name. */
 export function findTarget(
   index: ActorIndex,
@@ -79,6 +97,13 @@ export function findTarget(
     ? index.named(acronym).filter((one) => !isCompany(one.id) && mayShareAcronym(name, acronym, one))
     : [];
   const all = [...byName, byAcronym];
+  if (all.flat().every(({ state }) => state === 'withdrawn')) {
+    const isLaboratory = (one: KnownActor): boolean =>
+      !isCompany(one.id) &&
+      !/^(?:universit|ecole)/.test(plainWords(one.name)) &&
+      (!acronym || mayShareAcronym(name, acronym, one));
+    all.push(...institutionSpellings(acronym ?? name).map((one) => index.named(one).filter(isLaboratory)));
+  }
   return all.find((some) => some.some(({ state }) => state === 'listed')) ?? all.flat();
 }
 

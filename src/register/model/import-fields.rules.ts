@@ -470,8 +470,12 @@ export interface MappedColumn {
   readonly matchesNearby?: boolean;
   /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
   readonly findsAcademics?: boolean;
-  /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the column of their acronyms. */
-  readonly linkTargets?: { readonly kind: Kind | null; readonly acronymsAt?: number | undefined };
+  /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the columns of their acronyms and identifiers. */
+  readonly linkTargets?: {
+    readonly kind: Kind | null;
+    readonly acronymsAt?: number | undefined;
+    readonly identifiersAt?: number | undefined;
+  };
   /** The values, in plain words, which say that an organisation has closed. */
   readonly closedValues?: readonly string[];
   /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */

@@ -10,6 +10,7 @@ import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
 import { introductionWords } from '../introductions/messages.ts';
 import { requestPath } from '../introductions/rules.ts';
+import { acronymOf } from '../links/names.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
@@ -58,6 +59,7 @@ export function ProfileOverview({
 }: OverviewProps): VNode {
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
+  const acronym = actor.kind === 'academic' && acronymOf(actor.name, actor.otherNames);
   return (
     <header class="profile-head">
       <div class="profile-identity">
@@ -65,6 +67,7 @@ export function ProfileOverview({
         <div>
           <p class="page-kicker">{kindText(actor, lang)}</p>
           <h1>{actor.name}</h1>
+          {acronym && <p>{acronym}</p>}
           <ClosedTag visit={visit} of={actor} />
           {purchase && !purchase.isLinkOnly && (
             <span class="tag" data-state="bought">

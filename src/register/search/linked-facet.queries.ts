@@ -1,4 +1,5 @@
 import type { Reader } from '../core/territory.queries.ts';
+import { withAcronym } from '../links/names.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { linkedKey, linkedLabel, type OwnFacet } from '../model/own-filters.rules.ts';
 import { matchedActors } from './filters.queries.ts';
@@ -23,6 +24,7 @@ export async function withLinkedFacet(
   const passing = new Set(ranks('name', new Map(), 0, total));
   const { choices = [], applied = [] } = facets.find(({ key }) => key === linkedKey) ?? {};
   const offered = targets
+    .map((one) => ({ ...one, name: withAcronym(one.name, one.otherNames) }))
     .map((one) => ({
       code: one.slug,
       label: { fr: one.name, en: one.name },

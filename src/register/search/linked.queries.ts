@@ -10,6 +10,7 @@ import { linkedKey, type OwnFilter } from '../model/own-filters.rules.ts';
 export interface LinkedOrganisation {
   readonly slug: string;
   readonly name: string;
+  readonly otherNames: readonly string[];
   /** Listed or not: the search leaves out those that its reader may not see. */
   readonly linked: readonly { readonly id: string; readonly rank: number }[];
 }
@@ -21,7 +22,7 @@ const linkedActors: RawBuilder<unknown> = sql`register.actor as l where l.id = a
 
 const withSlugs = keptByArguments(
   async (ctx: Reader, slugs: readonly string[]): Promise<LinkedOrganisation[]> => {
-    const { rows } = await sql<LinkedOrganisation>`select asked.slug, a.name,
+    const { rows } = await sql<LinkedOrganisation>`select asked.slug, a.name, a.other_names as "otherNames",
       (select coalesce(json_agg(json_build_object('id', l.id, 'rank', l.rank)), '[]') from ${linkedActors}) as linked
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
     where asked.slug = any(${slugs}::text[]) and asked.visibility = 'public' and ${listedFor(ctx, 'a')}`.execute(
@@ -53,7 +54,8 @@ const linksMax = 3000;
 
 async function readMostLinked(ctx: Reader): Promise<LinkTarget[]> {
   const { rows } = await sql<LinkTarget>`
-    select a.id, a.slug, a.name, array(select l.rank from ${linkedActors} and ${listedFor(ctx, 'a')}) as ranks from (
+    select a.id, a.slug, a.name, a.other_names as "otherNames",
+      array(select l.rank from ${linkedActors} and ${listedFor(ctx, 'a')}) as ranks from (
       select a.*, sum(r.count) over (order by r.count desc, a.slug) - r.count as links_before
       from (select to_id, count(*) from register.standing_relation group by 1) as r
       join lateral (select * from register.actor where id = r.to_id limit 1) as a on ${owned(ctx, 'a')}

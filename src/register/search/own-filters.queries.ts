@@ -10,6 +10,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
+import { withAcronym } from '../links/names.rules.ts';
 import { localKey } from '../model/local-filter.rules.ts';
 import { linkedKey, linkedLabel, type OwnFacet, type OwnFilter } from '../model/own-filters.rules.ts';
 import { countryChoices } from '../need-data/cells.rules.ts';
@@ -69,7 +70,8 @@ async function linkedField(ctx: Reader, asked: readonly OwnFilter[]): Promise<Fi
   const known = await askedOrganisations(ctx, asked);
   const slugs = new Set(asked.flatMap(([name, slug]) => (name === linkedKey ? slug : [])));
   const choices = [...slugs].map((code) => {
-    const name = known.find(({ slug }) => slug === code)?.name ?? code;
+    const one = known.find(({ slug }) => slug === code);
+    const name = one ? withAcronym(one.name, one.otherNames) : code;
     return { code, label: { fr: name, en: name }, parent: null };
   });
   return { ...stageField, key: linkedKey, label: linkedLabel, choices };

@@ -10,8 +10,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/acteurs/imports/nouveau': 'organisation liste contact annuaire',
   '/acteurs/nouveau': 'fiche annuaire',
   '/acteurs/rapprochements': 'siret insee sirene',
-  '/acteurs/tableau':
-    'statistique graphique emploi levée combien nombre total croissance many growth slide survie origine essaimage observatoire survival origin',
+  '/acteurs/tableau': 'statistique graphique emploi levée combien nombre total croissance many growth slide',
   '/appels': 'candidature jury noter échéance prolonger formulaire',
   '/candidatures/externes/nouveau': 'dossier candidater french tech capitale communauté soutien support',
   '/candidatures/nouvelle': 'label dossier candidater french tech soutien support',
@@ -101,6 +100,14 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
         en: 'Link a selection to a laboratory or an incubator',
       },
       words: 'lien école pôle cluster school',
+    },
+    {
+      path: '/acteurs/tableau#parcours',
+      label: {
+        fr: 'Origine, devenir et financement des entreprises',
+        en: 'Origins, outcomes and funding of companies',
+      },
+      words: 'survie laboratoire incubateur essaimage observatoire survival laboratory spin-off',
     },
     {
       path: '/territoire/acteurs',

@@ -28,6 +28,9 @@ onPeople('the team’s own words lead to the page, among the first three', async
     'ajouter une start-up': '/acteurs/nouveau',
     'upload my Excel file': '/acteurs/imports/nouveau',
     'combien d’emplois': '/acteurs/tableau',
+    origine: '/acteurs/tableau#parcours',
+    laboratoire: '/acteurs/tableau#parcours',
+    survie: '/acteurs/tableau#parcours',
     'envoyer une newsletter': '/territoire/acteurs',
     'candidater au label French Tech': '/candidatures/externes/nouveau',
     'mot de passe': '/mon-compte/cles-d-acces',
@@ -86,7 +89,10 @@ onPeople('a person is offered only pages that they can open', async (world) => {
 
 testAmongStories('each path that the search describes is a route', () => {
   const actions = [...Object.values(toolActions).flat(), ...accountActions];
-  const paths = [...Object.keys({ ...toolWords, ...toolActions }), ...actions.map((one) => one.path)];
+  const paths = [
+    ...Object.keys({ ...toolWords, ...toolActions }),
+    ...actions.map((one) => one.path.replace(/#.*/, '')),
+  ];
   assert.deepEqual(
     paths.filter((path) => !routes.some((route) => matchesRoute(route.path, path))),
     [],

@@ -249,7 +249,7 @@ function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
     ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
-    definition: countDefinitions[count.counted],
+    ...(count.counted !== 'research' && { definition: countDefinitions[count.counted] }),
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {

@@ -30,6 +30,7 @@ import { figureEntry } from './entry.page.ts';
 import { FigureSource, figureText, saidFigure } from './figure.component.tsx';
 import { registerCountWords } from './messages.ts';
 import {
+  countOf,
   evidenceSlug,
   figuresForFile,
   isCounted,
@@ -71,7 +72,7 @@ export function CountedInRegister({ visit, path, count, unit, isProposed }: Prop
       <p>
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>
-      <MethodLink visit={visit} section="territory" />
+      <MethodLink visit={visit} section={count.counted === 'research' ? 'origins' : 'territory'} />
       <acceptance.Form
         visit={visit}
         thing={{ path, seen: String(count.value), isPresented: true }}
@@ -341,7 +342,7 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
           <Notice kind="warning" text={w.closed} />
         )}
         {count === null && isCounted(evidenceSlug(indicator)) && (
-          <p class="muted">{registerCountWords.nothing[lang]}</p>
+          <p class="muted">{registerCountWords[countOf(indicator) ? 'nothing' : 'noResearch'][lang]}</p>
         )}
         {!proposesFirst && proposals}
         <p>

@@ -3,6 +3,7 @@ import { privateFigureWords, privateFigureRefusals as refusals } from '#evidence
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { linkWith } from '../../../../test/harness/corrections.ts';
 import { fileRehearsal, rehearsalFile } from '../../../../test/harness/filed-candidature.ts';
+import { observed } from '../../../../test/harness/link-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { openDraft, territoryLead } from '../../../../test/harness/territories.ts';
 import { story } from '../../../../test/harness/world.ts';
@@ -11,6 +12,7 @@ import { dossierWords as w } from '../../core/dossier.messages.ts';
 import { readFiling } from '../../filing/queries.ts';
 import { frozenPart } from '../../model/deposit-content.rules.ts';
 import { registerCountWords } from './messages.ts';
+import { registerCount } from './queries.ts';
 
 const pathOf = (key) => `${rehearsalFile}/dossier/chiffres/${key}`;
 const source = { sourceTitleFr: 'Enquête 2026', sourceUrl: 'https://exemple.invalid/enquete' };
@@ -130,6 +132,13 @@ story('a count taken from the directory replaces a blank', async (world) => {
     (await storedRow(world, 'label.figure_choice', { indicator: 'entreprises', version: 2 })).blank_reason,
     null,
   );
+});
+
+story('an indicator of companies from public research is offered the dashboard’s count', async (world) => {
+  const candidature = await findCandidature(world.ctx, rehearsalFile.split('/').at(-1));
+  const count = await registerCount(world.ctx, candidature.id, 'start-up-issues-de-la-recherche-publique');
+  assert.equal(count.value, (await observed(world)).recherche);
+  assert.equal((await world.visitor().get(count.path)).status, 200);
 });
 
 story('a reason without a text stays a blank under any button, and a text replaces it', async (world) => {

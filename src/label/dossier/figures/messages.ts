@@ -17,6 +17,14 @@ export const registerCountWords = {
     en: 'This figure cannot be calculated from the directory. Add organisations with their type, their municipality and, for jobs, their headcount.',
   },
   companies: territoryWords.companiesDefinition,
+  research: {
+    fr: 'Entreprises en activité du territoire qui ont un lien public « Issu de » vers un laboratoire, une université ou une école. Ce chiffre est un minimum.',
+    en: 'The territory’s active companies with a public “Spun off from” link to a laboratory, a university or a school. This figure is a minimum.',
+  },
+  noResearch: {
+    fr: 'L’annuaire ne permet pas de calculer ce chiffre. Liez les entreprises à leur laboratoire par un lien « Issu de ».',
+    en: 'This figure cannot be calculated from the directory. Give companies a “Spun off from” link to their laboratory.',
+  },
   jobs: {
     fr: (year: number, known: number, all: number) =>
       `${territoryWords.jobsDefinition.fr} ${territoryWords.headcount.fr} Chiffres de ${year} ou d’avant, pour ${counted(known, 'fr', 'entreprise')} sur ${all}.`,

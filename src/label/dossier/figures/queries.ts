@@ -23,10 +23,13 @@ import {
   findTerritory,
   measureTerritory,
   type NamedTerritory,
+  observatoryPath,
   perimeterOf,
+  readObservatory,
 } from '#register/public.ts';
 import { type Candidature, findAim } from '../../candidatures/queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
+import type { Count } from '../../model/definitions.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
 import { findFigureChoice } from '../draft.queries.ts';
 
@@ -140,21 +143,26 @@ export type RegisterCount = {
 } & (
   | { readonly counted: 'actors' }
   | { readonly counted: 'companies' }
+  | { readonly counted: 'research' }
   | { readonly counted: 'jobs'; readonly year: number; readonly known: number; readonly all: number }
 );
 
 /** The indicators of evidence for which the register counts something of the same unit. */
-const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
+const countedAs: Readonly<Record<string, Count>> = {
   acteurs: 'actors',
   entreprises: 'companies',
   emplois: 'jobs',
   'entreprises-numeriques': 'companies',
   'emplois-numeriques': 'jobs',
 };
-export const isCounted = (evidence: string): boolean => Object.hasOwn(countedAs, evidence);
+/** Offered to a dossier, but not followed by audits. */
+const fromResearch =
+  /^(?:nombre-de?-)?(?:start-?ups?|entreprises|societes|spin-?offs?)-issue?s-de-la-recherche(?:-publique)?$/;
+export const isCounted = (evidence: string): boolean =>
+  Object.hasOwn(countedAs, evidence) || fromResearch.test(evidence);
 
 /** What the register counts for this indicator of a call, if anything. */
-export function countOf(indicator: CallIndicator | undefined): RegisterCount['counted'] | null {
+export function countOf(indicator: CallIndicator | undefined): Count | null {
   const evidence = indicator ? evidenceSlug(indicator) : '';
   return (isCounted(evidence) && countedAs[evidence]) || null;
 }
@@ -165,7 +173,7 @@ export async function registerCount(
   candidatureId: string,
   evidence: string,
 ): Promise<RegisterCount | null> {
-  const counted = isCounted(evidence) && countedAs[evidence];
+  const counted = isCounted(evidence) && (countedAs[evidence] ?? 'research');
   const owner = await reader.db
     .withTables<LabelTables>()
     .selectFrom('label.candidature')
@@ -182,6 +190,13 @@ export async function registerCount(
   }
   // Without communes the whole register would be counted, which says nothing of a city abroad.
   if ((await findAim(ctx, candidatureId)).country !== null) return null;
+  if (counted === 'research') {
+    const { origins, perimeter } = await readObservatory(ctx, civilDay(ctx.now()));
+    const value = origins.recherche.size;
+    const territories = perimeter.codes.flatMap((code) => findTerritory(code) ?? []);
+    const path = scopedPath('territory', territory, `${observatoryPath}/recherche`);
+    return value === 0 ? null : { counted, value, precision: 'exact', territories, path };
+  }
   const rows = await ctx.db
     .withTables<CandidatureTables>()
     .selectFrom('label.standing_territory')

@@ -21,8 +21,9 @@ export const observatoryWords = {
   },
   withAmount: {
     fr: (known: string, all: string) =>
-      `Entreprises en activité dont un montant levé est public : ${known} sur ${all}.`,
-    en: (known: string, all: string) => `Active companies with a public amount raised: ${known} of ${all}.`,
+      `Entreprises en activité dont un montant levé est public : ${known} sur ${all}. Les entreprises fermées et leurs levées ne sont pas comptées.`,
+    en: (known: string, all: string) =>
+      `Active companies with a public amount raised: ${known} of ${all}. Closed companies and their rounds are not counted.`,
   },
   noClosure: {
     fr: 'L’annuaire ne contient aucune fermeture : le taux de survie n’est pas connu.',
@@ -33,8 +34,8 @@ export const observatoryWords = {
     en: (count: string, all: string) => `${count} of ${all}`,
   },
   shareOf: {
-    fr: (share: string, all: string) => `${share} sur ${all}`,
-    en: (share: string, all: string) => `${share} of ${all}`,
+    fr: (share: string, all: string) => `${share} des entreprises en activité (${all})`,
+    en: (share: string, all: string) => `${share} of active companies (${all})`,
   },
   datedNote: {
     fr: (known: string, all: string) => `date connue pour ${known} sur ${all}`,
@@ -87,7 +88,7 @@ export const figureNames = {
   incubateurs: { fr: 'Incubées ou accélérées', en: 'Incubated or accelerated' },
   essaimage: { fr: 'Issues d’une autre organisation', en: 'Spun off from another organisation' },
   creees: { fr: 'Créées', en: 'Founded' },
-  actives: { fr: 'Toujours en activité', en: 'Still active' },
+  actives: { fr: 'En activité, hors rachetées', en: 'Active and not bought' },
   rachetees: { fr: 'Rachetées', en: 'Bought' },
   fermees: { fr: 'Fermées', en: 'Closed' },
   parties: { fr: 'Parties du territoire', en: 'Left the area' },
@@ -109,8 +110,8 @@ export const observatoryDefinitions = {
     en: 'The territory’s active companies, by their public links, past ones included. “Spun off from public research” needs a “Spun off from” link to a laboratory, a university or a school: a partnership is not enough. A company may count in several figures, and each is a minimum.',
   },
   outcomes: {
-    fr: 'Chaque entreprise compte une fois, dans le premier cas qui s’applique : rachetée (rachat public, ou filiale), fermée, partie (sa première commune ou une ancienne implantation était dans le périmètre, et son adresse n’y est plus), en activité. Celles que l’annuaire ne publie pas ne sont pas comptées.',
-    en: 'Each company counts once, in the first case that applies: bought (a public acquisition, or a subsidiary), closed, left (its first town or a former location was in the perimeter, and its address no longer is), active. Those that the directory does not list are not counted.',
+    fr: 'Chaque entreprise compte une fois, dans le premier cas qui s’applique : rachetée (rachat public, ou filiale), fermée, partie (sa première commune ou une ancienne implantation était dans le périmètre, et son adresse n’y est plus), en activité. Ailleurs dans le tableau de bord, une entreprise rachetée compte parmi celles en activité tant qu’elle n’a pas fermé. Celles que l’annuaire ne publie pas ne sont pas comptées.',
+    en: 'Each company counts once, in the first case that applies: bought (a public acquisition, or a subsidiary), closed, left (its first town or a former location was in the perimeter, and its address no longer is), active. Elsewhere on the dashboard, a bought company counts as active until it closes. Those that the directory does not list are not counted.',
   },
   funding: {
     fr: 'Entreprises en activité du territoire, hors sites locaux, selon leurs levées publiques de toutes les années ou leur total déclaré. La part de celles qui ont levé est un minimum. L’âge est l’année de la levée moins celle de la création.',

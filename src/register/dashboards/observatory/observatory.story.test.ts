@@ -3,6 +3,7 @@ import { loadExampleYear } from '#app/example-year/example.ts';
 import { linkedWords } from '#outreach/accelerators/linked.messages.ts';
 import { listedNames } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
+import { sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { importLines, observed } from '../../../../test/harness/link-steps.ts';
 import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
 import { mergeProfiles, separateProfile } from '../../../../test/harness/merge-steps.ts';
@@ -93,6 +94,24 @@ onPeople('a laboratory shows its public companies, and a team-only one counts no
     '?linkedTo=institut-secretal',
   ])
     assert.doesNotMatch((await visitor.get(`/acteurs${path}`)).body, /Secretal|Borel/, path);
+});
+
+onPeople('imported closures and acquisitions count, and visitors find the figures', async (world) => {
+  const [lead, visitor] = [await leadInGrenoble(world), world.visitor()];
+  await importLines(lead, list);
+  const statuses = [
+    'Société;Situation;Année de fermeture;Année de rachat',
+    'Cirra;fermée;2025;',
+    'Borel;rachetée;;2024',
+  ];
+  const { root } = await sendOwnFile(lead, statuses.join('\n'));
+  assert.ok(root.querySelectorAll('.notice').some(({ text }) => text.includes('Rachat')));
+  await importLines(lead, statuses, 'devenir.csv');
+  await importLines(lead, ['Entreprise;Type;Date', 'Borel;Rachat;2024'], 'sorties.csv');
+  await importLines(lead, ['Company;Type;Date', 'Dunea;Acquisition;2024'], 'exits.csv');
+  assert.partialDeepStrictEqual(await observed(world), { actives: 1, fermees: 1, rachetees: 2 });
+  for (const path of ['/chiffres', '/recherche?q=survie', '/recherche?q=laboratoire'])
+    assert.ok((await visitor.get(path)).root.querySelector('main a[href^="/acteurs/tableau"]'), path);
 });
 
 story('the example’s dossier leads to its companies from public research', async (world) => {

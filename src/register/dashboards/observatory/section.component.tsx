@@ -21,8 +21,14 @@ function SinceForm({ visit, board, since }: { visit: Visit; board: Board; since:
   const w = inLang(observatoryWords, visit.lang);
   const typed = visit.url.searchParams.get(sinceParameter)?.trim() || String(since);
   const isWrong = typed !== String(since);
+  // Turbo would drop the anchor, and show the top of the page.
   return (
-    <form class="search-box no-print" method="get" action={`${visit.href(picturePaths.dashboard)}#outcomes`}>
+    <form
+      class="search-box no-print"
+      method="get"
+      action={`${visit.href(picturePaths.dashboard)}#outcomes`}
+      data-turbo="false"
+    >
       {[...filterParameters(board.asked), ...board.extra].map(([name, value]) => (
         <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
       ))}
@@ -67,8 +73,8 @@ export async function observatorySection(visit: Visit, board: Board): Promise<VN
   );
   return (
     <Fold title={observatoryWords.title[visit.lang]} open={visit.url.searchParams.has(sinceParameter)}>
-      {answers.map(([topic, { title, figures, coverage }]) => (
-        <div key={topic} class="stack" data-gap="small">
+      {answers.map(([topic, { title, figures, coverage }], at) => (
+        <div key={topic} id={at === 0 ? 'parcours' : undefined} class="stack" data-gap="small">
           <h2 id={topic === 'outcomes' ? topic : undefined}>{title}</h2>
           <ul class="figures" data-kind="amounts">
             {figures.map(({ key, label, text, note }) => (

@@ -40,7 +40,7 @@ import { importedValues } from '../changes/typed.queries.ts';
 import { type Imported, withTypedKept } from '../changes/typed.rules.ts';
 import { type SizeContext, withSize } from '../kinds/plan.rules.ts';
 import { givenLinks, withEarlierLinks } from '../links/earlier.queries.ts';
-import { type FilledColumn, filledColumns, withOwnValues } from '../own-columns.rules.ts';
+import { type FilledColumn, filledColumns, lastFillingLines, withOwnValues } from '../own-columns.rules.ts';
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
 import { earlierFigures, earlierValueIds, withOutdatedFigures } from '../versions/queries.ts';
@@ -53,6 +53,7 @@ import { inRowBatches } from './limits.rules.ts';
 interface Planning extends PlannedImport {
   readonly fields: readonly Field[];
   readonly filled: readonly FilledColumn[];
+  readonly lastLines: ReadonlyMap<string, readonly number[]>;
   readonly indicators: readonly TypedIndicator[];
   readonly confidential: {
     readonly years: ReadonlySet<string>;
@@ -78,10 +79,16 @@ export async function* plannedBatches(
   const linksOfRepeated = memoize((all: typeof rows) =>
     givenLinks(repeated.size > 0 ? all.filter(({ actor }) => repeated.has(actor ?? '')) : []),
   );
+  const filled = filledColumns(columns, await ownColumns(ctx), fields);
+  const mayOverwrite = repeated.size > 0 && filled.some(({ stored }) => stored);
   const planning: Planning = {
     ...planned,
     fields,
-    filled: filledColumns(columns, await ownColumns(ctx), fields),
+    filled,
+    lastLines: await lastFillingLines(
+      mayOverwrite ? rows.filter(({ actor }) => repeated.has(actor ?? '')) : [],
+      filled,
+    ),
     indicators: hasFigures ? importedIndicators(await readIndicators(ctx.db, ctx.territory)) : [],
     confidential: {
       years: hasFigures ? await confidentialYears(ctx) : new Set(),
@@ -216,7 +223,7 @@ async function addFigures(
 
 async function addOwnValues(
   ctx: Reader,
-  { terms: { columns, ownKinds = new Map() }, fields, filled, givenTo }: Planning,
+  { terms: { columns, ownKinds = new Map() }, fields, filled, givenTo, lastLines }: Planning,
   rows: readonly PlannedRow[],
   matched: readonly MatchedRow[],
 ): Promise<readonly PlannedRow[]> {
@@ -233,7 +240,7 @@ async function addOwnValues(
     stored: new Map(actors.map((one) => [one.id, one])),
     givenTo,
   };
-  return withOwnValues(rows, { columns: filled, kind, actors, givenTo }).map((row, at) =>
+  return withOwnValues(rows, { columns: filled, kind, actors, givenTo, lastLines }).map((row, at) =>
     withSize(row, present(matched[at], 'each planned row was matched'), sizes),
   );
 }

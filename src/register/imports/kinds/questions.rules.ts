@@ -16,6 +16,14 @@ const words = {
     fr: `Dans la colonne ${column}, « ${values} » désigne-t-il une organisation fermée ?`,
     en: `In column ${column}, does “${values}” mean that the organisation has closed?`,
   }),
+  closedHint: {
+    fr: 'Les lignes mises de côté ne comptent pas comme fermées dans « Ce que sont devenues les entreprises » : le taux de survie sera trop élevé. Pour les compter, donnez leur année de fermeture dans une colonne « Fin d’activité ».',
+    en: 'Rows set aside do not count as closed in “What became of the companies”, so the survival rate will be too high. To count them, give their closing year in an “Active until” column.',
+  },
+  bought: (column: string): Said => ({
+    fr: `La colonne ${column} cite des rachats, que cet import n’enregistre pas : ces entreprises ne compteront pas comme rachetées dans « Ce que sont devenues les entreprises ». Importez ensuite un fichier de levées de fonds et de chiffres, avec les colonnes Entreprise, Type (« Rachat ») et Date.`,
+    en: `Column ${column} mentions acquisitions, which this import does not record: these companies will not count as bought in “What became of the companies”. Afterwards, import a file of funding and figures with the columns Company, Type (“Acquisition”) and Date.`,
+  }),
   leave: {
     fr: 'Oui : mettre de côté ces lignes, sauf si elles datent la fermeture',
     en: 'Yes: set these rows aside, unless they give a closing date',
@@ -36,9 +44,26 @@ const inactive = /^(?:inacti(?:f|ve)s?|en sommeil|dormante?|arretee?)$/;
 const active = /^(?:is |est )?(?:acti(?:f|ve)|en activite|operating)$/;
 const otherStatus =
   /\b(?:dossier|adhesion|membership|deal|levee|round|tour|ticket|candidature|lead|opportun\w+)\b/;
+const bought = /^(?:rachetee?s?|rachat|acquise|acquired|bought)(?: (?:par|by|en|in) .*|[\d ]*)$/;
 const statusesMax = 30;
 
 type Column = Pick<MappedColumn, 'index' | 'heading'>;
+
+/** Whether a cell surely says that its organisation has closed. Both texts are in plain words. */
+export function saysClosed(heading: string, cell: string): boolean {
+  return closed.test(cell) && !otherStatus.test(heading);
+}
+
+/** A status records no acquisition, so the page says how to import them. */
+export function acquisitionNotes({ choices, rows }: Review): Said[] {
+  const column = choices.columns.find(
+    ({ field, index, heading }) =>
+      (field === null || field.startsWith('column:')) &&
+      /\b(?:statut|status|situation|etat|state|devenir|outcome|sortie|exit)\b/.test(plainWords(heading)) &&
+      firstDistinct(rows.filled(index), statusesMax).some((cell) => bought.test(plainWords(cell))),
+  );
+  return column ? [words.bought(columnName(column))] : [];
+}
 
 /** The values of a column that say so, in plain words. Sirene writes A for active, C for ceased and F for closed. */
 function closedValues({ index, heading }: Column, rows: ChosenRows): { values: string[]; isSure: boolean } {
@@ -88,6 +113,7 @@ export async function askWhoCounts({
         columnName(column),
         values.map((one) => written.find((cell) => plainWords(cell) === one)).join(', '),
       ),
+      hint: words.closedHint,
       options: (['leave', 'keep'] as const).map((value) => ({ value, label: words[value] })),
       suggested: isSure ? 'leave' : 'keep',
       remembered: true,

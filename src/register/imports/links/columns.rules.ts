@@ -28,6 +28,11 @@ const headingKinds: readonly (readonly [RegExp, Kind])[] = [
 /** These say something about the organisation or about a person, or are not meant to be published. */
 const otherSubject =
   /\b(?:id|identifiants?|codes?|numero|rnsr|siren|siret|nombre|nb|number|dates?|annee|year|duree|types?|typologie|categorie|category|nature|statut|status|stade|phase|promo\w*|ville|commune|city|adresse|address|site|url|contact|direct\w+|responsable|referent|charge|fondat(?:eur|rice)s?|founders?|dirigeants?|ceo|porteurs?|diplome|notes?|comment\w*|avis|privee?s?|private|confiden\w+|internes?|internal|prospect\w*|visee?s?|souhait\w*|envisag\w*|pressenti\w*|refus\w*|clients?|customers?|concurrents?)\b/;
+const foundersSchool =
+  /^(?:ecoles?|universites?|schools?) (?:d origine )?(?:des?|du|de la|of(?: the)?) (?:co ?)?(?:fondat(?:eur|rice)|founder)s?$|^founders? (?:s )?(?:schools?|universit(?:y|ies))$/;
+const originLaboratory = /\b(?:labos?|labs?|laborato\w+|recherche) (?:d origine|of origin)\b/;
+/** Not a SIREN, which the laboratories of one institution share. */
+const identifierWord = /\b(?:ids?|identifiants?|identifiers?|rnsr|uai)\b/;
 const acronymHeading = /\b(?:sigles?|acronym\w*|abreviation|abbreviation)\b/;
 
 /** The kind that an organisation's own name tells. */
@@ -66,12 +71,13 @@ export function kindOfColumn(
   );
 }
 
-/** A link to a laboratory is a partnership, unless the heading itself says that the company was spun off. */
+/** A link to a laboratory is a partnership, unless the heading itself says that the company came from it. */
 function typeOf(heading: string, kind: Kind): RelationType {
   const words = plainWords(heading);
   const named = linkTypes.find(({ field }) => field === fieldOfHeading(heading));
   if (named) return named.type;
   if (/\b(?:issue?s? d[eu]?|essaim\w+|sp[iu]n ?o(?:ff|ut))\b/.test(words)) return 'spun_off_from';
+  if (originLaboratory.test(words)) return 'spun_off_from';
   if (kind === 'accelerator')
     return /accel/.test(words) && !/incub/.test(words) ? 'accelerated_by' : 'incubated_by';
   return kind === 'cluster' ? 'member_of' : 'partner_of';
@@ -119,7 +125,7 @@ export function withLinkColumns(
     return (
       (isGuessed || /^column:\w+:new$/.test(field ?? '')) &&
       !wasChosen &&
-      !otherSubject.test(plainWords(heading))
+      (foundersSchool.test(plainWords(heading)) || !otherSubject.test(plainWords(heading)))
     );
   };
   const linked = choices.columns.map((column): ColumnChoice => {
@@ -156,11 +162,31 @@ function abbreviatedColumn(acronyms: Column, columns: readonly Column[]): Column
   );
 }
 
+function subjectOf(heading: string): string {
+  return plainWords(heading)
+    .split(' ')
+    .filter(
+      (word) => !identifierWord.test(word) && !/^(?:d[eu]?|des|l[ae]?|of|the|n|numero|code)$/.test(word),
+    )
+    .join(' ');
+}
+
+/** « Id du laboratoire » for « Laboratoire », or a bare « RNSR » just after it. */
+function identifiersColumn(links: Column, columns: readonly Column[]): Column | undefined {
+  return columns.find(({ heading, index }) => {
+    if (index === links.index || !identifierWord.test(plainWords(heading))) return false;
+    const subject = subjectOf(heading);
+    return subject
+      ? subject === subjectOf(links.heading)
+      : /rnsr/i.test(heading) && index === links.index + 1;
+  });
+}
+
 export function targetsQuestion({ heading }: Column): string {
   return questionName('linkTargets', heading);
 }
 
-/** Gives a column of links the answer about its unlisted names, and its column of acronyms. */
+/** Gives a column of links the answer about its unlisted names, and its columns of acronyms and identifiers. */
 export function withLinkTargets(column: MappedColumn, { columns, answers }: Choices): MappedColumn {
   const answer = linkTypeOf(column) && answers[targetsQuestion(column)];
   if (!answer) return column;
@@ -171,6 +197,10 @@ export function withLinkTargets(column: MappedColumn, { columns, answers }: Choi
   );
   return {
     ...column,
-    linkTargets: { kind: targetKinds.find((kind) => kind === answer) ?? null, acronymsAt: acronyms?.index },
+    linkTargets: {
+      kind: targetKinds.find((kind) => kind === answer) ?? null,
+      acronymsAt: acronyms?.index,
+      identifiersAt: identifiersColumn(column, columns)?.index,
+    },
   };
 }

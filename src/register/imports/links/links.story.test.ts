@@ -79,6 +79,24 @@ onPeople('a private column and a team-only row publish no link', async (world) =
     assert.doesNotMatch((await world.visitor().get(path)).body, /secret[ia]/i, path);
 });
 
+onPeople('an identifier or an institution’s prefix finds a listed laboratory', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await importLines(lead, ['Nom;Type;Laboratoire', 'Alvea;Start-up;Optique fictive (OFI)']);
+  const lines = [
+    'Société;Type;Labo d’origine;RNSR;École des fondateurs',
+    'Borel;Start-up;CEA-Ofi;;École Fictive',
+    'Cirra;Start-up;Institut Lumen;209900001A;',
+    'Dunea;Start-up;Optique fictive;209900001A;',
+  ];
+  await importLines(lead, lines, 'autre.csv');
+  assert.deepEqual(await storedLinks(world), [
+    'alvea partner_of optique-fictive',
+    'borel partner_of ecole-fictive',
+    ...['borel', 'cirra', 'dunea'].map((slug) => `${slug} spun_off_from optique-fictive`),
+  ]);
+  assert.match((await world.visitor().get('/acteurs')).text, /Optique fictive \(OFI\)/);
+});
+
 async function importLaureates(world: World, path: string): Promise<void> {
   const lead = await world.enter('mandate/territory-lead');
   const bytes = readFileSync(path);
@@ -114,6 +132,18 @@ async function importLaureates(world: World, path: string): Promise<void> {
   });
   assert.equal(all.filter(({ units }) => units.length > 0).length, 89);
   assert.deepEqual(lost, []);
+  const profilesOf = (pattern: RegExp): number =>
+    new Set(stored.filter(({ names }) => names.some((one) => pattern.test(one))).map(({ names }) => names[0]))
+      .size;
+  for (const pattern of [
+    /neurosciences/i,
+    /^Sciences et Ing/,
+    /Grenoble - Rhône/,
+    /Grenoble INP|polytechnique de G/,
+  ])
+    assert.equal(profilesOf(pattern), 1, String(pattern));
+  // One row gives the merged university the identifier of its predecessor.
+  assert.equal(profilesOf(/Joseph Fourier|Grenoble Alpes/), 2);
   const countOf = (some: typeof rows): number =>
     new Set(some.map(({ siren, company }) => siren || company)).size;
   assert.equal((await headline(lead))[0], countOf(rows));
@@ -128,6 +158,10 @@ async function importLaureates(world: World, path: string): Promise<void> {
     [],
   );
   assert.doesNotMatch(JSON.stringify(planned), /linkType|LINK_/);
+  assert.deepEqual(
+    planned.filter((row) => row['outcome'] === 'updated').map((row) => row['remarks']),
+    [],
+  );
 }
 
 const laureates = sharedData('ilab_laureats/ilab_mention_grenoble.csv');

@@ -9,6 +9,10 @@ export const importedLinkWords = {
     fr: 'Si ces entreprises en sont issues, choisissez « Lien : issu de » pour cette colonne.',
     en: 'If these companies were spun off from them, choose “Link: spun off from” for this column.',
   },
+  changeType: {
+    fr: (heading: string) => `Changer le type de lien de « ${heading} »`,
+    en: (heading: string) => `Change the type of link for “${heading}”`,
+  },
   create: { fr: (kind: string) => `Les créer : ${kind}`, en: (kind: string) => `Create them: ${kind}` },
   leave: { fr: 'Ne pas les créer, et ignorer leurs liens', en: 'Do not create them, and skip their links' },
   counts: {

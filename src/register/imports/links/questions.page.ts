@@ -44,6 +44,10 @@ export function askLinkTargets({ choices, rows, questions }: Review): void {
       name: targetsQuestion(column),
       label: { fr: w.question.fr(heading, outward.fr), en: w.question.en(heading, outward.en) },
       ...(type === 'partner_of' && kind === 'academic' && { hint: w.notSpunOff }),
+      columnLink: {
+        index: column.index,
+        label: { fr: w.changeType.fr(heading), en: w.changeType.en(heading) },
+      },
       options: [
         ...targetKinds.map((value) => ({
           value,

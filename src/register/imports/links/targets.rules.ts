@@ -2,7 +2,6 @@
 
 import { splitNames } from '#kit/imports/rows.ts';
 import { isSameOrganisation } from '../../actors/identity.rules.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
 import type { Kind } from '../../core/vocabulary.rules.ts';
 import {
@@ -11,11 +10,11 @@ import {
   isTargetName,
   readTargetName,
   type TargetName,
-  withoutJoiningWords,
 } from '../../links/names.rules.ts';
 import type { NewTarget } from '../../model/import-plan.rules.ts';
 import type { GivenLink } from '../read-row.rules.ts';
 import { kindOfName } from './columns.rules.ts';
+import { NamesByIdentifier, spellingKey } from './identifiers.rules.ts';
 
 const otherNamesMax = 10;
 
@@ -25,6 +24,7 @@ export class LinkTargets {
   readonly #back: ReadonlySet<string>;
   readonly #planned = new Map<string, NewTarget>();
   readonly #bySpelling = new Map<string, string>();
+  readonly #byIdentifier = new NamesByIdentifier();
 
   /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back. */
   constructor(index: ActorIndex, nonCompanies: ReadonlySet<string>, back: ReadonlySet<string>) {
@@ -37,7 +37,16 @@ export class LinkTargets {
     return this.#planned.get(id);
   }
 
-  find(name: TargetName): readonly KnownActor[] {
+  /** By its own name, or else by another that has the same identifier in the file. */
+  find(named: TargetName): readonly KnownActor[] {
+    const exists = ({ id, state }: KnownActor): boolean => state !== 'withdrawn' || this.#back.has(id);
+    const own = this.#findByName(named);
+    if (own.some(exists)) return own;
+    const others = this.#byIdentifier.sameAs(named.name).map((one) => this.#findByName(one));
+    return others.find((found) => found.some(exists)) ?? own;
+  }
+
+  #findByName(name: TargetName): readonly KnownActor[] {
     return findTarget(this.#index, name, (id) => !this.#nonCompanies.has(id) && !this.#planned.has(id));
   }
 
@@ -57,12 +66,28 @@ export class LinkTargets {
     });
   }
 
-  /** Plans the unlisted organisations of a link. Those with an acronym go first, since they tie two spellings together. */
-  add(link: GivenLink, which: 'with acronym' | 'all'): void {
+  /** Plans the unlisted organisations of a link. Identifiers and acronyms go first, since they tie two spellings together. */
+  add(link: GivenLink, which: 'identifiers' | 'with acronym' | 'all'): void {
     const kind = link.targets?.kind;
-    if (!kind) return;
+    if (which === 'identifiers') this.#readIdentifiers(link);
+    if (!kind || which === 'identifiers') return;
     for (const named of this.namesIn(link))
       if ((named.acronym || which === 'all') && isTargetName(named.name)) this.#plan(named, kind);
+  }
+
+  /** Only where the cell has as many identifiers as names. */
+  #readIdentifiers(link: GivenLink): void {
+    if (!link.targets?.identifiers || !link.targets.isWholeCell) return;
+    const { column, cell } = link.targets.identifiers;
+    const identifiers = cell
+      .replaceAll(' ', '')
+      .toUpperCase()
+      .split(/[,;|\n]/);
+    const names = this.namesIn(link);
+    if (names.length !== identifiers.length) return;
+    for (const [at, named] of names.entries())
+      if (/[1-9]/.test(identifiers[at] ?? '') && isTargetName(named.name))
+        this.#byIdentifier.add(`${column} ${identifiers[at]}`, named);
   }
 
   #isKnown(name: string): boolean {
@@ -91,7 +116,7 @@ export class LinkTargets {
   #plan(named: TargetName, kind: Kind): void {
     const found = this.find(named);
     const known = found.filter(({ id, state }) => state !== 'withdrawn' || this.#back.has(id));
-    const spelling = nameKey(withoutJoiningWords(named.name));
+    const spelling = spellingKey(named.name);
     const id = known[0]?.id ?? this.#bySpelling.get(spelling) ?? `target:${this.#planned.size}`;
     const before = this.#planned.get(id);
     if (known.length > 1 || (known.length === 1 && !before)) return;

@@ -288,3 +288,17 @@ test('the spelling of a new sector does not depend on the order in which answers
     );
   }
 });
+
+test('a closing year is found by its heading, or because only closed rows have it', async () => {
+  for (const [headings, second, expected] of [
+    ['Situation;Année de fermeture', '', '2020'],
+    ['Situation;Année', '', '2020'],
+    ['Situation;Fin', '', '2020'],
+    ['Situation;Fin', '2021', null],
+    ['Situation;Année de rachat', '', null],
+    ['Statut du dossier;Fin', '', null],
+  ] as const) {
+    const list = await proposedList(listOf(headings, ['fermée;2020', `active;${second}`, 'active;']));
+    assert.equal(valuesOf(list, 'active_until')[0], expected, headings);
+  }
+});

@@ -3,6 +3,7 @@
 import { fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { kindColumn } from '../kinds/column.rules.ts';
+import { closingColumn } from './closing-column.rules.ts';
 import { headcountColumns, stageColumn } from './figure-columns.rules.ts';
 import { yearColumns } from './figure-years.rules.ts';
 import { formerNameColumns } from './former-names.rules.ts';
@@ -36,6 +37,7 @@ export function fieldsByValues(
     (samples) => websiteColumns(samples, rows),
     (samples) => headcountColumns(samples, target.fields.find(({ isWhole }) => isWhole)?.name),
     (samples) => foundingColumn(samples, thisYear),
+    (samples) => closingColumn(samples, rows),
     stageColumn,
     raisedToDateColumn,
     (samples) => kindColumn(samples, known),

@@ -12,17 +12,23 @@ const company =
 const filler =
   /^(?:annee|an|year|yr|date|dt|mois|month|d[eu]?|l[ae]?|en|et|au|of|the|in|on|at|and|votre|your|when|was|quelle|est|depuis|since|officielle|official|juridique|legale?|a+|y+|mm|jj|dd)$/;
 
-function dateOf(cell: string): string[] {
+export function dateOf(cell: string): string[] {
   const text = plainYear(cell);
   const read = [parseDate(text, 'day-first'), parseDate(text, 'month-first')].find((one) => one.ok);
   return read?.ok ? [read.value] : [];
+}
+
+/** The words of a heading that say what it dates. */
+export function eventWords(words: string): string[] {
+  const all = words.replace('start up', 'startup').split(' ');
+  return all.filter((word) => !filler.test(word) && !company.test(word));
 }
 
 /** Any other word in the heading may name another event, as in « Lancement du produit ». */
 function datesFounding({ field, words, cells }: Sample, thisYear: number): boolean {
   const all = words.replace('start up', 'startup').split(' ');
   const namesCompany = all.some((word) => company.test(word));
-  const events = all.filter((word) => !filler.test(word) && !company.test(word));
+  const events = eventWords(words);
   const isStart = (word: string): boolean =>
     founding.test(word) || beginning.test(word) || (namesCompany && word === 'naissance');
   if (field !== null || events.length === 0 || !events.every(isStart)) return false;
