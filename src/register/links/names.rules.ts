@@ -75,17 +75,6 @@ function institutionSpellings(name: string): string[] {
   return bare === name ? ['CEA', 'CNRS'].flatMap((one) => [`${one}-${bare}`, `${bare}-${one}`]) : [bare];
 }
 
-/** The first of an organisation's other names that is written as an acronym, unless its name already has it. */
-export function acronymOf(name: string, otherNames: readonly string[]): string | undefined {
-  const acronym = otherNames.find((one) => /^\S{2,12}$/.test(one) && /\p{Lu}.*\p{Lu}/u.test(one));
-  return acronym && !` ${plainWords(name)} `.includes(` ${plainWords(acronym)} `) ? acronym : undefined;
-}
-
-export function withAcronym(name: string, otherNames: readonly string[]): string {
-  const acronym = acronymOf(name, otherNames);
-  return acronym ? `${name} (${acronym})` : name;
-}
-
 /** Listed organisations come before the others. An acronym alone finds no company, since it may be any startup's name. */
 export function findTarget(
   index: ActorIndex,

@@ -1,5 +1,5 @@
+import { withAcronym } from '../core/acronym.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { withAcronym } from '../links/names.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { linkedKey, linkedLabel, type OwnFacet } from '../model/own-filters.rules.ts';
 import { matchedActors } from './filters.queries.ts';

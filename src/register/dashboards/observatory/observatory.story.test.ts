@@ -5,7 +5,7 @@ import { listedNames } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
 import { sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { importLines, observed } from '../../../../test/harness/link-steps.ts';
-import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
+import { applied, leadInGrenoble, previewed } from '../../../../test/harness/list-versions.ts';
 import { mergeProfiles, separateProfile } from '../../../../test/harness/merge-steps.ts';
 import { rowsOf, save, undo } from '../../../../test/harness/table-steps.ts';
 import { filled } from '../../../../test/harness/wording.ts';
@@ -107,8 +107,8 @@ onPeople('imported closures and acquisitions count, and visitors find the figure
   const { root } = await sendOwnFile(lead, statuses.join('\n'));
   assert.ok(root.querySelectorAll('.notice').some(({ text }) => text.includes('Rachat')));
   await importLines(lead, statuses, 'devenir.csv');
-  await importLines(lead, ['Entreprise;Type;Date', 'Borel;Rachat;2024'], 'sorties.csv');
-  await importLines(lead, ['Company;Type;Date', 'Dunea;Acquisition;2024'], 'exits.csv');
+  await applied(lead, await previewed(lead, 'Entreprise;Type;Date\nBorel;Rachat;2024', 'sorties.csv'));
+  await applied(lead, await previewed(lead, 'Company;Type;Date\nDunea;Acquisition;2024', 'exits.csv'));
   assert.partialDeepStrictEqual(await observed(world), { actives: 1, fermees: 1, rachetees: 2 });
   for (const path of ['/chiffres', '/recherche?q=survie', '/recherche?q=laboratoire'])
     assert.ok((await visitor.get(path)).root.querySelector('main a[href^="/acteurs/tableau"]'), path);

@@ -2,7 +2,8 @@
 import { sampleRows } from '#kit/imports/propose.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
-import { groupOfHeading, isFactType } from '../facts-target.rules.ts';
+import { exitKinds } from '../../figure-data/fact.rules.ts';
+import { groupOfHeading, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
 import { holdsBrackets, stageField } from './figure-columns.rules.ts';
 import { type Sample, sampleOf, shareOf } from './samples.rules.ts';
 
@@ -32,6 +33,13 @@ function listsRounds(samples: readonly Sample[]): boolean {
   );
 }
 
+/** A list of acquisitions often has no amounts. */
+function namesExits({ field, cells }: Sample): boolean {
+  return (
+    field === 'type' && shareOf(cells, (cell) => Object.hasOwn(exitKinds, readTypeOrKind(cell) ?? '')) > 0.5
+  );
+}
+
 /** A file holds facts if it lists rounds, or figures and nothing that describes an organisation. `namesListed`: its companies are in the directory. */
 export function looksLikeFacts(
   asFacts: Reading,
@@ -49,7 +57,7 @@ export function looksLikeFacts(
   // A list of companies may also give their stage and the date of their last round.
   const described = count(/^(?:website|domains|summary|active_from|contact_|column:)/);
   if (described >= (namesListed ? 3 : 1)) return false;
-  if (has('value', 'kind') && has('date', 'year')) return true;
+  if ((has('value', 'kind') || samples.some(namesExits)) && has('date', 'year')) return true;
   const figures = samples.filter(({ field }) => isFactType(field));
   // Only a list of organisations takes a bracket.
   if (figures.length === 0 || figures.some(({ cells }) => holdsBrackets(cells))) return false;
