@@ -118,7 +118,7 @@ export function sendNote(
   });
 }
 
-/** Makes the voted pledges commitments of the dossier. */
+/** Makes the voted pledges commitments of the dossier. `voted` has their amounts, by `pledgeKey`. */
 export function settlePledges(
   ctx: Ctx,
   viewer: Viewer,
@@ -127,10 +127,13 @@ export function settlePledges(
     note,
     voted,
     once,
-  }: { readonly note: CouncilNote; readonly voted: readonly Pledge[]; readonly once: string },
+  }: {
+    readonly note: CouncilNote;
+    readonly voted: ReadonlyMap<string, Pledge['amountCents']>;
+    readonly once: string;
+  },
 ): Promise<Result<null, 'FILE_CLOSED' | Repeated>> {
   const at = ctx.now();
-  const keys = new Set(voted.map(pledgeKey));
   return runAction<null, 'FILE_CLOSED'>(ctx, {
     allowed: those(supportPermissions, 'commitment.manage'),
     once,
@@ -139,8 +142,10 @@ export function settlePledges(
       if (!mayAddCommitment(await holdCandidature(tx, candidatureId))) return refuse('FILE_CLOSED');
       const commitments = await commitmentsOf({ db: readOnly(tx) }, `label/candidature/${candidatureId}`);
       for (const { pledge, replaces } of uncountedPledges(note, commitments)) {
-        if (!keys.has(pledgeKey(pledge))) continue;
-        const draft = commitmentOf(pledge, replaces?.owner ?? note.council);
+        const amount = voted.get(pledgeKey(pledge));
+        if (amount === undefined) continue;
+        const amountCents = pledge.kind === 'result' ? null : amount;
+        const draft = commitmentOf({ ...pledge, amountCents }, replaces?.owner ?? note.council);
         await reviseCommitment(tx, {
           candidatureId,
           id: replaces?.id ?? newId(at),

@@ -135,13 +135,15 @@ story(
     });
     assert.deepEqual(await pledged(world, council), []);
     const form = (await team.follow(recorded, (lang) => w.toSettle[lang](council))).form(w.settle);
-    await team.send(form, {});
-    await team.send(form, {});
-    assert.deepEqual(await pledged(world, council), [5_000_000n, 5_000_000n, null]);
+    const lowered = { [form.named((lang) => w.votedAmount[lang]('Financer le salon'))]: '40 000' };
+    await team.send(form, lowered);
+    await team.send(form, lowered);
+    (await team.get(note.path)).shows('100 000').lacks(w.settle);
+    assert.deepEqual(await pledged(world, council), [5_000_000n, 4_000_000n, null]);
     const docx = unzipSync(await team.download(`/candidatures/${slug}/dossier.docx`));
     assert.match(
       new TextDecoder().decode(docx['word/document.xml']),
-      /100\s000/,
+      /90\s000/,
       'the chart keeps the known part',
     );
   },

@@ -85,8 +85,12 @@ export const noteWords = {
   recordVote: { fr: 'Enregistrer la délibération signée', en: 'Record the signed resolution' },
   voted: { fr: 'Engagements votés', en: 'Commitments that were voted' },
   votedHint: {
-    fr: 'Comparez avec la délibération. Si un montant a changé en séance, modifiez d’abord la note.',
-    en: 'Compare with the resolution. If an amount changed at the meeting, edit the note first.',
+    fr: 'Comparez avec la délibération. Si un montant a changé en séance, corrigez-le ci-dessous.',
+    en: 'Compare with the resolution. If an amount changed at the meeting, correct it below.',
+  },
+  votedAmount: {
+    fr: (wording: string) => `Montant voté, en euros\u00a0: ${wording}`,
+    en: (wording: string) => `Amount voted, in euros: ${wording}`,
   },
   otherName: {
     fr: 'Ce vote est enregistré sous un autre nom d’assemblée. Ne cochez rien s’il ne répond pas à cette note.',

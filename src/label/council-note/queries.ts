@@ -85,12 +85,15 @@ export async function notesWithVotes(ctx: Reader, candidature: Candidature): Pro
     const isAsProposed = own !== undefined && (await amendmentsOf(ctx, own.id)).length === 0;
     const proposed = new Set((note.sent ?? note).pledges.map(pledgeKey));
     const isAdopted = vote?.outcome === 'adopted' && mayAddCommitment(candidature);
-    const uncounted = (isAdopted ? uncountedPledges(note, commitments) : []).map((one) => {
-      const draft = commitmentOf(one.pledge, note.council);
-      const mayBeCounted = !one.replaces && commitments.some((each) => resembles(draft, each));
-      const isUnchanged = isAsProposed && proposed.has(pledgeKey(one.pledge));
-      return { ...one, isCertain: isUnchanged && !mayBeCounted && note.settledAt === null };
-    });
+    // Once settled, a commitment that differs from its pledge is what the council voted.
+    const uncounted = (isAdopted ? uncountedPledges(note, commitments) : [])
+      .filter(({ replaces }) => !replaces || note.settledAt === null)
+      .map((one) => {
+        const draft = commitmentOf(one.pledge, note.council);
+        const mayBeCounted = !one.replaces && commitments.some((each) => resembles(draft, each));
+        const isUnchanged = isAsProposed && proposed.has(pledgeKey(one.pledge));
+        return { ...one, isCertain: isUnchanged && !mayBeCounted && note.settledAt === null };
+      });
     all.push({ note, vote, isOwnVote: own !== undefined, uncounted });
   }
   return all;

@@ -41,16 +41,30 @@ export const settlingForm: DeclaredForm<Voted> = fieldForm({
         { hint: isOwnVote ? w.votedHint : w.otherName },
       )
       .ifBlank([]),
+    amounts: ask.each(uncounted, ({ pledge }) =>
+      ask
+        .amount({ fr: w.votedAmount.fr(pledge.wording), en: w.votedAmount.en(pledge.wording) }, { min: 0 })
+        .map<string>(String, BigInt)
+        .optional()
+        .ifAbsent(pledge.amountCents)
+        .named(`amount-${sha256(pledgeKey(pledge)).slice(0, 12)}`)
+        .askedIf(pledge.kind !== 'result'),
+    ),
   }),
   form: ({ lang }, { candidature, note, uncounted }) => ({
     path: `${notePath(candidature.slug, note.id)}/engagements`,
-    values: { voted: uncounted.filter(({ isCertain }) => isCertain) },
+    values: {
+      voted: uncounted.filter(({ isCertain }) => isCertain),
+      amounts: uncounted.map(({ pledge }) => pledge.amountCents),
+    },
     button: w.settle[lang],
   }),
-  act: ({ ctx, viewer }, { candidature, note }, { values, key }) =>
+  act: ({ ctx, viewer }, { candidature, note, uncounted }, { values, key }) =>
     settlePledges(ctx, viewer, candidature.id, {
       note,
-      voted: values.voted.map(({ pledge }) => pledge),
+      voted: new Map(
+        values.voted.map((one) => [pledgeKey(one.pledge), values.amounts[uncounted.indexOf(one)] ?? null]),
+      ),
       once: key,
     }),
   refusals: commitmentRefusals,

@@ -70,8 +70,8 @@ export const letterWords = {
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {
-    fr: 'Cette adresse sert uniquement à envoyer le lien et les relances. Seule votre équipe la voit.',
-    en: 'Used only to send the link and reminders. Only your team can see it.',
+    fr: 'Cette adresse sert uniquement à cette demande. Seule votre équipe la voit.',
+    en: 'Used only for this request. Only your team can see it.',
   },
   lang: { fr: 'Langue du message', en: 'Language of the message' },
   langFr: { fr: 'Français', en: 'French' },

@@ -2,6 +2,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -57,7 +58,11 @@ export const editorInvitation = fieldForm({
   form: (visit) => ({
     path: teamPath(visit),
     values: { role: 'territory_writer' as const },
-    button: { label: teamWords.invite[visit.lang], name: 'act', value: 'invite' },
+    button: {
+      label: ifMailed(visit, teamWords.invite[visit.lang], teamWords.add[visit.lang]),
+      name: 'act',
+      value: 'invite',
+    },
   }),
   mails: toOne,
   act: async (visit, { slug }, { values, once }) => {
@@ -94,11 +99,11 @@ export const editorRemoval = fieldForm({
 export const readerInvitation = fieldForm({
   ...onTeamPage,
   load: ownDossier,
-  fields: {
+  fields: (visit: Visit) => ({
     reader: ask
       .text(teamWords.reader, { hint: teamWords.readerHint, max: 200 })
       .codes({ default: 'READER_REQUIRED' }),
-    readerEmail: emailField(teamWords.readerEmailHint),
+    readerEmail: emailField(ifMailed(visit, teamWords.readerEmailHint[visit.lang], '')),
     days: ask
       .one(
         teamWords.days,
@@ -111,11 +116,16 @@ export const readerInvitation = fieldForm({
       )
       .codes({ default: 'DAYS_UNKNOWN' })
       .ifAbsent(14),
-  },
+  }),
   form: (visit) => ({
     path: teamPath(visit),
     values: { days: 14 as const },
-    button: { label: teamWords.lend[visit.lang], kind: 'secondary', name: 'act', value: 'lend' },
+    button: {
+      label: ifMailed(visit, teamWords.lend[visit.lang], teamWords.createLink[visit.lang]),
+      kind: 'secondary',
+      name: 'act',
+      value: 'lend',
+    },
   }),
   mails: toOne,
   act: (visit, { slug }, { values, once }) => {

@@ -32,8 +32,8 @@ export const teamWords = {
   },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   emailHint: {
-    fr: 'Sert à lui envoyer l’invitation, puis ses liens de connexion.',
-    en: 'Used to send the invitation and sign-in links.',
+    fr: 'Ce sera l’adresse de son compte.',
+    en: 'This will be their account’s address.',
   },
   access: { fr: 'Accès', en: 'Access' },
   getLink: { fr: 'Obtenir son lien d’invitation', en: 'Get their invitation link' },
@@ -42,6 +42,8 @@ export const teamWords = {
     en: 'Invite the person, then choose “Get their invitation link” in the table and give them that link.',
   },
   invite: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
+  add: { fr: 'Ajouter cette personne', en: 'Add this person' },
+  createLink: { fr: 'Créer un lien en lecture seule', en: 'Create a read-only link' },
   leadOnly: {
     fr: 'Seul le responsable de l’équipe peut inviter ou retirer des membres.',
     en: 'Only the team lead can invite or remove members.',
@@ -70,7 +72,7 @@ export const teamWords = {
   state: { fr: 'État', en: 'Status' },
   ends: { fr: 'Expire le', en: 'Expires on' },
   waiting: { fr: 'envoyé', en: 'sent' },
-  notSent: { fr: 'à transmettre', en: 'to be sent' },
+  notSent: { fr: 'à transmettre', en: 'for you to pass on' },
   opened: { fr: 'ouvert', en: 'opened' },
   expired: { fr: 'expiré', en: 'expired' },
   closed: { fr: 'désactivé', en: 'disabled' },

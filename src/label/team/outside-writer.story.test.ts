@@ -127,11 +127,11 @@ story('without a mail server, the lead copies the writer’s invitation link', a
     return visitor;
   };
   const lead = await open((await issuePersonalLinks(world.ctx, 'iroise@example.org', '')).link ?? '');
-  const invited = await lead.send((await lead.get(`${own}/dossier/equipe`)).form(teamWords.invite), {
+  const invited = await lead.send((await lead.get(`${own}/dossier/equipe`)).form(teamWords.add), {
     name: 'Wanda (fictive)',
     email,
   });
-  const lent = await lead.send(invited.form(teamWords.lend), {
+  const lent = await lead.send(invited.form(teamWords.createLink), {
     reader: 'CCI',
     readerEmail: 'cci@example.org',
   });

@@ -6,6 +6,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { TickField } from '#kit/forms/boxes.tsx';
+import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
 import { markSaved } from '#kit/http/just-saved.ts';
@@ -88,7 +89,7 @@ async function draw(visit: Visit, goal: string, others: readonly OtherSignIn[]):
   return page(visit, {
     title: w.title,
     description: w.lead,
-    heading: { lead: w.lead },
+    heading: { lead: ifMailed(visit, w.lead, '') },
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}

@@ -131,7 +131,7 @@ function WithoutMail({ visit, selection }: { readonly visit: Visit; readonly sel
 /** /territoire/acteurs/selection/invitation */
 export const invitationForm: ActScreens = fieldScreens({
   load,
-  fields: ({ lang }: Visit, { counts, closed, companies, newcomers }: Selection) => ({
+  fields: ({ lang, site }: Visit, { counts, closed, companies, newcomers }: Selection) => ({
     whom: ask.choice(
       invitationWords.whom,
       { main: invitationWords.main[lang](counts.main), all: invitationWords.all[lang](counts.all) },
@@ -139,8 +139,11 @@ export const invitationForm: ActScreens = fieldScreens({
     ),
     closed: closedField([...closed.values()], lang),
     managed: managedField(companies.length > 1 && newcomers.some((one) => one.hasManager)),
-    again: ask.tick(invitationWords.again),
-    note: ask.long(invitationWords.note, { hint: invitationWords.noteHint, max: 2000 }).optional(),
+    again: ask.tick(invitationWords.again).askedIf(site.mail !== 'none'),
+    note: ask
+      .long(invitationWords.note, { hint: invitationWords.noteHint, max: 2000 })
+      .optional()
+      .askedIf(site.mail !== 'none'),
     seen: ask.hidden(),
   }),
   page: (visit, { companies, unreachable, back, hidden, newcomers }) => {

@@ -21,7 +21,8 @@ onPeople(
     const { rank } = await storedRow(world, 'register.actor', { id });
     const page = await team.get(`/territoire/acteurs/selection/invitation?ligne=${rank}`);
     assert.equal((await team.follow(page, invitationWords.useSurvey)).status, 200);
-    const done = await team.send(page.form(invitationWords.giveAccess), { again: true });
+    const { action, fields } = page.form(invitationWords.giveAccess);
+    const done = await team.post(action, { ...fields, again: 'yes' });
     done.shows(missingMailWords.notSent);
     done.lacks(filled(listWords.queued, 1));
     (await world.visitorWithoutMail().get('/evaluation?envoi')).lacks(scoringWords.linkSent);
