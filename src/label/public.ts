@@ -66,6 +66,7 @@ export {
   historyPath,
   type LastingTerritory,
   lastYearAsPart,
+  mergersOn,
   predecessorsOf,
   type Territories,
 } from './territories/rules.ts';

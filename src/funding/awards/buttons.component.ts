@@ -118,14 +118,19 @@ function reminderLinks({ visit, application }: Reading): Crumb[] {
   ];
 }
 
-/** Inviting an imported award's beneficiary comes next while it has to give an account, or has nobody to report. */
-async function invitationLinks({ visit, application }: Reading): Promise<Record<'next' | 'other', Crumb[]>> {
-  const isOffered =
+export function offersInvitation({ visit, application }: Reading): boolean {
+  return (
     isImported(application) &&
     stateOf(application) === 'running' &&
     application.accounts.length === 0 &&
-    withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application));
-  if (!isOffered) return { next: [], other: [] };
+    withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application))
+  );
+}
+
+/** Inviting an imported award's beneficiary comes next while it has to give an account, or has nobody to report. */
+async function invitationLinks(reading: Reading): Promise<Record<'next' | 'other', Crumb[]>> {
+  const { visit, application } = reading;
+  if (!offersInvitation(reading)) return { next: [], other: [] };
   const links = [
     {
       path: `${applicationPath(application.id)}/invitation`,

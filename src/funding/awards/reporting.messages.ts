@@ -12,9 +12,18 @@ import { endsEarly } from './report-due.rules.ts';
 export const reportingWords = {
   yearly: { fr: 'Rapport annuel attendu le {day}', en: 'Yearly report due on {day}' },
   yearlyOpens: {
-    fr: 'Le prochain rapport annuel pourra être remis à partir du {day}.',
-    en: 'The next yearly report can be submitted from {day}.',
+    fr: 'Le prochain rapport annuel pourra être remis à partir du {day}. D’ici là, vous pouvez remettre un rapport d’étape.',
+    en: 'The next yearly report can be submitted from {day}. Until then, you can submit a progress report.',
   },
+  whoReports: {
+    fr: 'Seul le bénéficiaire remet un rapport, une fois invité. Il peut donner ses résultats dès maintenant, dans un rapport d’étape.',
+    en: 'Only the beneficiary submits a report, once invited. They can give their results now, in a progress report.',
+  },
+  countsAsYearly: {
+    fr: 'Remis à partir du {day}, il vaut rapport annuel ; un avenant peut changer cette date.',
+    en: 'If submitted from {day}, it counts as the yearly report; an amendment can change that date.',
+  },
+  giveAccess: { fr: 'Lui donner un accès', en: 'Give them access' },
   finalCloses: {
     fr: 'Le rapport final, attendu le {day}, met fin au suivi de l’aide.',
     en: 'The final report, due on {day}, ends the reporting on this award.',

@@ -18,6 +18,7 @@ import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
+import { actSaid } from '../ledger/acts.rules.ts';
 import { isImported, presentName, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
@@ -29,6 +30,7 @@ import { indicatorSlug, type MeasureName, measures, measuresShown } from '../mod
 import { firstYearlyDay, isYearlyReport } from '../model/yearly-report.rules.ts';
 import { StartupList } from '../startups/list.component.tsx';
 import { CostDetails } from './costs.component.tsx';
+import { NextReport } from './next-report.component.tsx';
 import { earlierTotalText, reportingWords, resultText } from './reporting.messages.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
@@ -58,7 +60,7 @@ export function Reports({ reports, ...reading }: Reading & { readonly reports: r
                 reading.visit.lang,
               )}
             >
-              <TypedText text={reasons} />
+              <TypedText text={actSaid(reasons, reading.visit.lang)} />
             </Fact>
           </dl>
         ))}
@@ -66,6 +68,7 @@ export function Reports({ reports, ...reading }: Reading & { readonly reports: r
       {reports.toReversed().map((report) => (
         <ReportCard key={report.id} {...reading} report={report} />
       ))}
+      <NextReport {...reading} />
       <StepLinks {...reading} among={['waiveReport']} />
     </section>
   );

@@ -9,6 +9,7 @@ export const storedActs = {
   undated:
     'date du versement inconnue, daté du jour de l’attribution / payment date unknown, award date used',
   amended: 'Modification importée / Imported change',
+  followed: 'Investissement importé / Imported investment',
   undone: 'Import annulé / Import undone',
   declined: declineAct,
   lapsed: 'Non acceptée dans le délai / Not accepted in time',

@@ -35,7 +35,8 @@ const headings: Readonly<Record<FieldName, string>> = {
   purpose: `projet, intitulé, libellé, titre, nom du projet, intitulé du projet, titre du projet, objet du projet, objet du dossier,
     objet de la demande, objet de la convention, opération, action, project, project name, project title, title, description`,
   amount: `montant, montant accordé, montant voté, montant octroyé, montant alloué, montant engagé, montant notifié, engagé, accordé,
-    accordée, attribué, attribuée, voté, votée, octroyée, amount, amount granted, amount approved, awarded, committed`,
+    accordée, attribué, attribuée, voté, votée, octroyée, amount, amount granted, amount approved, awarded, committed,
+    montant investi, investi, amount invested, invested`,
   day: `date, attribuée le, accordée le, votée le, décision le, date de décision, date de convention, date de délibération,
     date du vote, date du comité, date de la commission, date du jury, date d’accord, committee date, approval date,
     date approved, approved on, date d’octroi, date de notification, awarded on, date awarded, decided on, decision date`,
@@ -212,12 +213,22 @@ function review(
   const isOwnList = [/^(?:engage|committed)$/, repaymentHeading].every((one) =>
     plain.some((heading) => one.test(heading)),
   );
-  const fields = guessed.map((field, index) => {
+  const read = guessed.map((field, index) => {
     const heading = plain[index] ?? '';
     return isOwnList && projectHeading.test(heading)
       ? null
       : byValues(field, heading, samplesOf(rows, index));
   });
+  // Beside another amount, « Montant investi » may be what the beneficiary spent.
+  const isInvested = (index: number): boolean => /\binvest(?:i|ed)\b/.test(plain[index] ?? '');
+  const hasOtherAmount = read.some(
+    (field, index) =>
+      (field === 'amount' && !isInvested(index)) ||
+      (aidHeading.test(plain[index] ?? '') && mostly('number', samplesOf(rows, index))),
+  );
+  const fields = read.map((field, index) =>
+    field === 'amount' && hasOtherAmount && isInvested(index) ? null : field,
+  );
   const isVague = (index: number): boolean => vagueHeading.test(plain[index] ?? '');
   // « Montant » gives way to « Montant accordé ». Of two amounts or dates that are as precise, the person chooses.
   const chosen = fields.map((field, index) => {

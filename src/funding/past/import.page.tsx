@@ -3,6 +3,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import { eachMandate } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { readValues } from '#kit/fields/submitted.ts';
@@ -10,6 +12,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { listOrganisations } from '#people/public.ts';
 import { ApplicationTable } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
@@ -18,15 +21,16 @@ import { instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
+import type { Application } from '../model/application.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { envelopePath } from '../model/paths.rules.ts';
+import { envelopePath, inBooks } from '../model/paths.rules.ts';
 import { keepsBooks, manages } from '../model/rights.rules.ts';
 import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './actions.ts';
 import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
-import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
+import { type ImportSource, type Move, type PlannedAward, storedWords, sumOf } from './rules.ts';
 
 const yearlyField = ask
   .day(applicationWords.yearlyReportOn, { hint: pastWords.yearlyHint })
@@ -68,19 +72,44 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
   target: () => awardsTarget,
   plan: (hand, { place, stored }, file) => planAwards(hand, place, file, stored.source),
   preview,
-  added: async (visit, { added }) => (
-    <ApplicationTable
-      visit={visit}
-      id="aides"
-      caption={pastWords.awards[visit.lang]}
-      applications={await applicationsById(visit.ctx, added)}
-    />
-  ),
+  added: async (visit, { added, state }) => {
+    const awards = await applicationsById(visit.ctx, added);
+    return (
+      <>
+        {state === 'applied' && (await territoriesStep(visit, awards))}
+        <ApplicationTable
+          visit={visit}
+          id="aides"
+          caption={pastWords.awards[visit.lang]}
+          applications={awards}
+        />
+      </>
+    );
+  },
   write: writeImport,
   lock: (tx, envelope) => holdEnvelopes(tx, [envelope.id]),
   apply: applyImport,
   undo: undoImport,
 };
+
+/** Only the programme's office confirms the territory of an award. */
+async function territoriesStep(visit: Visit, awards: readonly Application[]): Promise<VNode | null> {
+  const { ctx, lang, viewer } = visit;
+  const path = '/reseau/aides';
+  const placed = awards.find((one) => one.territory !== storedWords.territory);
+  if (!placed || !isOffered(ctx, { path })) return null;
+  if (!(await listOrganisations(ctx)).some((one) => one.kind === 'programme_office')) return null;
+  return (
+    <p>
+      {pastWords.territoriesNext[lang]}{' '}
+      {eachMandate(viewer).some((one) => one.acting?.role === 'programme_office') && (
+        <a href={visit.href(inBooks(path, placed.call.envelope.standing))}>
+          {pastWords.checkTerritories[lang]}
+        </a>
+      )}
+    </p>
+  );
+}
 
 /** The totals to check against the file's own, by year of the award and instrument. */
 function preview({ lang }: Visit, items: readonly PlannedAward[]): VNode | null {

@@ -5,13 +5,18 @@ import { envelopePageWords } from '../ledger/position.messages.ts';
 export const pastWords = {
   title: envelopePageWords.imports,
   lead: {
-    fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions, sauf si le fichier laisse penser le contraire : la question est alors posée. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
-    en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants; you are asked if the file suggests otherwise. The awards and the file’s name will be public. You will see a preview before importing.',
+    fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Pour un investissement, ajoutez « Part du capital », « Noms des co-investisseurs » et « Apport des co-investisseurs ». Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions, sauf si le fichier laisse penser le contraire : la question est alors posée. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
+    en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. For an investment, add “Stake”, “Names of the co-investors” and “Amount from co-investors”. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants; you are asked if the file suggests otherwise. The awards and the file’s name will be public. You will see a preview before importing.',
   },
   yearlyHint: {
     fr: 'Pour les prêts, avances, garanties et participations en cours. Laissez vide pour ne pas en demander. L’import n’envoie aucun e-mail.',
     en: 'For the loans, advances, guarantees and stakes still held. Leave it blank to ask for none. The import sends no email.',
   },
+  territoriesNext: {
+    fr: 'L’équipe du programme confirme le territoire de ces aides dans « Aides par territoire ».',
+    en: 'The programme’s office confirms the territory of these awards under “Awards by territory”.',
+  },
+  checkTerritories: { fr: 'Vérifier les territoires', en: 'Check the territories' },
   target: { fr: 'Des aides antérieures', en: 'Earlier awards' },
   awards: { fr: 'Aides antérieures', en: 'Earlier awards' },
   totals: { fr: 'Ce que l’import ajoute aux comptes', en: 'What the import adds to the accounts' },

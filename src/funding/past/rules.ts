@@ -59,7 +59,7 @@ export const storedWords = {
   undated: storedActs.undated,
   balance: 'Solde restant dû',
   partners: 'Non nommés / Not named',
-  followed: 'Investissement importé / Imported investment',
+  followed: storedActs.followed,
   amended: storedActs.amended,
   undone: storedActs.undone,
   source: (file: string, line: number, hash: string): string =>

@@ -65,7 +65,9 @@ function organisationText(
   lang: Lang,
 ): string {
   const alike = unclaimed.filter((one) => one.match).map((one) => one.name);
-  const typed = alike.length > 0 ? signUpWords.mayBe[lang](alike.join(', ')) : (registration ?? siret);
+  const names = alike.join(', ');
+  const match = names === organisation ? signUpWords.alreadyKnown[lang] : signUpWords.mayBe[lang](names);
+  const typed = alike.length > 0 ? match : (registration ?? siret);
   const detail = organisation_id === null ? typed : signUpWords.joins[lang];
   return detail === null ? organisation : `${organisation} (${detail})`;
 }

@@ -40,6 +40,7 @@ export const signUpWords = {
     fr: 'Ce nom ressemble à un nom déjà enregistré. L’organisateur de l’appel a 7 jours pour vérifier votre demande. S’il l’accepte, vous recevrez un e-mail pour vous connecter.',
     en: 'This name resembles one that is already recorded. The call’s organiser has 7 days to check your request. If they accept it, you will get an e-mail to sign in.',
   },
+  alreadyKnown: { fr: 'déjà enregistré, sans équipe', en: 'already recorded, without a team' },
   mayBe: {
     fr: (names: string): string => `est-ce ${names} ?`,
     en: (names: string): string => `is it ${names}?`,

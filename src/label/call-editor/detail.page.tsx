@@ -189,6 +189,17 @@ function lacksDeadline({ file }: EditionDraft): boolean {
   return under(file, 'version') === 1 && under(file, 'closes') === null;
 }
 
+function InvitationNote({ visit, draft: { file, slug } }: Pick<Props, 'visit' | 'draft'>): VNode | null {
+  if (under(under(file, 'parameters'), 'selfSignUp') === true) return null;
+  const w = inLang(draftCallWords, visit.lang);
+  return (
+    <p>
+      {w.byInvitation}{' '}
+      <a href={visit.href(`/appels/brouillons/${slug}/cadre#f-parameters.selfSignUp`)}>{w.changeSignUp}</a>
+    </p>
+  );
+}
+
 /** What is left to do: fix the draft, give it a deadline, or publish it. */
 function NextStep({ visit, draft, faults }: Props): VNode {
   const w = inLang(draftCallWords, visit.lang);
@@ -203,6 +214,7 @@ function NextStep({ visit, draft, faults }: Props): VNode {
     );
   const publishing = (
     <>
+      <InvitationNote visit={visit} draft={draft} />
       <p>{w.publishLead}</p>
       <ActButton visit={visit} draft={draft} act="publish" label={w.publish} />
     </>

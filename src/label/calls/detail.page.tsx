@@ -24,6 +24,7 @@ import {
 import { weightsSum } from './call-scoring.rules.ts';
 import { labelCallHead } from './head.page.ts';
 import { callWords } from './messages.ts';
+import { callDoor } from './opening-period.rules.ts';
 import { printCallWords } from './print.messages.ts';
 import { type Call, findCall } from './queries.ts';
 import { CallTerms, needSaid } from './terms.component.tsx';
@@ -240,12 +241,15 @@ export const showCall: Screen = async (visit) => {
       ...callFrame(visit, head, 'questionnaire'),
       body: <Asked visit={visit} call={call} />,
     });
+  const isByInvitation =
+    !call.content.parameters.selfSignUp && callDoor(call, visit.ctx.now()).kind === 'open';
   return page(visit, {
     ...callFrame(visit, head),
     description: w.callLead(call.content.territory[lang]),
     body: (
       <>
         <p>{w.callLead(call.content.territory[lang])}</p>
+        {isByInvitation && <p>{callWords.byInvitation[lang]}</p>}
         <CallTerms visit={visit} call={call} />
         <CallVersions
           {...{ visit, call, before: before?.call ?? null, last: versions.at(-1) ?? call.version }}

@@ -104,6 +104,11 @@ export const draftCallWords = {
     en: 'The draft was not published. Fix the problems listed below.',
   },
   fine: { fr: 'Le brouillon peut être publié', en: 'The draft is ready to publish' },
+  byInvitation: {
+    fr: 'Cet appel est sur invitation : un territoire sans compte ne pourra pas s’inscrire.',
+    en: 'This call is by invitation: a territory without an account will not be able to sign up.',
+  },
+  changeSignUp: { fr: 'Changer ce choix', en: 'Change this' },
   publishLead: {
     fr: 'Une fois publiée, cette version sera visible de tous et ne pourra plus être modifiée.',
     en: 'Once published, this version is public and cannot be edited.',

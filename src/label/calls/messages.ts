@@ -3,6 +3,10 @@ import { counted } from '#kit/base/grammar.ts';
 /** What the pages of calls say: their list, their rules, and what a declared governance keeps of them. */
 export const callWords = {
   apply: { fr: 'Répondre à cet appel', en: 'Apply to this call' },
+  byInvitation: {
+    fr: 'Pour cet appel, les comptes sont créés sur invitation. Adressez-vous à l’organisateur de l’appel.',
+    en: 'For this call, accounts are created by invitation. Ask the call’s organiser.',
+  },
   signUps: { fr: 'Inscriptions', en: 'Sign-ups' },
   calls: { fr: 'Appels', en: 'Calls' },
   compared: { fr: 'Comparaison des appels', en: 'Comparison of calls' },

@@ -5,6 +5,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { questionName, type ValueOption } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import {
+  misspeltTerritory,
   type NamedTerritory,
   namesake,
   type ProposedTerritory,
@@ -44,7 +45,8 @@ export function askTerritories(
     const choices = offered < optionsMax ? [...new Set([...alike, ...all])] : found ? [] : alike;
     if (choices.length === 0) return found;
     offered += choices.length;
-    const proposed = found ?? (rival ? undefined : likely);
+    const misspelt = found || alike.length > 0 ? undefined : misspeltTerritory(known, name);
+    const proposed = found ?? misspelt ?? (rival ? undefined : likely);
     const answer = ask({
       name: questionName('territory', territoryKey(name), ...(given?.id ? [given.id] : [])),
       label: { fr: w.which.fr(name), en: w.which.en(name) },
@@ -53,6 +55,7 @@ export function askTerritories(
         ...choices.map(optionOf),
       ],
       suggested: proposed ? optionOf(proposed).value : alike.length === 0 ? another : undefined,
+      ...(misspelt && { released: another }),
       isFolded: found !== undefined || known.length + alike.length === 0,
       remembered: !found && alike.length > 0,
     });

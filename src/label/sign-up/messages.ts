@@ -1,3 +1,5 @@
+import { callWords } from '../calls/messages.ts';
+
 export const territorySignUpWords = {
   territory: { fr: 'Nom du territoire', en: 'Name of the territory' },
   site: { fr: 'Adresse de votre propre site Totem', en: 'Address of your own Totem site' },
@@ -16,10 +18,7 @@ export const territorySignUpWords = {
     fr: 'S’il a une équipe, demandez-lui de vous inviter. S’il a déjà eu un label, inscrivez-vous sous son nom : l’organisateur vérifiera votre demande. Si plus personne n’a accès au compte, adressez-vous à l’organisateur de l’appel.',
     en: 'If it has a team, ask them to invite you. If it has had a label before, sign up under its name: the organiser will check your request. If nobody can access the account any more, ask the call’s organiser.',
   },
-  notOffered: {
-    fr: 'Pour cet appel, les comptes sont créés sur invitation. Adressez-vous à l’organisateur de l’appel.',
-    en: 'For this call, accounts are created by invitation. Ask the call’s organiser.',
-  },
+  notOffered: callWords.byInvitation,
   isOpen: {
     fr: 'Tant que l’appel est ouvert, un territoire peut créer son compte depuis la page de l’appel.',
     en: 'While the call is open, a territory can create its account from the call’s page.',
@@ -58,7 +57,10 @@ export const territorySignUpWords = {
   },
   withdrawNow: { fr: 'Confirmer le retrait', en: 'Confirm the withdrawal' },
   withdrawn: { fr: 'L’accès est retiré.', en: 'Access has been withdrawn.' },
-  accepted: { fr: 'Le compte du territoire est créé.', en: 'The territory’s account has been created.' },
+  accepted: {
+    fr: 'Cette personne a maintenant accès à son territoire.',
+    en: 'This person now has access to their territory.',
+  },
   acceptedSubject: {
     fr: (call: string) => `Inscription acceptée : ${call}`,
     en: (call: string) => `Sign-up accepted: ${call}`,

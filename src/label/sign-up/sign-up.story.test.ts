@@ -160,6 +160,7 @@ onEmpty('an imported territory signs up as itself, once the office has checked w
     assert.equal((await world.visitor().get(`/territoires/${slug}/acteurs`)).status, 200);
   }
   assert.equal((await storedRows(world, 'people.organisation')).length, before);
+  assert.equal((await world.visitor().get('/territoires')).text.match(/Capitale/g)?.length, 3);
   const taken = await asks(world.visitor(), 'tiers@ailleurs.invalid', 'Estuaire Tech');
   assert.deepEqual(taken.refusals(signUpRefusals), { organisation: 'NAME_TAKEN' });
 

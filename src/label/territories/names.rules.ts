@@ -1,5 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { isSlip } from '#sirene/public.ts';
 
 export interface ProposedTerritory {
   /** Null for one to create. */
@@ -65,6 +66,17 @@ export function matchesOf<One extends NamedTerritory>(all: readonly One[], name:
     alike: having((one) => one.key === key || isWithin(words, one.words) || isWithin(one.words, words)),
     likely: having((one) => isWithin(words, one.words) && isWithin(one.words, words)),
   };
+}
+
+/** The only territory whose name is this one but for a doubled letter, or two swapped ones. */
+export function misspeltTerritory<One extends NamedTerritory>(
+  all: readonly One[],
+  name: string,
+): One | undefined {
+  const key = territoryKey(name);
+  if (/\d/.test(key)) return undefined;
+  const [first, rival] = all.filter((territory) => keysOf(territory).some((one) => isSlip(one.key, key)));
+  return rival ? undefined : first;
 }
 
 /** Of two territories that had a name, the one that still goes by it. */

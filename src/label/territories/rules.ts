@@ -162,6 +162,20 @@ export function predecessorsOf({ all }: Territories, id: string): LastingTerrito
   return all.filter((one) => one.successors.some((next) => next.id === id));
 }
 
+/** By territory's id, those that had taken all of it over by that day, one after the other. A split ends the list. */
+export function mergersOn({ all, byId }: Territories, day: string): Map<string, string[]> {
+  return new Map(
+    all.map((territory) => {
+      const ids = new Set([territory.id]);
+      for (const id of ids) {
+        const [next, other] = byId.get(id)?.successors ?? [];
+        if (next && !other && next.since <= day) ids.add(next.id);
+      }
+      return [territory.id, [...ids].slice(1)];
+    }),
+  );
+}
+
 /** Whether some territory is among its own successors, however distant. */
 export function hasCycle({ all, byId }: Territories): boolean {
   return all.some(({ id, successors }) => {

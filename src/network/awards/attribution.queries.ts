@@ -8,7 +8,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { labelPlaces, readTerritories } from '#label/public.ts';
+import { labelPlaces, matchesOf, readTerritories } from '#label/public.ts';
 import { findTerritory } from '#register/public.ts';
 import { findUnits, foldDistrict } from '#sirene/public.ts';
 import { cachedMembers, givenLabels } from '../members/queries.ts';
@@ -133,7 +133,8 @@ async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>
     select award_id as id, label_slug as "labelSlug", basis, holder from network.award_territory`.execute(
     ctx.db,
   );
-  const { byId } = await readTerritories(ctx);
+  const { all, byId } = await readTerritories(ctx);
+  const named = new Map([...texts].map((text) => [text, matchesOf(all, text).same.map((one) => one.id)]));
   const storedRows = new Map(rows.map((row) => [`${row.id} ${row.holder}`, row]));
   return new Map(
     awards.map((award) => {
@@ -144,6 +145,7 @@ async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>
         day: award.decision.day,
         applicantId: byId.get(award.organisationId)?.id ?? award.organisationId,
         listedBy: listings.get(siren) ?? new Set<string>(),
+        namedTeams: named.get(award.territory),
         communes: commune ? [commune] : (typed.get(award.territory) ?? []),
       };
       const found = attribute(facts, labels, stored);

@@ -25,6 +25,8 @@ export interface AwardFacts {
   readonly applicantId: string;
   /** The teams whose public directory has the beneficiary's SIREN. */
   readonly listedBy: ReadonlySet<string>;
+  /** The teams of which the place given is a present or former name. */
+  readonly namedTeams?: readonly string[] | undefined;
   /** The communes in which the beneficiary may be: several for a group of communes, or for namesakes. */
   readonly communes: readonly string[];
 }
@@ -74,6 +76,8 @@ function fromFacts(facts: AwardFacts, labels: readonly LabelledTerritory[]): Att
   // A thematic label covers one sector, so a commune does not tell that a company belongs to it.
   const holding = matching((one) => !one.isThematic && facts.communes.some((code) => one.communes.has(code)));
   if (holding.length === 0) {
+    const named = matching((one) => !one.isFictitious && Boolean(facts.namedTeams?.includes(one.teamId)));
+    if (named.length > 0) return among(named, 'commune', false);
     // A territory may cover only a part of its departments, so the office confirms.
     const departments = new Set(facts.communes.map(departmentOf));
     const near = matching(

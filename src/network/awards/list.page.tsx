@@ -130,6 +130,10 @@ async function datedLabels({ ctx }: Visit): Promise<{ slug: string; title: Said 
   });
 }
 
+function isProposed({ isDoubtful, candidates }: AttributedAward): boolean {
+  return isDoubtful && candidates.length === 1;
+}
+
 interface Option {
   readonly value: string;
   readonly title: Said;
@@ -145,7 +149,7 @@ export const territoryForm: ActScreens = bulkFieldForm<AttributedAward, { territ
     const labels = (await datedLabels(visit)).map(
       ({ slug, title }): Option => ({ value: slug, title, choice: { labelSlug: slug } }),
     );
-    const hasProposal = selected.some((one) => one.isDoubtful && one.candidates.length === 1);
+    const hasProposal = selected.some(isProposed);
     const options: Option[] = [
       ...(hasProposal
         ? [{ value: '_propose', title: awardWords.proposed, choice: 'proposed' } as const]
@@ -166,7 +170,11 @@ export const territoryForm: ActScreens = bulkFieldForm<AttributedAward, { territ
           { kind: 'picker' },
         ),
       }),
-      page: { title: w.choose, button: w.save },
+      page: {
+        title: w.choose,
+        button: w.save,
+        ...(hasProposal && selected.every((one) => one.isDoubtful) && { values: { territory: options[0] } }),
+      },
       act: ({ ctx }, rows, { values }) => chooseTerritory(ctx, rows, values.territory.choice),
     };
   },
@@ -181,11 +189,16 @@ export const showAwards: Screen = async (visit) => {
   const envelopes = await readEnvelopes(ctx);
   const standing = booksShown(url.searchParams.get('livres'), envelopes);
   const other = envelopes.find((one) => one.standing !== standing)?.standing;
+  const hasProposal = (await readAttributedAwards(ctx, { standing })).some(isProposed);
+  const confirmPath = `${booksPath(standing)}&rattachement=doubt&act=choose&selection=tout`;
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
     notice: rehearsalNotice(standing, lang),
-    actions: other ? [{ path: booksPath(other), label: w[other] }] : [],
+    actions: [
+      ...(hasProposal ? [{ path: confirmPath, label: w.confirmProposed, main: true }] : []),
+      ...(other ? [{ path: booksPath(other), label: w[other] }] : []),
+    ],
     body: await listView(visit, await awardList(visit)),
   });
 };

@@ -33,6 +33,7 @@ export const awardWords = {
     fr: 'Le territoire proposé, pour chaque aide qui n’en a qu’un',
     en: 'The proposed territory, for each award that has only one',
   },
+  confirmProposed: { fr: 'Confirmer les territoires proposés', en: 'Confirm the proposed territories' },
   automatic: { fr: 'Revenir au rattachement automatique', en: 'Go back to automatic matching' },
   choose: { fr: 'Choisir le territoire', en: 'Choose the territory' },
   save: { fr: 'Enregistrer', en: 'Save' },

@@ -22,6 +22,18 @@ export const nationalWords = {
     fr: (count: number, of: number) => `${counted(count, 'fr', 'territoire')} sur ${of}`,
     en: (count: number, of: number) => `${count} of ${counted(of, 'en', 'territory', 'territories')}`,
   },
+  includesEnded: {
+    fr: (count: number, names: string) =>
+      `Y compris ${counted(count, 'fr', 'territoire')} dont le label était arrivé à son terme : ${names}.`,
+    en: (count: number, names: string) =>
+      `Including ${counted(count, 'en', 'territory', 'territories')} whose label had reached its end: ${names}.`,
+  },
+  withEnded: {
+    fr: (names: string, jobs: string) =>
+      `Avec ${names}, dont le label a pris fin, le programme compte ${jobs} emplois.`,
+    en: (names: string, jobs: string) =>
+      `With ${names}, whose label has ended, the programme counts ${jobs} jobs.`,
+  },
   mixed: { fr: 'définitions différentes', en: 'definitions differ' },
   none: { fr: 'Aucun territoire à cette date.', en: 'No territories on that date.' },
   ownNetwork: { fr: 'Ce territoire dans son réseau', en: 'This territory in its network' },

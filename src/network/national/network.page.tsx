@@ -19,6 +19,7 @@ import { AbroadMap } from './abroad-map.component.tsx';
 import { ChampionLogos, CompanySearch } from './companies.component.tsx';
 import { askedText, showSearch } from './companies.page.tsx';
 import { type Company, featured } from './companies.rules.ts';
+import { endedLabelsNote } from './ended-labels.component.tsx';
 import { yearAsked } from './files.page.ts';
 import { FranceMap } from './france-map.component.tsx';
 import { companyWords, mapWords, nationalWords } from './messages.ts';
@@ -191,6 +192,7 @@ async function networkPage(
           </div>
           <FranceMap lang={lang} network={network} />
         </header>
+        {!ofLabels && (await endedLabelsNote(visit, network))}
         {members.some((one) => one.kind === 'example') && <p class="showcase-fictitious">{w.fictitious}</p>}
         <AbroadMap lang={lang} network={network} />
         {champions.length > 0 && (

@@ -79,5 +79,10 @@ export function nationalFigures(
       },
     ];
   });
-  return [...totals, ...totalChange(all, jobs.change, href)];
+  const withJobs = all.filter((one) => one.jobs.present);
+  const measured = withJobs.filter(
+    (one) => (one.jobs.change ?? one.formerly?.jobs.change ?? null) !== null,
+  ).length;
+  const coverage = measured < withJobs.length && { territories: { measured, of: withJobs.length } };
+  return [...totals, ...totalChange(all, jobs.change, href).map((one) => ({ ...one, ...coverage }))];
 }

@@ -68,6 +68,8 @@ export interface Figure {
   readonly declared?: number | null;
   /** The part of it in territories whose label has ended, which the network leaves out. */
   readonly afterLabel?: number;
+  /** For a national change that leaves out some of the territories that have jobs. */
+  readonly territories?: { readonly measured: number; readonly of: number };
   /** For the proceeds of sales: what the shares had cost. */
   readonly cost?: number;
   /** For the labelled territories: how many have each kind of label. */

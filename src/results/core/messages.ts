@@ -53,6 +53,12 @@ export const resultWords = {
     fr: (count: number) => counted(count, 'fr', 'entreprise'),
     en: (count: number) => counted(count, 'en', 'company', 'companies'),
   },
+  territoriesCovered: {
+    fr: (count: number, of: number) =>
+      `${counted(count, 'fr', 'territoire')} sur ${of} (il faut un chiffre à la date d’un label, puis un autre)`,
+    en: (count: number, of: number) =>
+      `${count} of ${of} territories (each needs a figure at the date of a label, and a later one)`,
+  },
   awardsCovered: {
     fr: (count: number) => counted(count, 'fr', 'aide'),
     en: (count: number) => counted(count, 'en', 'award'),

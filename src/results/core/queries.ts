@@ -2,7 +2,7 @@ import { type Award, type Position, readPosition } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { labelStarts, publicCommitments } from '#label/public.ts';
+import { labelStarts, mergersOn, publicCommitments, readTerritories } from '#label/public.ts';
 import { awardTerritories, labelsOfTerritory, yearStatus } from '#network/public.ts';
 import { listOrganisations, type Organisation } from '#people/public.ts';
 import type { Period } from './period.rules.ts';
@@ -12,6 +12,8 @@ export interface Ledger extends Position {
   readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
   /** The slugs of the labels that may get an award which the office has not attributed yet. */
   readonly awaiting?: ReadonlySet<string>;
+  /** By territory's id, those into which it had merged, the latest last. */
+  readonly mergers?: ReadonlyMap<string | null, readonly string[]>;
 }
 
 const cachedPosition = cached({
@@ -29,6 +31,7 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
     ...position,
     envelopes: position.envelopes.filter((one) => one.totals.authorised > 0n || one.awards.length > 0),
     byLabel: Map.groupBy(position.awards, (one) => territories.get(one.id)?.labelSlug ?? null),
+    mergers: mergersOn(await readTerritories(ctx), period.day),
     awaiting: new Set(
       position.awards.flatMap(({ id }) => {
         const found = territories.get(id);
@@ -47,9 +50,16 @@ export async function findProgrammeOffice(ctx: Ctx): Promise<Organisation | unde
   return (await listOrganisations(ctx)).find((one) => one.kind === 'programme_office');
 }
 
-/** The awards of this label, and of the other labels of its territory. */
-export async function territoryAwards(ctx: Ctx, { byLabel }: Ledger, slug: string): Promise<Award[]> {
-  const slugs = new Set([slug, ...labelsOfTerritory(await labelStarts(ctx), slug).map((one) => one.slug)]);
+/** The awards of this label, of the other labels of its territory, and of the territories that merged into it. */
+export async function territoryAwards(
+  ctx: Ctx,
+  { byLabel, mergers }: Ledger,
+  slug: string,
+): Promise<Award[]> {
+  const starts = await labelStarts(ctx);
+  const id = starts.find((one) => one.slug === slug)?.territoryId;
+  const inherited = starts.filter((one) => id && mergers?.get(one.territoryId)?.includes(id));
+  const slugs = new Set([slug, ...[...labelsOfTerritory(starts, slug), ...inherited].map((one) => one.slug)]);
   return [...slugs].flatMap((one) => byLabel.get(one) ?? []);
 }
 

@@ -67,6 +67,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
     declaredText(figure, lang),
     figure.afterLabel && w.afterLabel[lang](formatNumber(figure.afterLabel, lang)),
     coveredText(figure, lang),
+    figure.territories && w.territoriesCovered[lang](figure.territories.measured, figure.territories.of),
     reached && w.target[lang](reached),
   ]
     .filter(Boolean)

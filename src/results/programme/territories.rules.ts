@@ -29,6 +29,7 @@ export interface TerritoryRecords {
   readonly ledger: Position & {
     readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
     readonly awaiting?: ReadonlySet<string>;
+    readonly mergers?: ReadonlyMap<string | null, readonly string[]>;
   };
 }
 
@@ -163,6 +164,18 @@ function hasDirectory({ figures }: TerritoryRow): boolean {
   return figures.some(({ key }) => key === 'jobsCounted' || key === 'jobsDeclared');
 }
 
+/** By territory. The rows of a predecessor that no longer has figures follow those of the territory it merged into. */
+function groupRows({ ledger }: TerritoryRecords, rows: readonly TerritoryRow[]): Map<string, TerritoryRow[]> {
+  const groups = Map.groupBy(rows, (row) => row.territoryId ?? row.key);
+  for (const [id, own] of groups) {
+    const successor = ledger.mergers?.get(id)?.findLast((next) => groups.get(next)?.some((row) => row.label));
+    if (!successor || own.some(hasDirectory)) continue;
+    groups.get(successor)?.push(...own);
+    groups.delete(id);
+  }
+  return groups;
+}
+
 /** For pages: the row of the label that has the territory's figures, with the money and the commitments of all its labels. */
 export function rowsByTerritory(records: TerritoryRecords, rows: readonly TerritoryRow[]): TerritoryRow[] {
   const { labels, starts, ledger, commitments } = records;
@@ -171,7 +184,7 @@ export function rowsByTerritory(records: TerritoryRecords, rows: readonly Territ
     [...starts.values()].filter((one) => given.has(one.slug)),
     (one) => one.territoryId ?? one.slug,
   );
-  return [...Map.groupBy(rows, (row) => row.territoryId ?? row.key)].flatMap(([id, own]): TerritoryRow[] => {
+  return [...groupRows(records, rows)].flatMap(([id, own]): TerritoryRow[] => {
     const [main = own[0], ...otherDirectories] = own.filter(hasDirectory);
     const all = labelsOf.get(id) ?? [];
     if (!main || all.length + own.length <= 2) return own;

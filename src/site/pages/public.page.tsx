@@ -244,16 +244,31 @@ async function labelledCards(
   });
 }
 
+/** By territory's id, the kind of the label that it holds. */
+async function labelKinds({ ctx }: Visit): Promise<Map<string, string | undefined>> {
+  if (!isOffered(ctx, { path: '/programme/territoires' })) return new Map();
+  const { byLabel } = await readTerritories(ctx);
+  return new Map(
+    (await readNetwork(ctx)).territories.flatMap(({ label }) => {
+      const territory = byLabel.get(label?.slug ?? null);
+      return territory ? entryIds(territory).map((id) => [id, label?.kind] as const) : [];
+    }),
+  );
+}
+
 /** GET /territoires: every territory of the instance, each leading to its site. */
 export const showTerritories: Screen = async (visit) => {
   const w = inLang(pageWords, visit.lang);
   const state = await siteState(visit.ctx);
+  const kinds = await labelKinds(visit);
   const sites = state.territories
     .filter((one) => state.ownSites.get(one.id) !== null)
     .map((one) => ({
       path: state.ownSites.get(one.id) ?? sitePath(state, one, '/'),
       title: one.name,
-      text: identityOf(state, one).signature?.[visit.lang],
+      text:
+        [kinds.get(one.id), identityOf(state, one).signature?.[visit.lang]].filter(Boolean).join(' · ') ||
+        undefined,
     }));
   const cards = [...sites, ...(await labelledCards(visit, (id) => state.ownSites.get(id) !== null))];
   return page(visit, {
