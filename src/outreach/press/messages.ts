@@ -2,8 +2,8 @@ export const pressSettingsWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
   edit: { fr: 'Modifier l’introduction et le contact', en: 'Edit the introduction and contact' },
   lead: {
-    fr: 'L’introduction et le contact presse sont publiés dans le dossier de presse et son PDF.',
-    en: 'The introduction and the press contact are published in the press kit and its PDF.',
+    fr: 'L’introduction et le contact presse sont publiés dans le dossier de presse et son PDF. Ce contact peut aussi figurer sur les pages des missions.',
+    en: 'The introduction and the press contact are published in the press kit and its PDF. The contact may also appear on the missions’ pages.',
   },
   introFr: { fr: 'Introduction en français', en: 'Introduction in French' },
   introEn: { fr: 'Introduction en anglais', en: 'Introduction in English' },

@@ -61,9 +61,12 @@ function readContact(
       .join(' ')
       .trim()
       .slice(0, 200) || null;
-  const address = cell('contact_email')?.toLowerCase() ?? null;
+  // As a mail program writes it: « Claire Roux <claire@exemple.fr> ».
+  const [, bareName, inName] =
+    /^"?([^<>"]+?)"? ?<([^<>\s]+@[^<>\s]+)>$/.exec(cell('contact_name') ?? '') ?? [];
+  const address = (cell('contact_email') ?? inName)?.toLowerCase() ?? null;
   const isWrong = address !== null && addressFaults(address, null).length > 0;
-  const [firstName, name] = [cell('contact_first_name'), cell('contact_name')];
+  const [firstName, name] = [cell('contact_first_name'), bareName ?? cell('contact_name')];
   // A first name alone does not replace the name that the contact has.
   const isNamed = held.some((one) => address && one.email === address && one.name);
   const alone = name ?? (isNamed ? null : firstName);

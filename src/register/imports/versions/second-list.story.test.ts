@@ -284,3 +284,11 @@ onPeople('a listed company that a file marks as closed is named until its date i
   assert.equal((await headline(lead))[0], 2);
   (await lead.get(done.path)).lacks(summaryWords.closed);
 });
+
+onPeople('a contact written with its address in one cell gets both', async (world) => {
+  await imported(
+    await leadInGrenoble(world),
+    'Nom;Ville;Contact\nBrelune;Grenoble;Claire Roux <Claire@exemple.invalid>\n',
+  );
+  await storedRow(world, 'register.contact', { name: 'Claire Roux', email: 'claire@exemple.invalid' });
+});
