@@ -15,6 +15,7 @@ import { panelWords } from '#register/panel/messages.ts';
 import { fill, gridWords } from '#register/table/grid-words.rules.ts';
 import { cellFaults, tableWords } from '#register/table/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { typingPlace } from './editor-steps.ts';
 import { assertFocusInView, zoomed } from './focus-in-view.ts';
 import { startScreenReader } from './screen-reader.ts';
 import { startPeople } from './start-people.ts';
@@ -469,9 +470,9 @@ test('start-ups of Lille or Roubaix that have not paid each get a personal remin
   await page.getByRole('checkbox', { name: gridWords.tickAll.fr }).click();
   await page.getByRole('button', { name: listWords.write.fr }).click();
   await page.locator('main [name=subject]').fill(`Cotisation de {nom}`);
-  await page
-    .locator('main [name=text]')
-    .fill(`Bonjour {nom_du_destinataire}, il reste {dues_${year}} à régler.`);
+  await (await typingPlace(page.locator('main [name=text]'))).fill(
+    `Bonjour {nom_du_destinataire}, il reste {dues_${year}} à régler.`,
+  );
   await page.getByRole('button', { name: /^Envoyer/ }).click();
   await page.getByText(listWords.queued.fr(2)).first().waitFor();
   assert.ok(clicks > 0 && clicks <= 10, `${clicks} clicks`);

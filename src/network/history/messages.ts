@@ -45,8 +45,8 @@ export const historyWords = {
   separate: { fr: 'Séparer', en: 'Separate' },
   succeedTitle: { fr: 'Dire qui lui a succédé', en: 'Say who succeeded it' },
   succeedHint: {
-    fr: 'Avec un seul successeur (fusion), ses chiffres s’ajoutent aux années antérieures de celui-ci. Avec plusieurs (scission), il compte jusqu’à leurs premiers chiffres.',
-    en: 'With one successor (a merger), its figures are added to that successor’s earlier years. With several (a split), it counts until their first figures.',
+    fr: 'Avec un seul successeur (fusion), ses chiffres s’ajoutent aux années antérieures de celui-ci. Avec plusieurs (scission), il compte jusqu’à leurs premiers chiffres. Si son label a pris fin, enregistrez-le aussi sur la page de ce label.',
+    en: 'With one successor (a merger), its figures are added to that successor’s earlier years. With several (a split), it counts until their first figures. If its label ended, record that on the label’s page too.',
   },
 
   succeed: { fr: 'Enregistrer les successeurs', en: 'Save the successors' },

@@ -13,6 +13,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { findScope } from '#people/public.ts';
 import { companyAddressees } from '#register/public.ts';
@@ -96,13 +97,17 @@ export const announcementForm: ActScreens = fieldScreens({
     const w = inLang(championWords, lang);
     const isTeam = cohort.owner.kind === 'territory';
     const noContact = isTeam && reachable.length === 0 ? w.noContact : null;
+    const obstacle = site.mail === 'none' ? w.noMailServer : noContact;
     return {
       title: w.announcement,
       lead: w.announcementLead,
       crumbs: [{ path: cohortPath(cohort), label: cohort.title[lang] }],
       before: <Pictures visit={visit} cohort={cohort} />,
-      closed: site.mail === 'none' ? w.noMailServer : noContact,
-      ...(isTeam ? { after: checks } : { instead: checks }),
+      ...(obstacle
+        ? { instead: <Notice kind="info" text={obstacle} />, after: checks }
+        : isTeam
+          ? { after: checks }
+          : { instead: checks }),
       saved: { message },
       button: w.send,
     };

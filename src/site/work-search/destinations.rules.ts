@@ -227,6 +227,11 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
   ],
   '/reseau/territoires': [
     {
+      path: '/reseau/territoires/import',
+      label: { fr: 'Importer les chiffres des territoires', en: 'Import the territories’ figures' },
+      words: 'tableur emplois spreadsheet jobs',
+    },
+    {
       path: '/reseau/territoires/historique',
       label: { fr: 'Renommer ou fusionner un territoire', en: 'Rename or merge a territory' },
       words: 'fusion scission successeur séparer split successor separate',
