@@ -186,7 +186,7 @@ async function winVote(team: Walker): Promise<void> {
   await isAccessible(team);
   await team.follows(noteWords.recordVote);
   await team.heading(outsideVoteWords.title);
-  await team.fills({ date: '20/11/2026', number: 'D-41', outcome: 'adopted' });
+  await team.fills({ date: '2026-11-20', number: 'D-41', outcome: 'adopted' });
   await team.page.locator('input[type=file]').setInputFiles(scan);
   await team.sends(outsideVoteWords.save);
   await team.follows(filled(noteWords.toSettle, council));
