@@ -87,8 +87,8 @@ function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode
 }
 
 /** In an export, they follow the columns of earlier releases. */
-function isGroupColumn(column: ActorTable['columns'][number]): boolean {
-  return column && column.type !== 'links' && isGroupKey(column.id);
+function isLateColumn(column: ActorTable['columns'][number]): boolean {
+  return column && column.type !== 'links' && (isGroupKey(column.id) || linkKeyType(column.id) !== undefined);
 }
 
 export async function actorTable(visit: Visit): Promise<ActorTable> {
@@ -99,9 +99,9 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   return {
     ...table,
     columns: [
-      ...table.columns.filter((one) => !isGroupColumn(one)),
+      ...table.columns.filter((one) => !isLateColumn(one)),
       contactStatusColumn(lang),
-      ...table.columns.filter(isGroupColumn),
+      ...table.columns.filter(isLateColumn),
     ],
     async *batches(ticked) {
       for await (const batch of table.batches?.(ticked) ?? [])
