@@ -191,6 +191,7 @@ async function winVote(team: Walker): Promise<void> {
   await team.sends(outsideVoteWords.save);
   await team.follows(filled(noteWords.toSettle, council));
   await team.sends(noteWords.settle);
+  await team.heading(dossierNavWords.commitments);
 }
 
 async function file(team: Walker, dossier: string): Promise<void> {
