@@ -348,6 +348,10 @@ export const storedImportWords = {
 } as const;
 
 export const importRefusals = {
+  CHOICES_CHANGED: {
+    fr: 'D’autres choix ont été enregistrés pour ce fichier depuis l’ouverture de cette page. Envoyez de nouveau les vôtres pour les remplacer.',
+    en: 'Other choices were saved for this file since you opened this page. Send yours again to replace them.',
+  },
   IMPORT_CHANGED: {
     fr: 'Cet import a changé depuis l’affichage de la page. Vérifiez-le, puis recommencez.',
     en: 'This import has changed since the page was shown. Check it and try again.',

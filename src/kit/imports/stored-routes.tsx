@@ -1,11 +1,13 @@
 // The addresses of an import whose draft is stored. Earlier imports are listed, and each can be undone.
+
 import type { VNode } from 'preact';
 import { inLang, type Said } from '../base/i18n.ts';
-import { newId } from '../base/ids.ts';
+import { newId, sha256 } from '../base/ids.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { type ActionContext, actionContextOf } from '../context/action-context.ts';
 import { formatInstant } from '../dates/instant.ts';
 import type { Tx } from '../db/database.ts';
+import { canonicalJson } from '../formats/canonical-json.ts';
 import { actScreens, type Sent } from '../forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '../forms/declare-form.tsx';
 import { codeOf, type FormRefusal } from '../forms/faults.ts';
@@ -68,6 +70,13 @@ interface Step<Event> {
   readonly event: string;
   readonly once: string | null;
   work?(tx: Tx): ImportResult<ImportChange & { readonly events?: readonly Event[] }>;
+}
+
+/** The hash of the stored choices when the form was drawn. A program need not send it. */
+const basedOnField = 'choicesSeen';
+
+function choicesHash(choices: StoredImport<unknown>['choices']): string {
+  return sha256(canonicalJson(JSON.parse(JSON.stringify(choices)))).slice(0, 16);
 }
 
 class StoredImportPages<Place, Source, Item, Event> {
@@ -233,7 +242,12 @@ class StoredImportPages<Place, Source, Item, Event> {
     const spec = this.#spec;
     const draft = this.#draft(open);
     const planned = await withPlan(spec, visit, draft, await readDraft(spec, visit, draft, sent));
-    if (sent && planned.plan && !refusals) {
+    const stored = choicesHash(open.stored.choices);
+    const undoesOthers =
+      sent !== undefined &&
+      !['', stored].includes(sent.text(basedOnField)) &&
+      choicesHash(answeredChoices(planned.review)) !== stored;
+    if (sent && planned.plan && !refusals && !undoesOthers) {
       const choices = answeredChoices(planned.review);
       // If it is no longer a draft, its page says what became of it.
       const work = async (): ImportResult<ImportChange> => ok({ choices });
@@ -244,8 +258,9 @@ class StoredImportPages<Place, Source, Item, Event> {
       fileName: open.stored.file_name,
       path: `${this.#path(open)}/${step}`,
       columnsOnly: step === 'colonnes',
+      hidden: { [basedOnField]: stored },
       sent,
-      refusals,
+      refusals: refusals ?? (undoesOthers ? ['CHOICES_CHANGED'] : []),
       after: <this.abandonment.Form visit={visit} thing={open} />,
     });
   }
