@@ -145,6 +145,8 @@ const unmarked: readonly RegExp[] = [
   / (postcode|(investors|customers|hiring|partners)Until|tranche-\d+-day|laureates-\d+)$/,
   /\/(hubs\/statut until|import readOn|examen due|complement date|suppleant\/fin ends|retour cost)$/,
   /\/(huis-clos (for|against|abstain)|demande (cost|asked|deMinimis))$/,
+  // A blank criterion is refused for its missing measure before its threshold is read. The first three are filled in.
+  /\/(eligibilite criterion-([4-9]|1\d)|voies\/\S+ criterion-\d+)-value$/,
 ];
 
 story('every number and date field refuses a text that reads two ways', async (world) => {
@@ -175,6 +177,7 @@ story('every number and date field refuses a text that reads two ways', async (w
     '/chiffres/gestion/nouveau value',
     '/acteurs/:slug/faits/nouveau date',
     '/mon-entreprise/chiffres date',
+    '/champions/selections/:id/eligibilite criterion-1-value',
   ])
     assert.ok(refused.has(one), one);
 });
