@@ -142,7 +142,9 @@ onEmpty(
     );
 
     for (const path of emptyLists) {
-      const [first = ''] = linksOf(await lead.get(path), '.empty');
+      // Selections always show their two starts.
+      const part = path === '/champions/selections' ? 'main .columns' : '.empty';
+      const [first = ''] = linksOf(await lead.get(path), part);
       assert.ok(first, `${path} offers no first action`);
       assert.deepEqual(linksOf(await lead.get(first), '.shell-menu'), teamMenu, `${path}: ${first}`);
     }

@@ -171,7 +171,7 @@ async function assertDelegation(citizen: Walker, call: string, expected: readonl
   await citizen.heading(missionPlan.nameFr);
   assert.deepEqual(await named(), expected);
   await citizen.follows(pressWords.title);
-  await citizen.heading(pressWords.title);
+  await citizen.heading(`${pressWords.title.fr} · ${missionPlan.nameFr}`);
   assert.deepEqual(await named(), expected);
   const pdf = await citizen.fetches(pressWords.download.fr);
   assert.equal(pdf.type, 'application/pdf');
