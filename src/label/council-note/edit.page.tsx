@@ -8,6 +8,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { listOrganisations } from '#people/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentRefusals } from '../commitments/messages.ts';
@@ -87,7 +88,8 @@ async function loadList(visit: Visit): Promise<NoteList> {
     project: notes[0]?.project ?? proposedSummary((await readDraftContent(ctx, candidature)).answers),
     pledges: commitmentsBy(council, commitments).map(pledgeOf),
   };
-  return { candidature, notes, hasCouncils: councils.length > 0, proposed };
+  const hasCouncils = (await listOrganisations(ctx)).some(({ kind }) => kind === 'council');
+  return { candidature, notes, hasCouncils, proposed };
 }
 
 function NoteLinks({ visit, list }: { readonly visit: Visit; readonly list: NoteList }): VNode {

@@ -24,6 +24,7 @@ import { User } from '../../../test/journey/user.ts';
 import { callTemplates } from '../call-editor/queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { commitmentWords } from '../commitments/messages.ts';
+import { noteWords } from '../council-note/messages.ts';
 import { registerCount } from '../dossier/figures/queries.ts';
 import { labelsOn } from '../network/labels.queries.ts';
 import { agendaCandidatures } from '../team/council-request.queries.ts';
@@ -251,7 +252,7 @@ onEmpty(
     assert.deepEqual([unplaced?.value, unplaced?.territories.map((one) => one.code)], [1, ['35']]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);
-    await anna.follow('Proposer la candidature');
+    await anna.follow(noteWords.title.fr, noteWords.titleOnly.fr);
     await anna.submit('Proposer la candidature');
     assert.deepEqual(
       (await agendaCandidatures(world.ctx, clerk)).map((one) => one.title.en),

@@ -17,7 +17,7 @@ export const accountWords = {
     en: 'Your address only changes once you confirm the new one using the link we send you.',
   },
   unconfirmed: {
-    fr: (email: string) => `L’adresse ${email} reste à confirmer.`,
+    fr: (email: string) => `L’adresse ${email} doit être confirmée.`,
     en: (email: string) => `The address ${email} still needs to be confirmed.`,
   },
   pending: {
