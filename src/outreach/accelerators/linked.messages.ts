@@ -7,9 +7,9 @@ export const linkedWords = {
   },
   summary: {
     fr: (all: number, known: number, raised: string, selected: number) =>
-      `Entreprises liées : ${all}. Fonds levés : ${raised} (montants connus pour ${known} sur ${all}). Champions : ${selected}.`,
+      `Entreprises liées : ${all}.${known > 0 ? ` Fonds levés : ${raised} (montants connus pour ${known} sur ${all}).` : ''} Champions : ${selected}.`,
     en: (all: number, known: number, raised: string, selected: number) =>
-      `Linked companies: ${all}. Funds raised: ${raised}; the amount is known for ${known} of ${all}. Champions: ${selected}.`,
+      `Linked companies: ${all}.${known > 0 ? ` Funds raised: ${raised}; the amount is known for ${known} of ${all}.` : ''} Champions: ${selected}.`,
   },
   jobs: {
     fr: (jobs: string, known: number, active: number) =>

@@ -179,6 +179,9 @@ function Companies({
     const fact = latestHeadcount(facts, day);
     return fact?.number == null ? w.unknown : `${factText(fact, lang)} (${fact.date.slice(0, 4)})`;
   };
+  // A list of linked companies leaves out what is unknown.
+  const shown = (text: string): string =>
+    showsLinks && [w.unknown, formatAmount(null, lang)].includes(text) ? '—' : text;
   return (
     <>
       <p>
@@ -199,9 +202,9 @@ function Companies({
                 showsLinks ? null : since && w.since(formatPartialDate(since, lang)),
               ),
           },
-          { head: w.raised, cell: (one) => raisedText(one.facts.round, lang) },
-          { head: w.headcount, num: true, cell: headcount },
-          { head: w.outcome, cell: (one) => outcomeText(one, lang) },
+          { head: w.raised, cell: (one) => shown(raisedText(one.facts.round, lang)) },
+          { head: w.headcount, num: true, cell: (one) => shown(headcount(one)) },
+          { head: w.outcome, cell: (one) => shown(outcomeText(one, lang)) },
           { head: w.cohorts, text: true, cell: (one) => cohortLinks(visit, one.cohorts) },
           showsLinks && {
             head: linkedWords.link[lang],

@@ -97,7 +97,8 @@ export async function readLabelResults(
 
   const territories = await readTerritories(ctx);
   const lasting = territories.byLabel.get(slug);
-  const name = territory?.name ?? (lasting ? { fr: lasting.name, en: lasting.name } : row.title);
+  const hasOtherName = lasting && territoryKey(lasting.name) !== territoryKey(row.title.fr);
+  const name = territory?.name ?? (hasOtherName ? { fr: lasting.name, en: lasting.name } : row.title);
   return labelResults({
     ...(await recordsHere(ctx, slug, period, progress)),
     period: await withStatus(ctx, period),
@@ -107,7 +108,8 @@ export async function readLabelResults(
     history: lasting && {
       otherNames: lasting.names.filter(
         (one) =>
-          one !== name.fr && lasting.labels.some(({ title }) => territoryKey(title) === territoryKey(one)),
+          territoryKey(one) !== territoryKey(name.fr) &&
+          lasting.labels.some(({ title }) => territoryKey(title) === territoryKey(one)),
       ),
       predecessors: predecessorsOf(territories, lasting.id).map((one) => one.name),
       successors: lasting.successors.flatMap(({ id }) => territories.byId.get(id)?.name ?? []),

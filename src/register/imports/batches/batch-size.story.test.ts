@@ -105,8 +105,11 @@ async function importAndUndo(world) {
   const steps = [];
   const note = async () => {
     const tables = await registerOf(world);
-    // The ids of corrected values differ from one run to the next.
-    for (const { superseded } of tables.flat().flatMap((row) => row.remarks ?? [])) superseded?.ids.fill('');
+    // The ids of corrected values and of contacts differ from one run to the next.
+    for (const { superseded, contact } of tables.flat().flatMap((row) => row.remarks ?? [])) {
+      superseded?.ids.fill('');
+      if (contact?.succeeds) contact.succeeds = 'id';
+    }
     steps.push(tables);
   };
   const first = await preview(lead, firstList);
