@@ -1,7 +1,10 @@
-// Loaded before a built test or benchmark: Totem's V8 settings, and what these scripts use that an older Node lacks.
+// Loaded before a built test or benchmark: Totem's V8 settings, its places, and what these scripts use that an older Node lacks.
 import assert from 'node:assert/strict';
 import { inspect, isDeepStrictEqual } from 'node:util';
 import './engine.mjs';
+import { preparePlaces } from './prepare-places.mjs';
+
+await preparePlaces();
 
 if (Number.parseInt(process.versions.node, 10) < 22) {
   await import('./polyfills.mjs');

@@ -4,7 +4,6 @@ import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
-import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { within } from '#kit/base/within.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { smtpMailer } from '#kit/context/mail.ts';
@@ -24,7 +23,6 @@ import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-
 import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
-import { preloadPlaces } from '#register/places/preload.rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { storeViews } from '#site/page-views/actions.ts';
 import { followTimeZone } from '#site/public.ts';
@@ -51,11 +49,6 @@ const onlinePatience = 4_000;
 
 /** How long a stop waits for interrupted jobs to roll back, and for the forms behind them. */
 const jobsStopMs = 10_000;
-
-/** Reads the files that the example and its home page need, while another process creates the database. */
-export function preloadForExample(): Promise<void> {
-  return runStepsWithPauses(preloadPlaces());
-}
 
 /** Installs the example on a first start, then serves until told to stop. */
 export async function serve(

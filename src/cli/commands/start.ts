@@ -1,6 +1,5 @@
 import { collectWhenIdle } from '#kit/base/idle-collection.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
-import { hasEmbedded } from '../embedded-folder.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { briefSteps, openHome } from '../open-home.ts';
 import type { Call } from '../read-call.ts';
@@ -12,7 +11,6 @@ export async function startCommand(
   untilStopped: () => Promise<void>,
 ): Promise<ExitCode> {
   const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
-  const createsExample = !empty && settings.databaseUrl === null && !hasEmbedded(settings.dataFolder);
   const threadStarted = Promise.withResolvers<void>();
   const say = briefSteps(io.lang, (line) => io.err(line));
   const opening = openHome(settings, (step) => {
@@ -21,9 +19,7 @@ export async function startCommand(
   });
   // Loading code blocks this thread, so the database's must be started first.
   await Promise.race([threadStarted.promise, opening]);
-  const loading = import('../serve.ts');
-  const preloading = createsExample && loading.then(({ preloadForExample }) => preloadForExample());
-  const [home, { serve }] = await Promise.all([opening, loading, preloading]);
+  const [home, { serve }] = await Promise.all([opening, import('../serve.ts')]);
   collectWhenIdle();
   return serve(settings, io, {
     home,

@@ -1,7 +1,7 @@
 import { plainText } from '#kit/base/text.ts';
 import { communeKey, departmentOfPostcode, foldDistrict } from '#sirene/public.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import { type Commune, communeNames, frenchCommunes } from '../places/communes.rules.ts';
+import { type Commune, frenchCommunes } from '../places/communes.rules.ts';
 import { findTerritory } from '../places/territory-codes.rules.ts';
 
 export interface PlaceCells {
@@ -82,7 +82,7 @@ function namedCommunes(
   perimeter: readonly string[],
   remarks: RowRemark[],
 ): readonly Commune[] {
-  const { byKey, byFormerKey } = communeNames(department);
+  const { byKey, byFormerKey } = frenchCommunes();
   const key = communeKey(written);
   // « 56450 Saint-Armel »
   const [besideName = ''] = /\b\d{5}\b/.exec(written) ?? [];

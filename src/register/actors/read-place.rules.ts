@@ -13,15 +13,9 @@ import {
 } from '../places/abroad.rules.ts';
 import { type Address, parseAddress } from '../places/address.rules.ts';
 import { departmentsNamed } from '../places/areas.rules.ts';
-import { type Commune, frenchCommunes } from '../places/communes.rules.ts';
+import { type Commune, frenchCommunes, largeTown } from '../places/communes.rules.ts';
 import { placeKey } from '../places/place-key.rules.ts';
-import {
-  communesCalled,
-  isWholeName,
-  largeTown,
-  type NamedTown,
-  namedTown,
-} from '../places/town-search.rules.ts';
+import { communesCalled, isWholeName, type NamedTown, namedTown } from '../places/town-search.rules.ts';
 import {
   departmentOf,
   isInPerimeter,

@@ -5,8 +5,7 @@ import type { SheetRow } from '#kit/tables/sheet.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import { parseAddress } from '../places/address.rules.ts';
 import { departmentsNamed } from '../places/areas.rules.ts';
-import { frenchCommunes } from '../places/communes.rules.ts';
-import { largeTown } from '../places/town-search.rules.ts';
+import { frenchCommunes, largeTown } from '../places/communes.rules.ts';
 import { readPlace } from './read-place.rules.ts';
 
 type Fields = (string | null)[];

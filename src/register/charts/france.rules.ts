@@ -1,7 +1,7 @@
 import { recentResults } from '#kit/base/recent-results.ts';
 import { departmentNames } from '#sirene/public.ts';
 import { centreOf, type Ring } from '../places/contours.rules.ts';
-import { townsWithin } from '../places/gazetteer.rules.ts';
+import { largestTown } from '../places/gazetteer.rules.ts';
 import { boundsOf, padded, ringsWithin } from '../places/geometry.rules.ts';
 import { areaOf, type Department, mainland, outlinesOf } from '../places/outlines.rules.ts';
 import { areasOf } from './map-layout.rules.ts';
@@ -97,7 +97,7 @@ const inhabitedLands = recentResults<readonly Ring[]>(16);
 /** The French land around the largest town of an area: neither the next territory nor the far end of an archipelago. */
 function inhabitedLand(area: string): readonly Ring[] {
   const { islands } = outlinesOf(area);
-  const town = townsWithin([-180, -90, 180, 90]).find((one) => areaOf(one.code) === area);
+  const town = largestTown(area);
   if (town === undefined) return islands;
   const reach = ['973', '984', '988'].includes(area) ? 500 : ['977', '978'].includes(area) ? 12 : 80;
   return ringsWithin(islands, padded(boundsOf([town.centre]), reach));

@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import { runStepsWithPauses } from '#kit/base/steps.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
@@ -8,8 +7,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { Position, Shape } from './contours.rules.ts';
 import { communeName, epciOf, perimeterOf } from './epci.rules.ts';
-import { communePoint, loadGazetteer, townNear } from './gazetteer.rules.ts';
-import { loadOutlines } from './outlines.rules.ts';
+import { communePoint, townNear } from './gazetteer.rules.ts';
 import { territoryPerimeter } from './perimeter.queries.ts';
 import { viewsOf } from './views.rules.ts';
 
@@ -39,10 +37,6 @@ export const registerGround = keptUntilAct(async (ctx: Reader) => {
   const perimeter = ctx.territory ? await territoryPerimeter(ctx, ctx.territory.id) : [];
   const declared = new Set(perimeter.flatMap((place) => place.communes));
   const actors = await actorPoints(ctx);
-  if (listed.size + declared.size > 0) {
-    await runStepsWithPauses(loadGazetteer());
-    await runStepsWithPauses(loadOutlines());
-  }
   // An actor with a point and no commune still has to be within a frame. One look-up for every few kilometres.
   const cells = new Map(
     actors

@@ -1,7 +1,7 @@
 // Several towns as one value of the town filter: `area-38`, `area-200040715` (an EPCI), `near-38185`.
 import type { Said } from '#kit/base/i18n.ts';
 import { departmentNames } from '#sirene/public.ts';
-import { communeName, epciOf, everyEpci } from './epci.rules.ts';
+import { communeName, epciOf, findEpci } from './epci.rules.ts';
 import { communePoint } from './gazetteer.rules.ts';
 import { kilometresBetween } from './geometry.rules.ts';
 import { departmentOf } from './outlines.rules.ts';
@@ -13,8 +13,7 @@ const nearKilometres = 15;
 export function areaName(value: string): Said | null {
   const [, kind, code] = /^(area|near)-(\w+)$/.exec(value) ?? [];
   if (code === undefined) return null;
-  const name =
-    kind === 'near' ? communeName(code) : (departmentNames().get(code) ?? everyEpci().get(code)?.name);
+  const name = kind === 'near' ? communeName(code) : (departmentNames().get(code) ?? findEpci(code)?.name);
   if (!name) return null;
   if (kind === 'area') return { fr: name, en: name };
   return {

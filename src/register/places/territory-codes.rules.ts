@@ -1,7 +1,6 @@
-import { officialAreas } from '#kit/base/official-areas.ts';
-import { communeKey, departmentNames, foldDistrict } from '#sirene/public.ts';
+import { communeKey, departmentNames, foldDistrict, frenchTerritories } from '#sirene/public.ts';
 import { frenchCommunes } from './communes.rules.ts';
-import { communeName, everyEpci } from './epci.rules.ts';
+import { communeName, everyEpci, findEpci } from './epci.rules.ts';
 
 /** A place by its INSEE code: a department, a group of communes (EPCI) or a commune, with the communes it is made of. */
 export interface Place {
@@ -13,68 +12,28 @@ export interface Place {
   readonly regions: ReadonlySet<string>;
 }
 
-interface Commune {
-  readonly code: string;
-  readonly nom: string;
-  readonly type: string;
-  readonly departement?: string;
-  readonly region?: string;
-}
-
-interface Places {
-  /** A commune is added when it is first asked for: the sets of all 35,000 would take much memory. */
-  readonly places: Map<string, Place>;
-  readonly regionOf: ReadonlyMap<string, string>;
-}
-
-let cachedPlaces: Places | null = null;
+const places = new Map<string, Place>();
 
 /** The place of this code today, or nothing: merged communes and mistyped codes have none. */
 export function placeOf(code: string): Place | null {
-  cachedPlaces ??= readPlaces();
-  const { places, regionOf } = cachedPlaces;
   const own = foldDistrict(code);
-  const [name, region] = [communeName(own), regionOf.get(own) ?? ''];
-  if (name !== null && !places.has(own))
+  const territory = places.has(own) ? null : territoryOf(own);
+  if (territory) {
+    const { name, kind, communes } = territory;
     places.set(own, {
       code: own,
       name,
-      kind: 'commune',
-      communes: new Set([own]),
-      regions: new Set([region]),
+      kind,
+      communes: new Set(communes),
+      regions: new Set(communes.flatMap(regionOf)),
     });
+  }
   return places.get(own) ?? null;
 }
 
-/** As the package `@etalab/decoupage-administratif` gives them (INSEE, DGCL; Licence Ouverte). Read once, when first asked for. */
-function readPlaces(): Places {
-  const communes = officialAreas<Commune>('communes').filter((one) => one.type === 'commune-actuelle');
-  const regionOf = new Map(communes.map((one) => [one.code, one.region ?? '']));
-  const places = new Map<string, Place>();
-  const add = (kind: Place['kind'], code: string, name: string, members: readonly string[]) => {
-    const regions = new Set(members.flatMap((one) => regionOf.get(one) ?? []));
-    places.set(code, { code, name, kind, communes: new Set(members), regions });
-  };
-  const byDepartment = Map.groupBy(communes, (one) => one.departement);
-  for (const { code, nom } of officialAreas<Commune>('departements'))
-    add(
-      'department',
-      code,
-      nom,
-      (byDepartment.get(code) ?? []).map((one) => one.code),
-    );
-  for (const { code, nom, membres } of officialAreas<
-    Commune & {
-      membres: readonly { code: string }[];
-    }
-  >('epci'))
-    add(
-      'epci',
-      code,
-      nom,
-      membres.map((one) => one.code),
-    );
-  return { places, regionOf };
+function regionOf(code: string): string[] {
+  const commune = frenchCommunes().byCode.get(code);
+  return commune ? [frenchTerritories().regionOfDepartment.get(commune.department) ?? ''] : [];
 }
 
 export type TerritoryKind = 'commune' | 'epci' | 'department';
@@ -88,46 +47,54 @@ export interface NamedTerritory {
   readonly communes: readonly string[];
 }
 
-interface Known {
-  readonly byCode: ReadonlyMap<string, NamedTerritory>;
-  readonly byKey: ReadonlyMap<string, readonly NamedTerritory[]>;
-}
+/** A code always gives the same object. */
+const territories = new Map<string, NamedTerritory>();
+let groupsByKey: ReadonlyMap<string, readonly Named[]> | null = null;
 
-let cachedCodes: Known | null = null;
+type Named = Pick<NamedTerritory, 'code' | 'name'>;
 
 /** The territory of a code, or null: a code that merged into another, or was never one, has none. */
 export function findTerritory(code: string): NamedTerritory | null {
-  return known().byCode.get(foldDistrict(code.toUpperCase())) ?? null;
+  return territoryOf(foldDistrict(code.toUpperCase()));
 }
 
 /** The territories that bear this name, accents and hyphens aside; several where a commune and its EPCI share one. */
 export function territoriesNamed(name: string): readonly NamedTerritory[] {
-  return known().byKey.get(communeKey(name)) ?? [];
+  const key = communeKey(name);
+  groupsByKey ??= Map.groupBy(everyGroup(), (one) => communeKey(one.name));
+  return territoriesOf([...(frenchCommunes().byKey.get(key) ?? []), ...(groupsByKey.get(key) ?? [])]);
 }
 
 /** Every commune, EPCI and department. */
 export function everyTerritory(): NamedTerritory[] {
-  return [...known().byCode.values()];
+  return territoriesOf([...frenchCommunes().byCode.values(), ...everyGroup()]);
 }
 
-function known(): Known {
-  cachedCodes ??= readKnown();
-  return cachedCodes;
+function everyGroup(): Named[] {
+  return [...everyEpci(), ...[...departmentNames()].map(([code, name]) => ({ code, name }))];
 }
 
-function readKnown(): Known {
-  const communes = [...frenchCommunes().byCode.values()];
-  const inDepartment = Map.groupBy(communes, (one) => one.department);
-  const all: NamedTerritory[] = [
-    ...communes.map(({ code, name }) => ({ kind: 'commune' as const, code, name, communes: [code] })),
-    ...[...everyEpci().values()].map((one) => ({ kind: 'epci' as const, ...one })),
-    ...[...departmentNames()].map(([code, name]) => ({
-      ...{ kind: 'department' as const, code, name },
-      communes: (inDepartment.get(code) ?? []).map((one) => one.code),
-    })),
-  ];
-  return {
-    byCode: new Map(all.map((one) => [one.code, one])),
-    byKey: Map.groupBy(all, (one) => communeKey(one.name)),
-  };
+function territoriesOf(named: readonly Named[]): NamedTerritory[] {
+  return named.flatMap(({ code }) => territoryOf(code) ?? []);
+}
+
+function territoryOf(code: string): NamedTerritory | null {
+  const territory = territories.get(code) ?? readTerritory(code);
+  if (territory) territories.set(code, territory);
+  return territory;
+}
+
+function readTerritory(code: string): NamedTerritory | null {
+  const department = departmentNames().get(code);
+  if (department !== undefined)
+    return {
+      kind: 'department',
+      code,
+      name: department,
+      communes: [...frenchCommunes().byCode.part(code).keys()],
+    };
+  const epci = findEpci(code);
+  if (epci) return { kind: 'epci', ...epci };
+  const name = communeName(code);
+  return name === null ? null : { kind: 'commune', code, name, communes: [code] };
 }

@@ -2,7 +2,7 @@
 import { communeKey, departmentOfPostcode } from '#sirene/public.ts';
 import { type Address, type AddressPart, endingsOf } from './address.rules.ts';
 import { departmentsNamed } from './areas.rules.ts';
-import { type Commune, communeNames, frenchCommunes } from './communes.rules.ts';
+import { type Commune, frenchCommunes, largeTown } from './communes.rules.ts';
 import { placeKey } from './place-key.rules.ts';
 
 export interface NamedTown {
@@ -12,8 +12,6 @@ export interface NamedTown {
   readonly communes: readonly Commune[];
 }
 
-/** A town of this size is known outside its department, and by the first words of its name. */
-export const largeTown = 10_000;
 /** Many smaller communes share their name with a building, or with the person after whom a street is named. */
 const smallTown = 3_000;
 
@@ -26,25 +24,11 @@ export function isWholeName(name: string, commune: Commune): boolean {
   return letters(name) === letters(commune.name);
 }
 
-let shortNames: Map<string, Commune[]> | undefined;
-
-/** « Levallois », « Illkirch », « Évry ». */
-function readShortNames(): Map<string, Commune[]> {
-  const byStart = new Map<string, Commune[]>();
-  for (const commune of frenchCommunes().byCode.values()) {
-    if (commune.population < largeTown) continue;
-    const [start] =
-      /^(?:sainte? \w+|(?!saint|grand|petit|chateau|trois)\w{3,})(?= )/.exec(placeKey(commune.name)) ?? [];
-    if (start) byStart.set(start, [...(byStart.get(start) ?? []), commune]);
-  }
-  return byStart;
-}
-
 /** The communes that have or had this name, and the large ones whose name starts so. No `departments` means any. */
 export function communesCalled(name: string, departments: readonly string[] = []): Commune[] {
   const whole = placeKey(name);
   if (/\d/.test(whole)) return [];
-  const { byKey, byFormerKey } = communeNames(departments.length === 1 ? (departments[0] ?? '') : '');
+  const { byKey, byFormerKey, byShortName } = frenchCommunes();
   const inside = (communes: readonly Commune[] = []): Commune[] =>
     communes.filter((one) => departments.length === 0 || departments.includes(one.department));
   const key = communeKey(whole);
@@ -60,8 +44,7 @@ export function communesCalled(name: string, departments: readonly string[] = []
     inside(byFormerKey.get(key)),
   ];
   const named = choices.find((some) => some.length > 0) ?? [];
-  shortNames ??= readShortNames();
-  const longer = exact.some((one) => one.population >= smallTown) ? [] : inside(shortNames.get(whole));
+  const longer = exact.some((one) => one.population >= smallTown) ? [] : inside(byShortName.get(whole));
   return [...new Set([...named, ...longer])].sort((a, b) => b.population - a.population);
 }
 

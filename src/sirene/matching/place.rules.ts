@@ -16,9 +16,9 @@ export interface Territories {
   readonly regionOfName: ReadonlyMap<string, string>;
   readonly regionOfDepartment: ReadonlyMap<string, string>;
   /** By the key of a commune; only names that one department alone has. */
-  readonly departmentOfCommune: ReadonlyMap<string, string>;
+  readonly departmentOfCommune: Pick<ReadonlyMap<string, string>, 'get'>;
   /** Communes, departments and regions by their `communeKey`, with every department that they may mean. */
-  readonly places: ReadonlyMap<string, NamedPlace>;
+  readonly places: Pick<ReadonlyMap<string, NamedPlace>, 'get'>;
 }
 
 export interface NamedPlace {

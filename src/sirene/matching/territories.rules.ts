@@ -1,4 +1,5 @@
 import { officialAreas } from '#kit/base/official-areas.ts';
+import { PreparedMap } from '#kit/base/prepared-places.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { communeKey, type NamedPlace, type Territories } from './place.rules.ts';
 
@@ -7,16 +8,11 @@ interface Named {
   readonly nom: string;
 }
 
-interface Commune extends Named {
-  readonly departement?: string;
-  readonly population?: number;
-}
-
 let read: Territories | null = null;
 
 /**
  * Communes, departments and regions of France as the package `@etalab/decoupage-administratif` gives them (INSEE's official
- * geographic code, Licence Ouverte). Read once, when first asked for: 37,590 communes.
+ * geographic code, Licence Ouverte).
  */
 export function frenchTerritories(): Territories {
   read ??= readTerritories();
@@ -26,38 +22,37 @@ export function frenchTerritories(): Territories {
 function readTerritories(): Territories {
   const regions = officialAreas<Named>('regions');
   const departments = officialAreas<Named & { readonly region?: string }>('departements');
-  const communes = officialAreas<Commune>('communes');
-  const places = new Map<string, NamedPlace>();
-  const addPlace = (name: string, codes: readonly string[], isWellKnown: boolean) => {
-    const key = communeKey(name);
-    const known = places.get(key);
-    places.set(key, {
-      departments: known ? [...new Set([...known.departments, ...codes])] : codes,
-      isWellKnown: isWellKnown || (known?.isWellKnown ?? false),
-    });
+  const communes = new PreparedMap<NamedPlace>('namedPlaces');
+  const areas = new Map<string, readonly string[]>();
+  const placeNamed = (key: string): NamedPlace | undefined => {
+    const [commune, area] = [communes.get(key), areas.get(key)];
+    if (!area) return commune;
+    return { departments: [...new Set([...(commune?.departments ?? []), ...area])], isWellKnown: true };
   };
-  for (const { nom, departement, population = 0 } of communes)
-    if (departement) addPlace(nom, [departement], population >= 3000);
-  const departmentOfCommune = new Map<string, string>();
-  for (const [key, { departments: codes }] of places)
-    if (codes.length === 1 && codes[0]) departmentOfCommune.set(key, codes[0]);
+  const addPlace = (name: string, codes: readonly string[]) => {
+    const key = communeKey(name);
+    areas.set(key, [...(areas.get(key) ?? []), ...codes]);
+  };
+  const onlyDepartment = (key: string): string | undefined => {
+    const codes = communes.get(key)?.departments;
+    return codes?.length === 1 ? codes[0] : undefined;
+  };
   const regionOfName = new Map([
     ...regions.map((one) => [foldName(one.nom), one.code] as const),
     ...formerRegions,
   ]);
-  for (const { nom, code } of departments) addPlace(nom, [code], true);
+  for (const { nom, code } of departments) addPlace(nom, [code]);
   for (const [name, region] of regionOfName)
     addPlace(
       name,
       departments.filter((one) => one.region === region).map((one) => one.code),
-      true,
     );
   return {
     departmentOfName: new Map(departments.map((one) => [foldName(one.nom), one.code])),
     regionOfName,
     regionOfDepartment: new Map(departments.map((one) => [one.code, one.region ?? ''])),
-    departmentOfCommune,
-    places,
+    departmentOfCommune: { get: onlyDepartment },
+    places: { get: placeNamed },
   };
 }
 

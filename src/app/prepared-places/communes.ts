@@ -1,0 +1,114 @@
+// The communes and their groups, by code, postcode and name.
+import { officialAreas } from '#kit/base/official-areas.ts';
+import { type Commune, largeTown } from '#register/places/communes.rules.ts';
+import type { EpciRow } from '#register/places/epci.rules.ts';
+import { placeKey } from '#register/places/place-key.rules.ts';
+import { communeKey, type NamedPlace } from '#sirene/matching/place.rules.ts';
+import { append } from './grouped.ts';
+
+export interface CommuneRow {
+  readonly code: string;
+  readonly nom: string;
+  readonly type: string;
+  readonly departement?: string;
+  readonly collectivite?: string;
+  readonly arrondissement?: string;
+  readonly codesPostaux?: readonly string[];
+  readonly population?: number;
+  /** Of a commune that merged, and of a district of Paris, Lyon or Marseille: the commune that holds it. */
+  readonly chefLieu?: string;
+  readonly commune?: string;
+}
+
+export interface OfficialEpci {
+  readonly code: string;
+  readonly nom: string;
+  readonly populationMunicipale: number;
+  readonly membres: readonly { readonly code: string }[];
+}
+
+type Codes = Map<string, string[]>;
+
+interface NameTables {
+  readonly names: Codes;
+  readonly formerNames: Codes;
+  readonly namedPlaces: Map<string, NamedPlace>;
+}
+
+interface CommuneTables extends NameTables {
+  readonly communes: Map<string, Commune>;
+  readonly postcodes: Codes;
+  readonly shortNames: Codes;
+  readonly epcis: Map<string, EpciRow>;
+  readonly communeEpcis: Map<string, string>;
+}
+
+export function communeTables(): CommuneTables {
+  const rows = officialAreas<CommuneRow>('communes');
+  const communes = new Map<string, Commune>();
+  const postcodes: Codes = new Map();
+  for (const row of rows.filter(isCurrent)) {
+    communes.set(row.code, {
+      code: row.code,
+      name: row.nom,
+      department: row.departement ?? row.collectivite ?? row.code.slice(0, 2),
+      postcodes: row.codesPostaux ?? [],
+      population: row.population ?? 0,
+    });
+    for (const postcode of row.codesPostaux ?? []) addOnce(postcodes, postcode, row.code);
+  }
+  const epcis = new Map<string, EpciRow>();
+  for (const { code, nom, populationMunicipale, membres } of officialAreas<OfficialEpci>('epci'))
+    epcis.set(code, [nom, populationMunicipale, membres.map((one) => one.code).join(' ')]);
+  return {
+    communes,
+    postcodes,
+    epcis,
+    communeEpcis: communeEpcis(),
+    shortNames: shortNames(communes),
+    ...nameTables(rows, communes),
+  };
+}
+
+export function isCurrent(row: CommuneRow): boolean {
+  return row.type === 'commune-actuelle';
+}
+
+export function communeEpcis(): Map<string, string> {
+  const epcis = new Map<string, string>();
+  for (const { code, membres } of officialAreas<OfficialEpci>('epci'))
+    for (const member of membres) epcis.set(member.code, code);
+  return epcis;
+}
+
+function nameTables(rows: readonly CommuneRow[], communes: ReadonlyMap<string, Commune>): NameTables {
+  const tables: NameTables = { names: new Map(), formerNames: new Map(), namedPlaces: new Map() };
+  for (const row of rows) {
+    const { departement, chefLieu, population = 0 } = row;
+    const key = communeKey(row.nom);
+    if (isCurrent(row)) addOnce(tables.names, key, row.code);
+    if (chefLieu && communes.has(chefLieu)) addOnce(tables.formerNames, key, chefLieu);
+    if (!departement) continue;
+    const known = tables.namedPlaces.get(key);
+    tables.namedPlaces.set(key, {
+      departments: known ? [...new Set([...known.departments, departement])] : [departement],
+      isWellKnown: population >= 3000 || (known?.isWellKnown ?? false),
+    });
+  }
+  return tables;
+}
+
+function shortNames(communes: ReadonlyMap<string, Commune>): Codes {
+  const byStart: Codes = new Map();
+  for (const { code, name, population } of communes.values()) {
+    if (population < largeTown) continue;
+    const [start] =
+      /^(?:sainte? \w+|(?!saint|grand|petit|chateau|trois)\w{3,})(?= )/.exec(placeKey(name)) ?? [];
+    if (start) append(byStart, start, code);
+  }
+  return byStart;
+}
+
+function addOnce(codes: Codes, key: string, code: string): void {
+  if (!codes.get(key)?.includes(code)) append(codes, key, code);
+}
