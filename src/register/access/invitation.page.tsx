@@ -128,6 +128,31 @@ function WithoutMail({ visit, selection }: { readonly visit: Visit; readonly sel
   );
 }
 
+function MissingContacts({
+  visit,
+  companies,
+}: {
+  readonly visit: Visit;
+  readonly companies: readonly ListedCompany[];
+}): VNode {
+  const w = inLang(invitationWords, visit.lang);
+  return (
+    <>
+      <p>
+        {w.unreachable} {w.addContacts}
+      </p>
+      <ul>
+        {companies.slice(0, namesShown).map(({ slug, name }) => (
+          <li key={slug}>
+            <a href={visit.href(`/acteurs/${slug}/contacts/nouveau`)}>{name}</a>
+          </li>
+        ))}
+        {companies.length > namesShown && <li>… ({companies.length})</li>}
+      </ul>
+    </>
+  );
+}
+
 /** /territoire/acteurs/selection/invitation */
 export const invitationForm: ActScreens = fieldScreens({
   load,
@@ -148,12 +173,12 @@ export const invitationForm: ActScreens = fieldScreens({
   }),
   page: (visit, { companies, unreachable, back, hidden, newcomers }) => {
     const w = inLang(invitationWords, visit.lang);
-    const nothing = unreachable.length === 0 ? listWords.noneSelected[visit.lang] : w.unreachable;
     return {
       title: w.title,
       lead: w.lead,
       crumbs: [back],
-      closed: companies.length === 0 ? nothing : null,
+      closed: companies.length + unreachable.length === 0 ? listWords.noneSelected[visit.lang] : null,
+      instead: companies.length === 0 && <MissingContacts visit={visit} companies={unreachable} />,
       before: companies.length > 0 && (
         <>
           <WithoutMail visit={visit} selection={hidden.list} />

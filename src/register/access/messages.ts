@@ -38,6 +38,7 @@ export const invitationWords = {
     en: 'To sign in, each will need a link from whoever runs the server:',
   },
   send: { fr: 'Envoyer les invitations', en: 'Send the invitations' },
+  addContacts: { fr: 'Ajoutez-leur d’abord un contact :', en: 'First add a contact for each:' },
   unreachable: {
     fr: 'Les organisations sans contact, ou dont les contacts se sont désabonnés, ne sont pas invitées.',
     en: 'Organisations without a contact, or whose contacts have unsubscribed, are not invited.',

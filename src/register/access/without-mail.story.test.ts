@@ -4,6 +4,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { missingMailWords } from '#kit/forms/mailed.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -28,3 +29,13 @@ onPeople(
     (await world.visitorWithoutMail().get('/evaluation?envoi')).lacks(scoringWords.linkSent);
   },
 );
+
+onPeople('an invitation to companies without a contact leads to adding one', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: 'Alpha', kind: 'startup' });
+  const path = '/territoire/acteurs/selection/invitation?selection=tout&q=Alpha';
+  const page = (await team.get(path)).shows(invitationWords.addContacts);
+  const link = page.root.querySelector('main a[href$="/contacts/nouveau"]')?.getAttribute('href');
+  await saveForm(team, link ?? '', { email: 'a@alpha.invalid' });
+  (await team.get(path)).shows('a@alpha.invalid').lacks(invitationWords.addContacts);
+});
