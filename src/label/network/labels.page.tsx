@@ -9,7 +9,7 @@ import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { LabelTable, RenewalTable } from './label-table.component.tsx';
 import { type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
 import { labelsWords } from './messages.ts';
-import { succeededLabels } from './succession.rules.ts';
+import { succeededLabels, territoryCount } from './succession.rules.ts';
 
 /** GET /labels?au=2015-06-30: who held the label on a day. */
 export const showLabels: Screen = async (visit) => {
@@ -20,8 +20,13 @@ export const showLabels: Screen = async (visit) => {
   const all = await labelsOn(visit.ctx, day);
   const rows = all.filter((one) => one.renewal === null);
   const requests = all.filter((one) => one.renewal !== null && one.standing.state !== null);
+  const starts = await labelStarts(visit.ctx);
   const count = (...kinds: LabelRow['standing']['kind'][]): number =>
-    rows.filter((one) => kinds.includes(one.standing.kind)).length;
+    territoryCount(
+      rows.filter((one) => kinds.includes(one.standing.kind)),
+      starts,
+      day,
+    );
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -36,7 +41,7 @@ export const showLabels: Screen = async (visit) => {
           <LabelTable
             visit={visit}
             rows={rows.filter(mayHoldLabel)}
-            succeeded={succeededLabels(await labelStarts(visit.ctx), day)}
+            succeeded={succeededLabels(starts, day)}
             caption={w.on(formatPartialDate(day, lang))}
           />
         ) : (

@@ -17,7 +17,7 @@ export const labelsWords = {
     fr: (held: number, perhaps: number) =>
       `${counted(held, 'fr', 'territoire labellisé', 'territoires labellisés')}${perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''}`,
     en: (held: number, perhaps: number) =>
-      `${counted(held, 'en', 'label held', 'labels held')}${perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''}`,
+      `${counted(held, 'en', 'labelled territory', 'labelled territories')}${perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''}`,
   },
   none: { fr: 'Aucun label ce jour-là.', en: 'No labels on that date.' },
   territory: { fr: 'Candidature', en: 'Application' },

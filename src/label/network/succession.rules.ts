@@ -22,3 +22,14 @@ export function succeededLabels(starts: readonly Start[], day: string): Set<stri
       .map((one) => one.slug),
   );
 }
+
+/** How many territories these labels belong to, without those that another had succeeded by that day. */
+export function territoryCount(
+  labels: readonly { readonly slug: string }[],
+  starts: readonly Start[],
+  day: string,
+): number {
+  const bySlug = new Map(starts.map((one) => [one.slug, one]));
+  const standing = labels.filter(({ slug }) => !hasSuccessor(bySlug.get(slug) ?? {}, day));
+  return new Set(standing.map(({ slug }) => bySlug.get(slug)?.territoryId ?? slug)).size;
+}
