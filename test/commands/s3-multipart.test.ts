@@ -31,19 +31,49 @@ test('a real S3 server joins the three parts of a large file', async (t) => {
   assert.match(stored.headers.get('etag') ?? '', /-3"$/);
 });
 
-test('an error inside a 200 answer fails the upload, which is aborted', async (t) => {
-  const methods: unknown[] = [];
+const internalError = [200, ' <Error><Code>InternalError</Code></Error>'];
+
+/** A store that gives each step its faults in turn, then succeeds. A status of 0 drops the connection. */
+async function faultyStore(t, faults) {
+  const steps: string[] = [];
+  const parts: Buffer[] = [];
   const server = createServer(async (request, response) => {
-    await buffer(request);
-    methods.push(request.method);
-    const body =
-      methods.length === 1 ? '<UploadId>1</UploadId>' : ' <Error><Code>InternalError</Code></Error>';
-    response.writeHead(200, { connection: 'close' }).end(request.method === 'POST' ? body : '');
+    const bytes = await buffer(request);
+    const part = /partNumber=(\d)/.exec(request.url ?? '')?.[1];
+    const step = part ?? (steps.length === 0 ? 'begin' : request.method === 'POST' ? 'join' : 'abort');
+    steps.push(step);
+    const usual = { begin: '<UploadId>1</UploadId>', join: '<CompleteMultipartUploadResult/>' }[step];
+    const [status, body] = faults[step]?.shift() ?? [200, usual];
+    if (part) parts[Number(part) - 1] = bytes;
+    if (status === 0) response.destroy();
+    else response.writeHead(status, { connection: 'close' }).end(body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close());
   const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const place = { endpoint, bucket: 'b', region: 'r', accessKeyId: 'k', secretAccessKey: 's' };
-  await assert.rejects(new S3Bucket(place, { partBytes }).put('large', upload), /InternalError/);
-  assert.deepEqual(methods, ['POST', 'PUT', 'PUT', 'PUT', 'POST', 'DELETE']);
+  return { place, steps, parts };
+}
+
+test('a failed part is sent again alone, and so is a join that fails inside a 200', async (t) => {
+  const { place, steps, parts } = await faultyStore(t, {
+    2: [[503], [0], [400, '<Code>RequestTimeout</Code>']],
+    join: [internalError],
+  });
+  await new S3Bucket(place, { partBytes }).put('large', upload);
+  assert.equal(steps.join(' '), 'begin 1 2 2 2 2 3 join join');
+  assert.equal(sha256(Buffer.concat(parts)), upload.sha256);
+});
+
+test('an error that lasts fails the upload, which is aborted', async (t) => {
+  const { place, steps } = await faultyStore(t, { join: [internalError, internalError] });
+  const bucket = new S3Bucket(place, { partBytes, uploadPausesMs: [1] });
+  await assert.rejects(bucket.put('large', upload), /InternalError/);
+  assert.equal(steps.join(' '), 'begin 1 2 3 join join abort');
+});
+
+test('a refused part is not sent again', async (t) => {
+  const { place, steps } = await faultyStore(t, { 1: [[403]] });
+  await assert.rejects(new S3Bucket(place, { partBytes }).put('large', upload), /answered 403/);
+  assert.equal(steps.join(' '), 'begin 1 abort');
 });

@@ -44,6 +44,8 @@ export interface BucketOptions {
   readonly lookup?: LookupFunction | undefined;
   /** A larger file is sent in parts of this size, which is 5 MiB at least. */
   readonly partBytes?: number;
+  /** The pauses between the attempts at each step of an upload. */
+  readonly uploadPausesMs?: readonly number[];
 }
 
 interface Upload {
@@ -55,6 +57,9 @@ interface Upload {
 
 const requestMaxMs = 300_000;
 const retryPausesMs = [50, 250];
+/** Somebody may be waiting for one small file, whereas a failed part would waste all those before it. */
+const filePausesMs = [50, 250, 1000, 3000];
+const partPausesMs = [...filePausesMs, 10_000, 30_000];
 const xmlBytesMax = 5_000_000;
 const usualPartBytes = 128 * 2 ** 20;
 /** Amazon S3 takes 10,000, and some other stores fewer. */
@@ -75,10 +80,26 @@ async function xmlOf({ body }: Response): Promise<string> {
   return Buffer.concat(chunks).toString();
 }
 
+interface Written {
+  readonly status: number;
+  readonly xml: string;
+  readonly etag: string;
+}
+
+/** Amazon answers a stalled upload with a 400, and may report its own fault inside a 200. */
+function isTemporary({ status, xml }: Written): boolean {
+  return (
+    status >= 500 ||
+    status === 429 ||
+    status === 408 ||
+    /<Code>(InternalError|SlowDown|ServiceUnavailable|RequestTimeout)</.test(xml)
+  );
+}
+
 /**
  * Objects by key in an S3-compatible store (Signature Version 4,
  * https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-authenticating-requests.html).
- * A request is tried three times after a lost connection, a server fault or « slow down »; other answers reject with their status.
+ * A request is tried again after a lost connection, a server fault or « slow down »; other answers reject with their status.
  */
 export class S3Bucket {
   readonly #place: S3Place;
@@ -93,13 +114,14 @@ export class S3Bucket {
   async put(key: string, upload: Upload): Promise<void> {
     const { bytes, type } = upload;
     const { partBytes = usualPartBytes } = this.#options;
-    if (bytes instanceof Uint8Array || bytes.size <= partBytes) await this.#write('PUT', `/${key}`, upload);
+    if (bytes instanceof Uint8Array || bytes.size <= partBytes)
+      await this.#write('PUT', `/${key}`, upload, filePausesMs);
     else await this.#putParts(key, bytes, type, Math.max(partBytes, Math.ceil(bytes.size / partsMax)));
   }
 
   /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/mpuoverview.html */
   async #putParts(key: string, file: FileBytes, type: string, partBytes: number): Promise<void> {
-    const begun = await this.#write('POST', `/${key}?uploads`, textUpload('', type));
+    const begun = await this.#write('POST', `/${key}?uploads`, textUpload('', type), filePausesMs);
     const id = /<UploadId>([^<]+)</.exec(begun.xml)?.[1];
     if (!id) throw new Error('the object store gave no id to a multipart upload');
     const path = `/${key}?uploadId=${encodeURIComponent(id.replaceAll('&amp;', '&'))}`;
@@ -108,11 +130,11 @@ export class S3Bucket {
       for (let number = 1; (number - 1) * partBytes < file.size; number += 1) {
         const bytes = partOf(file, (number - 1) * partBytes, partBytes);
         const part = { bytes, type, sha256: await hashOf(bytes) };
-        const { etag } = await this.#write('PUT', `${path}&partNumber=${number}`, part);
+        const { etag } = await this.#write('PUT', `${path}&partNumber=${number}`, part, partPausesMs);
         parts += `<Part><PartNumber>${number}</PartNumber><ETag>${etag}</ETag></Part>`;
       }
       const list = `<CompleteMultipartUpload xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${parts}</CompleteMultipartUpload>`;
-      const { xml } = await this.#write('POST', path, textUpload(list, 'application/xml'));
+      const { xml } = await this.#write('POST', path, textUpload(list, 'application/xml'), partPausesMs);
       // The status is sent before the parts are joined, so a failure may come with a 200.
       if (!xml.includes('<CompleteMultipartUploadResult')) throw refusal(200, xml, 'deposit', 's3:PutObject');
     } catch (error) {
@@ -124,12 +146,31 @@ export class S3Bucket {
     }
   }
 
-  async #write(method: string, path: string, upload: Upload): Promise<{ xml: string; etag: string }> {
-    const answer = await this.#send(method, path, this.#deadline(), upload);
-    const xml = await xmlOf(answer);
-    if (answer.status === 404 && !xml.includes('<Code>NoSuchUpload<')) throw this.#missing();
-    if (!answer.ok) throw refusal(answer.status, xml, 'deposit', 's3:PutObject');
-    return { xml, etag: answer.headers.get('etag') ?? '' };
+  async #write(method: string, path: string, upload: Upload, pausesMs: readonly number[]): Promise<Written> {
+    const written = await this.#writeWithRetries(method, path, upload, pausesMs);
+    const { status, xml } = written;
+    if (status === 404 && !xml.includes('<Code>NoSuchUpload<')) throw this.#missing();
+    if (status >= 300 || isTemporary(written)) throw refusal(status, xml, 'deposit', 's3:PutObject');
+    return written;
+  }
+
+  async #writeWithRetries(
+    method: string,
+    path: string,
+    upload: Upload,
+    pausesMs: readonly number[],
+  ): Promise<Written> {
+    const signal = this.#deadline();
+    const attempt = async (): Promise<Written> => {
+      const answer = await this.#sendOnce(method, path, signal, upload);
+      return { status: answer.status, xml: await xmlOf(answer), etag: answer.headers.get('etag') ?? '' };
+    };
+    for (const pause of this.#options.uploadPausesMs ?? pausesMs) {
+      const written = await attempt().catch(() => null);
+      if (written && !isTemporary(written)) return written;
+      await sleep(pause, null, { signal }).catch(() => signal.throwIfAborted());
+    }
+    return attempt();
   }
 
   /** Null when there is no such object. */
@@ -177,15 +218,15 @@ export class S3Bucket {
     return new MissingBucket(`the object store has no bucket « ${this.#place.bucket} »`);
   }
 
-  async #send(method: string, path: string, signal: AbortSignal | null, upload?: Upload): Promise<Response> {
+  async #send(method: string, path: string, signal: AbortSignal | null): Promise<Response> {
     for (const pause of retryPausesMs) {
-      const answer = await this.#sendOnce(method, path, signal, upload).catch(() => null);
+      const answer = await this.#sendOnce(method, path, signal).catch(() => null);
       if (answer && answer.status < 500 && answer.status !== 429) return answer;
       await answer?.body?.cancel().catch(() => {});
       signal?.throwIfAborted();
       await sleep(pause);
     }
-    return this.#sendOnce(method, path, signal, upload);
+    return this.#sendOnce(method, path, signal);
   }
 
   async #sendOnce(
