@@ -185,6 +185,7 @@ function startScheduler(settings: Settings, parts: AppParts, hosting: ServerHost
   scheduler.start();
   return async () => {
     await scheduler.stop();
+    mailer?.close();
     const stored = storeViews(publicPages, contextOf(parts, nobody)).catch((error: unknown) =>
       parts.log({ level: 'warn', part: 'page-views', error: String(error) }),
     );

@@ -28,7 +28,11 @@ const usualAnswers: Readonly<Record<string, string>> = {
 
 /** A mail server on loopback whose refusals a test chooses. */
 export async function smtpServer(): Promise<SmtpServer> {
-  const listener = createServer((socket) => void converse(socket, server).catch(() => {}));
+  const sockets: Socket[] = [];
+  const listener = createServer((socket) => {
+    sockets.push(socket);
+    converse(socket, server).catch(() => {});
+  });
   await once(listener.listen(0, '127.0.0.1').unref(), 'listening');
   const address = listener.address();
   assert(address && typeof address === 'object');
@@ -38,7 +42,10 @@ export async function smtpServer(): Promise<SmtpServer> {
     delivered: [],
     texts: [],
     commands: [],
-    close: () => listener.close(),
+    close() {
+      listener.close();
+      for (const socket of sockets) socket.destroy();
+    },
   };
   return server;
 }
@@ -65,5 +72,6 @@ async function converse(socket: Socket, server: SmtpServer): Promise<void> {
     lines = [];
     inMessage = answer.startsWith('354');
     socket.write(`${answer}\r\n`);
+    if (line === 'QUIT') socket.end();
   }
 }

@@ -127,3 +127,23 @@ test('the time during which the program is stalled does not count against the ma
   await assert.rejects(impatient.send(message), { failure: 'unconfirmed' });
   server.close();
 });
+
+test('a server that limits the messages of a session gets the next on a new connection', async () => {
+  for (const [verb, answer] of [
+    ['MAIL', '421 too many messages in this connection'],
+    ['MAIL', '451 4.7.0 Session expired'],
+    ['RCPT', '452 4.5.3 Too many recipients in this session'],
+  ]) {
+    const server = await smtpServer();
+    let isFull = false;
+    server.answer = (command) => {
+      if (command === '.' || command.startsWith('EHLO')) isFull = command === '.';
+      return isFull && command.startsWith(verb) ? answer : null;
+    };
+    const mailer = smtpMailer(server.url, 'totem@example.org');
+    await mailer.send(message);
+    await mailer.send(message);
+    server.close();
+    assert.equal(server.delivered.length, 2, answer);
+  }
+});

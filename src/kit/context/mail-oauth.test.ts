@@ -48,6 +48,7 @@ async function mock(t: TestContext, env: Record<string, string> = {}) {
 test('client credentials give one token for several messages', async (t) => {
   const { service, smtp, mailer } = await mock(t, { SMTP_OAUTH_SCOPE: 'mail/.default' });
   await mailer.send(message);
+  mailer.close();
   await mailer.send(message);
   assert.deepEqual(smtp.delivered, [message.to, message.to]);
   assert.deepEqual(service.requests, [
@@ -64,6 +65,7 @@ test('an expired token is renewed, with the latest refresh token', async (t) => 
   const { service, smtp, mailer } = await mock(t, { SMTP_OAUTH_REFRESH_TOKEN: 'first' });
   service.answer = { expires_in: 1, refresh_token: 'second' };
   await mailer.send(message);
+  mailer.close();
   await mailer.send(message);
   assert.equal(smtp.delivered.length, 2);
   assert.deepEqual(
@@ -75,6 +77,7 @@ test('an expired token is renewed, with the latest refresh token', async (t) => 
 test('a token that the mail server refuses is not used again', async (t) => {
   const { service, smtp, mailer } = await mock(t);
   await mailer.send(message);
+  mailer.close();
   service.valid = 'revoked';
   await assert.rejects(mailer.send(message), { failure: 'configuration', message: /535 5\.7\.3/ });
   await mailer.send(message);

@@ -15,7 +15,12 @@ interface Taken {
 const taken: Taken[] = [];
 const server = createServer((socket) => void converse(socket)).listen(0, '127.0.0.1');
 await once(server, 'listening');
-after(() => server.close());
+const sockets: Socket[] = [];
+server.on('connection', (socket) => sockets.push(socket));
+after(() => {
+  server.close();
+  for (const socket of sockets) socket.destroy();
+});
 const address = server.address();
 assert(address && typeof address === 'object');
 const host = `127.0.0.1:${address.port}`;

@@ -1,6 +1,7 @@
-import { createTransport, type Transporter } from 'nodemailer';
+import { createTransport, type SendMailOptions, type Transporter } from 'nodemailer';
+import { wallClock } from '../dates/clock.ts';
 import { classify, type MailFailure, type SmtpError } from './mail-failures.ts';
-import { type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
+import { type AccessToken, type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
 import { greetingName, isLocalUrl, readSender } from './mail-settings.ts';
 
 export interface Mail {
@@ -51,14 +52,14 @@ const oneAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
 
 /**
  * Sends by SMTP. `url` is `smtp://user:password@host:port` (encrypted by STARTTLS where the server offers it;
- * `?requireTLS=true` insists) or `smtps://…`; `from` is `Name <address>`. One connection per message, given up after
- * a minute, so that a dead mail server holds back the queue and nothing else.
+ * `?requireTLS=true` insists) or `smtps://…`; `from` is `Name <address>`. Messages share one connection, since
+ * providers limit logins. Each is given up after a minute, so that a dead mail server holds back the queue and nothing else.
  */
 export function smtpMailer(
   url: string,
   from: string,
   { publicUrl = null, oauth = null, waitMs = 60_000 }: MailerOptions = {},
-): Mailer {
+): Mailer & { close(): void } {
   const name = greetingName(publicUrl);
   const login = oauth && oauthLogin(oauth);
   const connect = (): Transporter =>
@@ -66,7 +67,12 @@ export function smtpMailer(
       url,
       ...(name === null ? {} : { name }),
       // A token is as good as a password: it leaves this machine encrypted or not at all.
-      ...(login === null ? {} : { auth: login, requireTLS: !isLocalUrl(url) }),
+      ...(login === null ? {} : { auth: login.auth, requireTLS: !isLocalUrl(url) }),
+      pool: true,
+      maxConnections: 1,
+      idleTimeout: 10_000,
+      // Only `send` may try again, since it knows whether the text was handed over.
+      maxRequeues: 0,
       connectionTimeout: 10_000,
       greetingTimeout: 10_000,
       // Only for a program that is stalled for minutes: `runningTimeout` ends the wait long before.
@@ -76,37 +82,57 @@ export function smtpMailer(
       disableUrlAccess: true,
     });
   const handedOver = new WeakSet<object>();
-  const open = (): Transporter => watchHandOver(connect(), handedOver);
+  let transport: Transporter | null = null;
+  const close = (): void => {
+    transport?.close();
+    transport = null;
+  };
+  const send = async (mail: Mail): Promise<void> => {
+    if (!oneAddress.test(mail.to)) throw new MailError('not one e-mail address', 'permanent');
+    const isReused = transport !== null;
+    transport ??= watchHandOver(connect(), handedOver);
+    const { signal, clear } = runningTimeout(waitMs);
+    await transport
+      .sendMail({ ...messageOf(mail, from), signal })
+      .finally(clear)
+      .catch((error: SmtpError) => {
+        const refusal = mailErrorOf(error, signal, handedOver.has(signal));
+        if (!concernsSession(error, refusal)) throw refusal;
+        close();
+        if (error.code === 'EAUTH') login?.forgetToken();
+        // The server may have ended the session, or limit the messages of each. It has not received this one.
+        else if (isReused && !handedOver.has(signal) && !signal.aborted) return send(mail);
+        throw refusal;
+      });
+  };
+  return { send, close };
+}
+
+function mailErrorOf(error: SmtpError, { aborted }: AbortSignal, wasHandedOver: boolean): MailError {
+  if (error instanceof TokenError)
+    return new MailError(error.message, error.isOutage ? 'temporary' : 'configuration', true);
+  const { failure, affectsAll } = classify(error, wasHandedOver);
+  return new MailError(aborted ? 'No answer in time' : error.message, failure, affectsAll);
+}
+
+/** False when the server refused one recipient or one text: a list of dead addresses must not cost a login each. */
+function concernsSession({ responseCode }: SmtpError, { failure, affectsAll }: MailError): boolean {
+  return !responseCode || affectsAll || (failure !== 'permanent' && failure !== 'temporary');
+}
+
+function messageOf(mail: Mail, from: string): SendMailOptions {
+  const { to, subject, text, html, fromName, replyTo, id, unsubscribeUrl } = mail;
   const domain = /@([\w.-]+)>?\s*$/.exec(from)?.[1] ?? 'localhost';
-  let transport = open();
   return {
-    async send(mail) {
-      const { to, subject, text, html, fromName, replyTo, id, unsubscribeUrl } = mail;
-      if (!oneAddress.test(to)) throw new MailError('not one e-mail address', 'permanent');
-      const { signal, clear } = runningTimeout(waitMs);
-      await transport
-        .sendMail({
-          from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : readSender(from),
-          to: { name: '', address: to },
-          ...(replyTo && oneAddress.test(replyTo) && { replyTo: { name: '', address: replyTo } }),
-          ...(id && { messageId: `<${id}@${domain}>` }),
-          subject,
-          text,
-          html,
-          attachments: attachmentsOf(mail),
-          headers: headersOf(unsubscribeUrl),
-          signal,
-        })
-        .catch((error: SmtpError) => {
-          if (error instanceof TokenError)
-            throw new MailError(error.message, error.isOutage ? 'temporary' : 'configuration', true);
-          // Nodemailer would offer a refused token again until it expires.
-          if (login && error.code === 'EAUTH') transport = open();
-          const { failure, affectsAll } = classify(error, handedOver.has(signal));
-          throw new MailError(signal.aborted ? 'No answer in time' : error.message, failure, affectsAll);
-        })
-        .finally(clear);
-    },
+    from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : readSender(from),
+    to: { name: '', address: to },
+    ...(replyTo && oneAddress.test(replyTo) && { replyTo: { name: '', address: replyTo } }),
+    ...(id && { messageId: `<${id}@${domain}>` }),
+    subject,
+    text,
+    html,
+    attachments: attachmentsOf(mail),
+    headers: headersOf(unsubscribeUrl),
   };
 }
 
@@ -166,17 +192,27 @@ interface OAuthLogin {
   ): void;
 }
 
-/** Nodemailer keeps the token until it expires, and calls back for the next. */
-function oauthLogin(oauth: MailOAuth): OAuthLogin {
+/** Nodemailer asks at each connection, so the token is kept here until it expires or is refused. */
+function oauthLogin(oauth: MailOAuth): { auth: OAuthLogin; forgetToken(): void } {
   const newToken = tokenSource(oauth);
+  let token: AccessToken | null = null;
+  const validToken = async (renew: boolean): Promise<AccessToken> => {
+    if (renew || token === null || token.renewAt <= wallClock().getTime()) token = await newToken();
+    return token;
+  };
   return {
-    type: 'OAuth2',
-    user: oauth.user,
-    provisionCallback(_user, _renew, done) {
-      newToken().then(
-        ({ value, renewAt }) => done(null, value, renewAt),
-        (error: Error) => done(error, '', 0),
-      );
+    auth: {
+      type: 'OAuth2',
+      user: oauth.user,
+      provisionCallback(_user, renew, done) {
+        validToken(renew).then(
+          ({ value, renewAt }) => done(null, value, renewAt),
+          (error: Error) => done(error, '', 0),
+        );
+      },
+    },
+    forgetToken() {
+      token = null;
     },
   };
 }

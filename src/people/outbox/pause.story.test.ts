@@ -145,3 +145,30 @@ onPeople(
     assert.deepEqual(server.delivered.slice(own).sort(), ['a@exemple.invalid', 'b@exemple.invalid']);
   },
 );
+
+onEmpty(
+  '120 messages and a later one take few logins, and a dropped connection repeats none',
+  async (world) => {
+    const { server, deliver } = await mailServer(world);
+    const logins = () => server.commands.filter((one) => one.startsWith('AUTH')).length;
+    const drops = new Map([
+      [30, 'MAIL'],
+      [45, 'DATA'],
+      [60, '.'],
+    ]);
+    server.answer = (command) => {
+      if (logins() > 80) return '454 4.7.0 Too many login attempts, please try again later.';
+      if (command.startsWith('RCPT TO:<dead')) return '550 5.1.1 No such user';
+      const count = server.delivered.length;
+      return drops.get(count) === command.slice(0, 4) && drops.delete(count) ? hangUp : null;
+    };
+    await queue(world, 'dead1', 'dead2', ...Array.from({ length: 120 }, (_, rank) => `to${rank}`));
+    for (let round = 0; round < 3; round += 1) await deliver();
+    await queue(world, 'sign-in');
+    assert.deepEqual(await deliver(), { sent: 1, failed: 0 });
+    server.close();
+    assert.deepEqual([server.delivered.length, new Set(server.delivered).size, logins()], [121, 121, 4]);
+    // The two dead addresses, and the message whose end got no answer.
+    assert.deepEqual(await countMail(world.ctx), { waiting: 0, failed: 3 });
+  },
+);
