@@ -21,7 +21,8 @@ export async function downloadLinks(lead: Visitor, path: string): Promise<Map<st
   const { action, fields } = (await lead.get(path)).form(invitationWords.download.fr);
   const file = await lead.post(action, fields);
   assert.match(file.headers.get('content-type') ?? '', /csv/, file.text);
-  const [, ...rows] = await rowsIn(new TextEncoder().encode(file.body));
+  const [headings, ...rows] = await rowsIn(new TextEncoder().encode(file.body));
+  assert.deepEqual(headings?.slice(0, 4), ['Organisation', 'Contact', 'Adresse électronique', 'Lien']);
   return new Map(rows.map(([name = '', , , url = '']) => [name, new URL(url).pathname]));
 }
 

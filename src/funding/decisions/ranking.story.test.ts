@@ -206,6 +206,7 @@ onEmpty('a selection that the budget cannot pay for is not awarded at all', asyn
   const withoutMail = new Visitor(createApp({ ...world.parts, demo: false }));
   await withoutMail.post((await issuePersonalLinks(world.ctx, 'bruno@cap.invalid', '')).link ?? '', {});
   const file = await withoutMail.send((await withoutMail.get(jury)).form(setupWords.downloadLinks));
+  assert.match(file.body, /^\W*Nom\W+Adresse électronique\W+Lien personnel\b/);
   const [, link = ''] = /Ana Roy.+ana@jury\.invalid.+(\/evaluation\/[\w-]+)/.exec(file.body) ?? [];
   (await world.visitor().get(link)).shows(scoringWords.promiseText);
 });
