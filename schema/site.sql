@@ -8,6 +8,15 @@ CREATE TABLE site.identity (
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
 );
 
+CREATE TABLE site.legal_setting (
+  name text NOT NULL,
+  content jsonb,
+  created_at timestamptz NOT NULL,
+  updated_at timestamptz NOT NULL,
+  PRIMARY KEY (name),
+  CHECK (name IN ('contacts', 'statement', 'audit', 'processing'))
+);
+
 CREATE TABLE site.page_address (
   post_id uuid NOT NULL,
   address text NOT NULL,

@@ -18,6 +18,7 @@ import { onPeople, story, type World, worldOn } from '../../test/harness/world.t
 
 const about = { fr: 'Intervenants', en: 'Speakers' };
 const speakersData: DataDeclaration = {
+  purpose: 'events',
   tables: {
     'events.speaker': {
       personal: 'name iban',

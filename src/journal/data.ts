@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const journalData: DataDeclaration = {
+  purpose: 'journal',
   download: { none: 'The whole instance’s, read at /journal' },
   tables: {
     'journal.task_run': { plain: 'name claimed_by error' },

@@ -5,6 +5,7 @@ export { closedField, closedQuestion, skipsClosed } from './outbox/closed.compon
 export { MailFailureReason } from './outbox/failure.component.tsx';
 export { MailNotice, SignInCommand } from './outbox/mail-notice.component.tsx';
 export { signatureOf } from './outbox/signature.component.ts';
-export { PrivacyNotice } from './privacy/notice.component.tsx';
+export { ErasureNotice, RetentionNotice } from './privacy/notice.component.tsx';
+export { retentionLines, retentionStart } from './privacy/periods.component.ts';
 export { demoAdvice } from './sign-in/demo-advice.component.tsx';
 export { HostingWarning } from './workspace/hosting-warning.component.tsx';

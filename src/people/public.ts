@@ -99,6 +99,7 @@ export {
   expiredBefore,
   followedSearchRetention,
   introductionRetention,
+  type Retention,
   undoDays,
 } from './privacy/retention.rules.ts';
 export { requireFreshSignIn } from './sign-in/fresh.queries.ts';

@@ -1,6 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
 import { inSite } from './core/scope.page.ts';
+import { guideRoutes } from './guides/routes.ts';
 import { healthRoutes } from './health/routes.ts';
+import { legalRoutes } from './legal/routes.ts';
 import { organisationRoutes } from './organisations/routes.ts';
 import { ownPagesRoutes } from './own-pages/routes.ts';
 import { pageViewRoutes } from './page-views/routes.ts';
@@ -12,6 +14,8 @@ import { sharingRoutes } from './sharing/routes.ts';
 
 export const siteRoutes: readonly Route[] = [
   ...pagesRoutes,
+  ...legalRoutes,
+  ...guideRoutes,
   ...settingsRoutes,
   ...healthRoutes,
   ...organisationRoutes,

@@ -10,6 +10,7 @@ import { inboxPath } from '#register/inbox/decision.rules.ts';
 import { inboxWords, originNames, verdictNames } from '#register/inbox/messages.ts';
 import { keyPauseMs } from '#register/matching/key-pause.island.ts';
 import { submissionWords } from '#register/submissions/messages.ts';
+import { statementWords } from '#site/legal/accessibility.messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { assertFocusInView, tabInView, zoomed } from './focus-in-view.ts';
 import { startScreenReader } from './screen-reader.ts';
@@ -56,7 +57,7 @@ test('a screen reader is told of a new page, of errors and of a success', async 
   await hasFocus(page, '.notice');
 
   await page.locator('footer a[href="/accessibilite"]').press('Enter');
-  await reader.says(`heading, ${frameWords.accessibility.fr}, level 1`);
+  await reader.says(`heading, ${statementWords.title.fr}, level 1`);
   await page.goBack();
   await reader.says(`heading, ${title}, level 1`, `polite: ${title} · `);
 

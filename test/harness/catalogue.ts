@@ -75,6 +75,13 @@ function namedColumns(table: DeclaredTable): string[] {
   );
 }
 
+/** The tables with personal data that the privacy notice and the record of processing would leave out. */
+export function purposeFaults(data: World['ctx']['data']): string[] {
+  return declaredTables(data.filter(({ purpose }) => !purpose))
+    .filter((one) => referencesIn(one).length > 0 || one.personal || one.erasedText || one.expires)
+    .map(({ table }) => `${table} needs its feature's \`purpose\``);
+}
+
 /** One line for each difference. */
 export async function declarationFaults(world: World): Promise<string[]> {
   const stored = Map.groupBy(await columnsOf(world), ({ name }) => name.replace(/\.\w+$/, ''));
@@ -99,5 +106,5 @@ export async function declarationFaults(world: World): Promise<string[]> {
       if (!columns.some((one) => one.name === `${name}.${column}`))
         faults.push(`${name}.${column} does not exist`);
   }
-  return faults;
+  return [...faults, ...purposeFaults(world.ctx.data)];
 }

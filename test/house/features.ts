@@ -342,6 +342,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'posts',
     'api',
     'own-pages',
+    'legal',
     'pages',
     'guides',
     'work-search',

@@ -3,6 +3,7 @@ import { convocationLinkKind } from '../core/link-kind.rules.ts';
 import { convocationTopic } from './mail-topic.queries.ts';
 
 export const convocationsData: DataDeclaration = {
+  purpose: 'council',
   download: { none: 'A council’s records, which have their own exports' },
   mail: [convocationTopic],
   tables: {

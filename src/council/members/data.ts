@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { isInOffice, isNamedInMinutes } from './erasure.queries.ts';
 
 export const membersData: DataDeclaration = {
+  purpose: 'council',
   download: { none: 'A council’s records, which have their own exports' },
   tables: {
     'council.member_commune': {

@@ -3,6 +3,7 @@ import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import { cancellationTopic, invitationTopic } from './waiting-mail.queries.ts';
 
 export const invitationsData: DataDeclaration = {
+  purpose: 'events',
   download: 'invitations/',
   tables: {
     'events.invitation': {

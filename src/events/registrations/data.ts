@@ -5,6 +5,7 @@ import { registrationLinkKind } from './link-kind.rules.ts';
 import { registrationTopic } from './waiting-mail.queries.ts';
 
 export const registrationsData: DataDeclaration = {
+  purpose: 'events',
   download: 'evenements/',
   tables: {
     'events.link': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const commitmentsData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'candidatures/',
   tables: {
     'evidence.commitment_report': {

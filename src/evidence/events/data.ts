@@ -2,6 +2,7 @@ import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
 import { listEvents } from './queries.ts';
 
 export const eventsData: DataWithFiles = {
+  purpose: 'publishing',
   download: 'chronologie.json',
   tables: {
     'evidence.event': {

@@ -2,6 +2,7 @@ import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
 import { readFigures } from './queries.ts';
 
 export const figuresData: DataWithFiles = {
+  purpose: 'publishing',
   download: 'chiffres-du-territoire.json',
   tables: {
     'evidence.figure': {

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { deleteExpiredFiles } from './retention.actions.ts';
 
 export const piecesData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'candidatures/',
   tables: {
     'evidence.piece': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const committeeData: DataDeclaration = {
+  purpose: 'funding',
   download: { none: 'The fund’s records' },
   tables: {
     'funding.committee': { text: 'act' },

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const exchangesData: DataDeclaration = {
+  purpose: 'funding',
   download: 'financements/',
   tables: {
     'funding.application_version': {

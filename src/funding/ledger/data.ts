@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { isNamedInAccounts } from './erasure.queries.ts';
 
 export const ledgerData: DataDeclaration = {
+  purpose: 'funding',
   download: { none: 'The fund’s records' },
   tables: {
     'funding.account': { plain: 'name scope' },

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { abandonDraftsWith } from '#kit/imports/stored.ts';
 
 export const pastData: DataDeclaration = {
+  purpose: 'funding',
   download: { none: 'The fund’s records' },
   tables: {
     'funding.imported_award': { plain: 'key' },

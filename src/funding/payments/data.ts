@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const paymentsData: DataDeclaration = {
+  purpose: 'funding',
   download: { none: 'The fund’s records' },
   tables: {
     'funding.approval': { text: 'account_reason', authors: { funding: 'person_id' } },

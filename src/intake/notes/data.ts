@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const notesData: DataDeclaration = {
+  purpose: 'calls',
   download: 'appels/',
   tables: {
     'intake.note': {

@@ -3,6 +3,7 @@ import { deleteExpiredSignUps } from './actions.ts';
 import { signUpLinkKind } from './link-kind.rules.ts';
 
 export const signUpData: DataDeclaration = {
+  purpose: 'calls',
   download: { none: 'Means of access' },
   tables: {
     'intake.sign_up': {

@@ -2,6 +2,8 @@ import type { Phrases } from './sentence.rules.ts';
 
 /** By the part of a kind before its dot: what was acted on. */
 export const nouns: Phrases = {
+  accessibility_audit: ['l’audit d’accessibilité', 'the accessibility audit'],
+  accessibility_statement: ['la déclaration d’accessibilité', 'the accessibility statement'],
   account: ['un compte bancaire', 'a bank account'],
   actes_message: ['un message de la préfecture', 'a message from the préfecture'],
   actes_settings: [
@@ -198,6 +200,7 @@ export const nouns: Phrases = {
   post: ['une actualité', 'a news post'],
   presence: ['des arrivées ou des départs', 'arrivals or departures'],
   press_kit: ['le dossier de presse', 'the press kit'],
+  processing_record: ['le registre des traitements', 'the record of processing'],
   proxy: ['un pouvoir', 'a proxy'],
   public_role: ['une fonction publique d’une personne', 'a person’s public role'],
   purchase: ['un rachat', 'an acquisition'],
@@ -228,6 +231,7 @@ export const nouns: Phrases = {
   sign_up: ['l’inscription d’un territoire', 'a territory’s sign-up'],
   signatures: ['des signatures', 'signatures'],
   signed_copy: ['un exemplaire signé', 'a signed copy'],
+  site_contacts: ['les coordonnées publiques du site', 'the site’s public contact details'],
   site: ['une implantation', 'a location'],
   site_mode: ['l’usage du site (en service ou copie)', 'the site’s use (live or copy)'],
   sitting: ['une séance', 'a meeting'],

@@ -6,6 +6,7 @@ const panelEnd = `coalesce(p.closed_at, p.due_on,
   (select greatest(at, p.at) from call_end where subject = p.subject and at is not null))`;
 
 export const panelsData: DataDeclaration = {
+  purpose: 'jury',
   download: { none: 'Confidential to a call’s jury' },
   mail: [jurorTopic],
   tables: {

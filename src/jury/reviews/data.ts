@@ -4,6 +4,7 @@ const jurorAssignments = `(select assignment.id, juror.email from jury.assignmen
   join jury.juror on juror.id = assignment.juror_id)`;
 
 export const reviewsData: DataDeclaration = {
+  purpose: 'jury',
   download: { none: 'Confidential to a call’s jury' },
   tables: {
     'jury.review': {

@@ -7,6 +7,7 @@ import type { ReadDb, Tx } from '../db/database.ts';
 import type { ColumnPath } from '../db/refers-to.ts';
 import type { LinkKind } from './link-kind.ts';
 import type { MailTopic } from './mail-topic.ts';
+import type { Purpose } from './purposes.ts';
 import type { TradeShow } from './trade-show.ts';
 
 /** What an erasure removes. */
@@ -207,6 +208,8 @@ type PersonTest = (
 
 /** `Ctx` is a parameter because the context holds the declarations. Features use `DataDeclaration`. */
 export interface Declaration<Ctx> {
+  /** Why its personal data is kept, for the privacy notice and the record of processing. Required if a table has any. */
+  readonly purpose?: Purpose;
   readonly tables: Readonly<Record<string, TableData>>;
   /** For the tables that give none. */
   readonly download?: DownloadPlace;

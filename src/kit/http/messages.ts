@@ -34,6 +34,8 @@ export const frameWords = {
   journal: { fr: 'Journal des actes', en: 'Audit log' },
   credentials: { fr: 'Vérifier une attestation', en: 'Check a credential' },
   accessibility: { fr: 'Accessibilité', en: 'Accessibility' },
+  accessibilityIs: { fr: 'Accessibilité :', en: 'Accessibility:' },
+  contact: { fr: 'Contact', en: 'Contact' },
   legal: { fr: 'Mentions légales', en: 'Legal notice' },
   privacy: { fr: 'Données personnelles', en: 'Privacy' },
   sources: { fr: 'Sources', en: 'Sources' },
@@ -90,4 +92,11 @@ export const stopTitles = {
   WRONG_ORIGIN: { fr: 'Demande refusée', en: 'Request refused' },
   TOO_MANY_REQUESTS: { fr: 'Trop de demandes', en: 'Too many requests' },
   FAILED: { fr: 'Une erreur est survenue', en: 'Something went wrong' },
+} as const;
+
+/** The RGAA sets the French words. */
+export const accessibilityLevels = {
+  none: { fr: 'non conforme', en: 'not compliant' },
+  partial: { fr: 'partiellement conforme', en: 'partially compliant' },
+  full: { fr: 'totalement conforme', en: 'fully compliant' },
 } as const;

@@ -87,6 +87,8 @@ export interface SiteFrame {
   /** Every section of the site, for the footer: the menu holds six at most. */
   readonly sections?: readonly NavLink[];
   readonly areasOff?: readonly Area[];
+  /** The site's compliance with the RGAA, which the footer states. */
+  readonly accessibility?: 'none' | 'partial' | 'full';
   /** The path of this site's search page. */
   readonly searchPath?: string;
   /** The path of this site's link preview images. */

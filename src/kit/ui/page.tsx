@@ -8,7 +8,7 @@ import { isCompanyRole } from '../context/viewer.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
 import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
-import { frameWords } from '../http/messages.ts';
+import { accessibilityLevels, frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { withTermsExplained } from '../http/terms.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
@@ -389,7 +389,12 @@ function Footer({ visit }: { visit: Visit }) {
             </li>
           )}
           <li>
-            <a href={visit.href('/accessibilite')}>{w.accessibility}</a>
+            <a href={visit.href('/contact')}>{w.contact}</a>
+          </li>
+          <li>
+            <a href={visit.href('/accessibilite')}>
+              {w.accessibilityIs} {accessibilityLevels[visit.site.accessibility ?? 'none'][visit.lang]}
+            </a>
           </li>
           <li>
             <a href={visit.href('/mentions-legales')}>{w.legal}</a>

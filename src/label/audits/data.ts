@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const auditsData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.audit': { plain: 'ended_why', text: 'before after', authors: { label: 'person_id mandate_id' } },

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const auditMeasureData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s own records' },
   tables: {
     'label.audit_measure': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const callEditorData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.edition': { plain: 'slug kind opens closes', text: 'name_fr name_en content' },

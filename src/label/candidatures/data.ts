@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { deadlineTopic } from './mail-topic.queries.ts';
 
 export const candidaturesData: DataDeclaration = {
+  purpose: 'labels',
   download: 'candidatures/',
   mail: [deadlineTopic],
   tables: {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const committeeData: DataDeclaration = {
+  purpose: 'jury',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.advice': { plain: 'sha256', text: 'content', authors: { jury: 'person_id mandate_id' } },

@@ -3,6 +3,7 @@ import { actSeries } from './act-number.queries.ts';
 import { hasSignedDecision } from './erasure.queries.ts';
 
 export const decisionsData: DataDeclaration = {
+  purpose: 'labels',
   download: 'candidatures/',
   numbers: [actSeries],
   tables: {

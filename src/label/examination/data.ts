@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const examinationData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.contact': { authors: { label: 'contact_id person_id mandate_id' } },

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const filingData: DataDeclaration = {
+  purpose: 'labels',
   download: 'candidatures/',
   tables: {
     'label.deposit': {

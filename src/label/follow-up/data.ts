@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const followUpData: DataDeclaration = {
+  purpose: 'labels',
   download: 'candidatures/',
   tables: {
     'label.delivery': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const dossierImportData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The territory holds the dossier on its own site' },
   tables: {
     'label.dossier_import': {

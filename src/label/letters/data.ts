@@ -10,6 +10,7 @@ const signedLetters = `(select letter.id, invitation.recipient_email from label.
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
 
 export const lettersData: DataDeclaration = {
+  purpose: 'labels',
   download: 'candidatures/',
   mail: [letterTopic],
   tables: {

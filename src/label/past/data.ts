@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { abandonDraftsWith } from '#kit/imports/stored.ts';
 
 export const pastData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.past_import': {

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { reviewsAwaitedTopic } from './mail-topic.queries.ts';
 
 export const scoringData: DataDeclaration = {
+  purpose: 'jury',
   download: { none: 'The programme office’s or a jury’s records' },
   mail: [reviewsAwaitedTopic],
   tables: {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const siteVisitsData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   tables: {
     'label.site_visit': {

@@ -4,6 +4,7 @@ import { readingLinkKind, readingMessages } from './link-kind.rules.ts';
 import { readingLinkTopic } from './mail-topic.queries.ts';
 
 export const teamData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'The programme office’s or a jury’s records' },
   mail: [readingLinkTopic],
   tables: {

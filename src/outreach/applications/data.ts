@@ -4,6 +4,7 @@ import { activeApplicants, applicationEnd, callEnds } from './retention.queries.
 import { applicationSeries } from './series.queries.ts';
 
 export const applicationsData: DataDeclaration = {
+  purpose: 'calls',
   download: 'appels/',
   mail: [placeDraftTopic],
   activeApplicants,

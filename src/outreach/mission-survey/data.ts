@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { missionSurveyLinkKind } from './rules.ts';
 
 export const missionSurveyData: DataDeclaration = {
+  purpose: 'calls',
   tables: {
     'outreach.mission_answer': {
       plain: 'mission delegate token_hash answer',

@@ -2,6 +2,7 @@ import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
 import { readPressSettings } from './queries.ts';
 
 export const pressData: DataWithFiles = {
+  purpose: 'publishing',
   download: 'presse.json',
   tables: {
     'outreach.press_contact': {

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { emailChangeLinkKind } from '../links/kinds.rules.ts';
 
 export const accountData: DataDeclaration = {
+  purpose: 'accounts',
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
     'people.email_change': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const addressesData: DataDeclaration = {
+  purpose: 'mail',
   download: { none: 'History: the download has the current values' },
   tables: {
     'people.address_change': {

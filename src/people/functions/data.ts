@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const functionsData: DataDeclaration = {
+  purpose: 'publishing',
   download: { none: 'The instance’s public list of institutions' },
   tables: {
     'people.function': { plain: 'function starts ends', text: 'source' },

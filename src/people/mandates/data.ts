@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { roleTopic } from './mail-topic.queries.ts';
 
 export const mandatesData: DataDeclaration = {
+  purpose: 'accounts',
   download: { none: 'Accounts and their mail: each person exports their own' },
   mail: [roleTopic],
   tables: {

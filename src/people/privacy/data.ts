@@ -4,6 +4,7 @@ import { peopleObligations } from './obligations.actions.ts';
 import { eraseExpiredMail } from './retention.actions.ts';
 
 export const privacyData: DataDeclaration = {
+  purpose: 'journal',
   download: { none: 'A setting of the instance' },
   obligations: peopleObligations,
   tables: {

@@ -166,15 +166,17 @@ export const retentionWords = {
   },
   filesUnlimited: { fr: 'Conservés sans limite de durée.', en: 'Kept indefinitely.' },
   contacts: { fr: 'Contacts et notes des équipes', en: 'Teams’ contacts and notes' },
-  surveys: {
-    fr: 'Enquêtes et demandes d’ajout',
-    en: 'Surveys and requests to be listed',
-  },
+  surveys: { fr: 'Enquêtes', en: 'Surveys' },
   surveysKept: {
+    fr: (years: number) => `Le nom de la personne qui répond est effacé ${years} ans après la clôture.`,
+    en: (years: number) => `A respondent’s name is erased ${years} years after the survey closes.`,
+  },
+  requests: { fr: 'Demandes d’ajout', en: 'Requests to be listed' },
+  requestsKept: {
     fr: (years: number, days: number) =>
-      `Le nom de la personne qui répond est effacé ${years} ans après la clôture. Une demande est supprimée ${days} jours après la décision, ou après ${years} ans sans décision.`,
+      `Supprimées ${days} jours après la décision, ou après ${years} ans sans décision.`,
     en: (years: number, days: number) =>
-      `A respondent’s name is erased ${years} years after the survey closes. A request is deleted ${days} days after it is decided, or after ${years} years if no decision is made.`,
+      `Deleted ${days} days after the decision, or after ${years} years if none is made.`,
   },
   introductions: { fr: 'Demandes de mise en relation', en: 'Requests for an introduction' },
   introductionsKept: {
@@ -194,12 +196,16 @@ export const retentionWords = {
     fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
     en: (years: number) => `Deleted ${years} years after the organisation leaves the directory.`,
   },
-  members: { fr: 'Adhésions et inscriptions aux événements', en: 'Memberships and event registrations' },
+  members: { fr: 'Adhésions', en: 'Memberships' },
   membersKept: {
-    fr: (years: number) =>
-      `Les noms et les adresses sont effacés ${years} ans après la dernière adhésion ou après l’événement.`,
+    fr: (years: number) => `Les noms et les adresses sont effacés ${years} ans après la dernière adhésion.`,
     en: (years: number) =>
-      `Names and addresses are erased ${years} years after the end of the member’s last membership year, or ${years} years after the event.`,
+      `Names and addresses are erased ${years} years after the end of the member’s last membership year.`,
+  },
+  events: { fr: 'Inscriptions aux événements', en: 'Event registrations' },
+  eventsKept: {
+    fr: (years: number) => `Les noms et les adresses sont effacés ${years} ans après l’événement.`,
+    en: (years: number) => `Names and addresses are erased ${years} years after the event.`,
   },
   history: { fr: 'Historique de l’annuaire', en: 'Directory history' },
   historyKept: {

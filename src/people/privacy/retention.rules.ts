@@ -1,4 +1,5 @@
 import type { Expiry } from '#kit/context/declaration-shape.ts';
+import type { Purpose } from '#kit/context/purposes.ts';
 
 /** Periods in days; null keeps without limit. */
 export interface RetentionPeriods {
@@ -14,7 +15,7 @@ export interface Retention extends RetentionPeriods {
   /** On an upgraded instance, until its administrator chooses `callDays`. */
   readonly asksCallDays: boolean;
   /** The periods that tables declare. */
-  readonly fixed?: readonly Expiry[];
+  readonly fixed?: readonly (Expiry & { readonly purpose: Purpose | undefined })[];
 }
 
 /**

@@ -3,6 +3,7 @@ import { signInLinkKind } from '../links/kinds.rules.ts';
 import { signInRequestTopic } from '../waiting-mail/held.queries.ts';
 
 export const signInData: DataDeclaration = {
+  purpose: 'accounts',
   download: { none: 'Accounts and their mail: each person exports their own' },
   mail: [signInRequestTopic],
   tables: {

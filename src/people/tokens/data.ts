@@ -4,6 +4,7 @@ import { deleteExpiredAnswers } from './requests.actions.ts';
 import { deleteUnusedVersions } from './versions.actions.ts';
 
 export const tokensData: DataDeclaration = {
+  purpose: 'accounts',
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
     'people.api_request': {

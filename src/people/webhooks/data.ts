@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { deleteExpiredWebhooks } from './delivery.actions.ts';
 
 export const webhooksData: DataDeclaration = {
+  purpose: 'accounts',
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
     'people.outbox_webhook': { plain: 'resource type record_id identifiers state failure' },

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const actorsData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'organisations.xlsx',
   tables: {
     'register.actor': {

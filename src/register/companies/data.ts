@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const companiesData: DataDeclaration = {
+  purpose: 'contacts',
   download: { none: 'Means of access' },
   tables: {
     'register.access_request': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const companyFactsData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'faits.csv',
   tables: {
     'register.company_fact': {

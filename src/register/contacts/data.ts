@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredContacts } from './actions.ts';
 
 export const contactsData: DataDeclaration = {
+  purpose: 'contacts',
   download: 'contacts.xlsx',
   tables: {
     'register.contact': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const duplicatesData: DataDeclaration = {
+  purpose: 'publishing',
   download: { none: 'History: the download has the current values' },
   tables: {
     'register.merge': {

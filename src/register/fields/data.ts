@@ -3,6 +3,7 @@ import { eraseEarlierValues } from './erasure.writes.ts';
 import { expireHistory } from './history.actions.ts';
 
 export const fieldsData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'organisations.xlsx',
   tables: {
     'register.actor_change': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const figureData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'chiffres.csv',
   tables: {
     'register.actor_figure': {

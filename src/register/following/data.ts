@@ -3,6 +3,7 @@ import { deleteExpiredSearches } from './actions.ts';
 import { followedSearchLinkKind } from './link-kind.rules.ts';
 
 export const followingData: DataDeclaration = {
+  purpose: 'alerts',
   download: { none: 'Visitors’ subscriptions, which the team does not read' },
   tables: {
     'register.followed_search': {

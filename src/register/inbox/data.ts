@@ -3,6 +3,7 @@ import { expireDecisions } from './actions.ts';
 import { eraseDecisions } from './erasure.writes.ts';
 
 export const inboxData: DataDeclaration = {
+  purpose: 'contacts',
   download: { none: 'History: the download has the current values' },
   tables: {
     'register.inbox_decision': {

@@ -4,6 +4,7 @@ import { eraseExpiredIntroductions } from './erase.actions.ts';
 import { unansweredTopic } from './unanswered.queries.ts';
 
 export const introductionsData: DataDeclaration = {
+  purpose: 'introductions',
   download: 'mises-en-relation.xlsx',
   tables: {
     'register.introduction': {

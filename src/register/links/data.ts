@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const linksData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'relations.csv',
   tables: {
     'register.actor_site': {

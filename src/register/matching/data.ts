@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const matchingData: DataDeclaration = {
+  purpose: 'publishing',
   download: { none: 'Working state, of no use outside Totem' },
   tables: {
     'register.match_deferral': { authors: { publishing: 'mandate_id' } },

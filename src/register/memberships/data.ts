@@ -7,6 +7,7 @@ const membershipAddresses = `(select own.id, other.email from register.membershi
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
 
 export const membershipsData: DataDeclaration = {
+  purpose: 'members',
   download: 'adherents.xlsx',
   numbers: [receiptSeries],
   tables: {

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { discardUploadsWith, removeDiscardedUploads } from '../core/uploads.writes.ts';
 
 export const importsData: DataDeclaration = {
+  purpose: 'contacts',
   download: 'imports/',
   tables: {
     'register.company_fact_import': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const needData: DataDeclaration = {
+  purpose: 'publishing',
   tables: {
     'register.need': {
       plain: 'kind countries',

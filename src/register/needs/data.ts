@@ -3,6 +3,7 @@ import { needLinkKind } from '../core/link-kinds.rules.ts';
 import { needEndingTopic } from './mail-topic.queries.ts';
 
 export const needsData: DataDeclaration = {
+  purpose: 'contacts',
   download: { none: 'Means of access' },
   mail: [needEndingTopic],
   tables: {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const savedViewsData: DataDeclaration = {
+  purpose: 'publishing',
   download: 'vues.csv',
   tables: {
     'register.saved_view': {

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const settingsData: DataDeclaration = {
+  purpose: 'publishing',
   download: { none: 'Settings of pages' },
   tables: {
     'register.contour': { plain: 'commune_code shape' },

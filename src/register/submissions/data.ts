@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredSubmissions } from './actions.ts';
 
 export const submissionsData: DataDeclaration = {
+  purpose: 'contacts',
   download: 'demandes-ajout.xlsx',
   tables: {
     'register.submission': {

@@ -4,6 +4,7 @@ import { eraseExpiredAnswers } from './campaign.actions.ts';
 import { surveyTopic } from './mail-topic.queries.ts';
 
 export const surveyData: DataDeclaration = {
+  purpose: 'surveys',
   download: 'enquete-',
   mail: [surveyTopic],
   tables: {

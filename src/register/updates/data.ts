@@ -3,6 +3,7 @@ import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseClaimContacts } from './claims.actions.ts';
 
 export const updatesData: DataDeclaration = {
+  purpose: 'contacts',
   download: { none: 'History: the download has the current values' },
   tables: {
     'register.actor_confirmation': {

@@ -38,6 +38,7 @@ export const textGroups: readonly TextGroup[] = [
     dependsOn: ['site'],
     tables: [
       { table: 'site.identity', json: 'content' },
+      { table: 'site.legal_setting', json: 'content' },
       { table: 'site.page_version', json: 'content', where: latestPage },
       { table: 'site.post', json: 'source' },
       { table: 'site.post_version', pairs: 'title', where: publishedPost },

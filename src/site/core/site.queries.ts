@@ -15,6 +15,7 @@ import { callsTopic, publicCallOwners } from '#outreach/public.ts';
 import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
+import { accessibilityLevel, type LegalSettings } from './legal.rules.ts';
 import { type MenuEntry, menuOf, ownPagePath, type Placement, sectionsOf } from './menu.rules.ts';
 import { type Activity, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
 import { loadTimeZone, storedSettings } from './stored-settings.queries.ts';
@@ -35,6 +36,7 @@ export interface SiteState extends SiteSettings {
   /** False until the set-up or the settings form has been sent. */
   readonly configured: boolean;
   readonly isCopy: boolean;
+  readonly legal: LegalSettings;
   readonly areasOff: readonly Area[];
   readonly territories: readonly (Scope & { readonly name: string })[];
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
@@ -87,6 +89,12 @@ async function readLinkedPages({ db }: Pick<Ctx, 'db'>): Promise<LinkedPage[]> {
   return rows;
 }
 
+async function readLegalSettings({ db }: Pick<Ctx, 'db'>): Promise<LegalSettings> {
+  const { rows } = await sql<{ legal: LegalSettings | null }>`
+    select jsonb_object_agg(name, content) as legal from site.legal_setting`.execute(db);
+  return rows[0]?.legal ?? {};
+}
+
 async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
   const [settings, organisations, main, council, identities, agendas, reports, callOwners, linkedPages] =
     await Promise.all([
@@ -109,6 +117,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
   return {
     ...settings,
     isCopy: await isTestCopy(ctx),
+    legal: await readLegalSettings(ctx),
     areasOff,
     stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
@@ -209,7 +218,8 @@ export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
   const key = `${territory?.id} ${visit.lang}`;
   const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang);
   linksOfState(state).set(key, links);
-  return { ...visit.site, ...links, isCopy: state.isCopy };
+  const accessibility = accessibilityLevel(state.legal, visit.ctx.now());
+  return { ...visit.site, ...links, isCopy: state.isCopy, accessibility };
 }
 
 function pageEntries(state: SiteState, territory: Scope | undefined, placement: Placement): MenuEntry[] {

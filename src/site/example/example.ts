@@ -7,8 +7,10 @@ import { nobody, type Role, type Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import type { Identity } from '../core/identity.rules.ts';
+import type { Contacts } from '../core/legal.rules.ts';
 import type { PageContent } from '../core/page.rules.ts';
 import type { PostSource, SiteTables } from '../core/tables.ts';
+import { saveLegalSetting } from '../legal/actions.ts';
 import { savePage } from '../pages/actions.ts';
 import { publishPost } from '../posts/actions.ts';
 import { saveIdentity } from '../settings/settings.actions.ts';
@@ -16,6 +18,7 @@ import { saveIdentity } from '../settings/settings.actions.ts';
 interface SiteExample {
   readonly territory: string;
   readonly identity: Identity;
+  readonly contacts: Contacts;
   readonly pages: Readonly<Record<'home' | 'territory' | 'programme', PageContent>>;
   readonly posts: readonly {
     slug: string;
@@ -71,6 +74,7 @@ export async function loadSiteExample(ctx: Ctx): Promise<number> {
       await savePage(site, editor, { name, number: 0 }, example.pages[name], exampleId(`page/${name}`)),
     );
   }
+  results.push(await saveLegalSetting(ctx, 'contacts', example.contacts));
   results.push(await saveIdentity(own, lead, example.identity));
   return results.filter((result) => result.ok).length;
 }

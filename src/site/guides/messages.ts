@@ -6,3 +6,11 @@ export const methodWords = {
   },
   contents: { fr: 'Sommaire', en: 'Contents' },
 } as const;
+
+export const technicalWords = {
+  title: { fr: 'Dossier technique pour la DSI', en: 'Technical file for the IT department' },
+  about: {
+    fr: 'Composants, flux réseau, connexion, sauvegardes et limites.',
+    en: 'Components, network flows, sign-in, backups and limits, in French.',
+  },
+} as const;

@@ -1,4 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
+import type { Contacts } from '../core/legal.rules.ts';
 import type { HighlightKind, PageContent, PageName, Section } from '../core/page.rules.ts';
 import { type Activity, activities } from '../core/settings.rules.ts';
 
@@ -6,6 +8,7 @@ export interface SiteFacts {
   /** Null while nobody has named the site. */
   readonly name: string | null;
   readonly runs: readonly Activity[];
+  readonly contacts?: Contacts | null | undefined;
 }
 
 const seeActors = { label: { fr: 'Voir l’annuaire', en: 'View the directory' }, address: '/acteurs' };
@@ -80,6 +83,21 @@ function homeSections(runs: readonly Activity[]): Section[] {
   ];
 }
 
+/** Typed lines, which stay text. */
+function paragraphs(lines: readonly (string | null)[]): Said {
+  const markdown = asMarkdown(lines.filter(Boolean).join('\n\n'), 'plain');
+  return { fr: markdown, en: markdown };
+}
+
+function publisherText({ organisation, address, phone, email, director }: Contacts): Said {
+  return paragraphs([
+    `${organisation}, ${address}`,
+    phone,
+    email,
+    director && `Direction de la publication : ${director}`,
+  ]);
+}
+
 /** What each page says until somebody edits it. */
 export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageContent>> = {
   home: ({ name, runs }) => ({
@@ -145,7 +163,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       { id: 'people', kind: 'roles', title: { fr: 'Les personnes', en: 'The people' } },
     ],
   }),
-  legal: () => {
+  legal: ({ contacts }) => {
     const missing = {
       fr: 'Pas encore renseigné par l’équipe du site.',
       en: 'Not yet provided by the site’s team.',
@@ -156,9 +174,13 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         text(
           'publisher',
           { fr: 'Éditeur et direction de la publication', en: 'Publisher and publication director' },
-          missing,
+          contacts ? publisherText(contacts) : missing,
         ),
-        text('host', { fr: 'Hébergeur', en: 'Hosting provider' }, missing),
+        text(
+          'host',
+          { fr: 'Hébergeur', en: 'Hosting provider' },
+          contacts?.host ? paragraphs([contacts.host]) : missing,
+        ),
         text(
           'software',
           { fr: 'Logiciel', en: 'Software' },
@@ -185,12 +207,18 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         'rights',
         { fr: 'Vos droits', en: 'Your rights' },
         {
-          fr: 'Pour accéder à vos données, les faire rectifier ou effacer, ou vous opposer à leur traitement (RGPD, articles 15 à 21), écrivez à l’éditeur indiqué dans les [mentions légales](/mentions-legales). Vous pouvez aussi saisir la CNIL.',
-          en: 'To access your data, have it corrected or erased, or object to its processing (GDPR, articles 15 to 21), write to the publisher named in the [legal notice](/mentions-legales). You may also complain to the CNIL.',
+          fr: 'Vous pouvez accéder à vos données, les faire rectifier ou effacer, en limiter le traitement, vous y opposer et, selon la base légale, en demander la portabilité (RGPD, articles 15 à 21). Vous pouvez retirer un consentement à tout moment, et donner des directives sur le sort de vos données après votre décès.\n\n[Écrivez au responsable du traitement ou à son délégué à la protection des données](/contact), qui a un mois pour répondre. Vous pouvez aussi adresser une réclamation à la [CNIL](https://www.cnil.fr).',
+          en: 'You may access your data, have it corrected or erased, restrict or object to its processing and, depending on the legal basis, ask for a portable copy (GDPR, articles 15 to 21). You may withdraw consent at any time, and give instructions for your data after your death.\n\n[Write to the controller or its data protection officer](/contact), who has a month to answer. You may also complain to the [CNIL](https://www.cnil.fr).',
         },
       ),
     ],
   }),
+};
+
+/** A default of earlier releases, which saved pages still hold. */
+const formerRights: Said = {
+  fr: 'Pour accéder à vos données, les faire rectifier ou effacer, ou vous opposer à leur traitement (RGPD, articles 15 à 21), écrivez à l’éditeur indiqué dans les [mentions légales](/mentions-legales). Vous pouvez aussi saisir la CNIL.',
+  en: 'To access your data, have it corrected or erased, or object to its processing (GDPR, articles 15 to 21), write to the publisher named in the [legal notice](/mentions-legales). You may also complain to the CNIL.',
 };
 
 /** Every text of the default pages, with its translation. */
@@ -201,7 +229,11 @@ function shippedTexts(value: unknown): Said[] {
 
 /** True when `en` is the translation of a default text that `fr` has replaced: it no longer says the same thing. */
 export function isLeftoverTranslation({ fr, en }: Said): boolean {
-  const all = [openings, Object.values(defaultPages).map((page) => page({ name: null, runs: activities }))];
+  const all = [
+    openings,
+    formerRights,
+    Object.values(defaultPages).map((page) => page({ name: null, runs: activities })),
+  ];
   const originals = shippedTexts(all).filter((one) => one.en === en);
   return originals.length > 0 && !originals.some((one) => one.fr === fr);
 }

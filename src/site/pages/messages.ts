@@ -41,22 +41,3 @@ export const pageWords = {
   },
   noTerritory: { fr: 'Aucun territoire pour l’instant.', en: 'No territories yet.' },
 } as const;
-
-/** The accessibility page: what was checked, how, and how to tell us what does not work. */
-export const accessibilityWords = {
-  title: { fr: 'Accessibilité', en: 'Accessibility' },
-  lead: {
-    fr: 'Ces pages sont consultables sans JavaScript, au clavier, avec un lecteur d’écran, sur un téléphone (dès 320 pixels de large) et sur un grand écran de salle.',
-    en: 'These pages work without JavaScript, with a keyboard or screen reader, on a phone (from 320 pixels wide) and on a large meeting-room screen.',
-  },
-  state: { fr: 'État de conformité', en: 'Compliance status' },
-  stateText: {
-    fr: 'Référentiel visé : RGAA 4.1 et WCAG 2.2 niveau AA. Chaque page est contrôlée automatiquement dans les deux langues à chaque modification du logiciel. Un contrôle automatique ne détecte qu’une partie des défauts : aucun audit complet n’a encore été fait, et nous ne déclarons donc pas de conformité.',
-    en: 'Target: RGAA 4.1 and WCAG 2.2 level AA. Every page is checked automatically in both languages whenever the software changes. Automatic checks find only some problems. No full audit has been carried out yet, so we do not claim compliance.',
-  },
-  tell: { fr: 'Signaler un problème', en: 'Report a problem' },
-  tellText: {
-    fr: 'Écrivez à l’équipe de ce site, ou au Défenseur des droits si elle ne répond pas.',
-    en: 'Write to this site’s team. If you get no reply, contact the Défenseur des droits (the French ombudsman).',
-  },
-} as const;

@@ -10,18 +10,18 @@ import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { entryIds, readTerritories } from '#label/public.ts';
 import { applicationCards, labelLine } from '#network/parts.tsx';
 import { callListings, nationalListing, readNetwork } from '#network/public.ts';
-import { PrivacyNotice } from '#people/parts.tsx';
-import { findRetention, hasAdministrator } from '#people/public.ts';
+import { hasAdministrator } from '#people/public.ts';
 import { homeSearch } from '#register/parts.tsx';
 import { type PageContent, type PageHeading, type PageName, pages } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
+import { privacyNotice } from '../legal/processing.component.tsx';
 import { announcedLinks } from './announced.component.tsx';
 import { PageFigure, PageImg } from './image.component.tsx';
 import { LinkCards } from './items.component.tsx';
-import { accessibilityWords, pageWords } from './messages.ts';
+import { pageWords } from './messages.ts';
 import { DraftNotice } from './outline.page.tsx';
 import { findPage } from './queries.ts';
 import { drawSections } from './sections.component.tsx';
@@ -158,9 +158,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
       description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
     };
     if (name !== 'home') {
-      const privacy = name === 'privacy' && (
-        <PrivacyNotice lang={visit.lang} retention={await findRetention(visit.ctx)} />
-      );
+      const privacy = name === 'privacy' ? await privacyNotice(visit) : null;
       const parts = {
         head: (
           <>
@@ -171,7 +169,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
         ),
         photo: heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />,
         links: await subsections(visit, pages[name].path),
-        sections: [drawn, privacy],
+        sections: [privacy?.before, drawn, privacy?.after],
       };
       return page(visit, { ...about, ...(await layout(visit, shown.content, parts)) });
     }
@@ -276,25 +274,5 @@ export const showTerritories: Screen = async (visit) => {
     description: w.territoriesLead,
     heading: { lead: w.territoriesLead },
     body: cards.length > 0 ? <LinkCards visit={visit} cards={cards} level="h2" /> : <p>{w.noTerritory}</p>,
-  });
-};
-
-/** GET /accessibilite: what is aimed at, what was checked, what was not. */
-export const showAccessibility: Screen = (visit) => {
-  const w = inLang(accessibilityWords, visit.lang);
-  return page(visit, {
-    title: w.title,
-    description: w.lead,
-    heading: { lead: w.lead },
-    body: (
-      <>
-        <div class="prose">
-          <h2>{w.state}</h2>
-          <p>{w.stateText}</p>
-          <h2>{w.tell}</h2>
-          <p>{w.tellText}</p>
-        </div>
-      </>
-    ),
   });
 };

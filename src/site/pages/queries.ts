@@ -72,6 +72,7 @@ export async function imageUses(ctx: Ctx, sha256: string): Promise<ImageUse[]> {
 async function factsFor(ctx: Ctx, page: PageName): Promise<SiteFacts> {
   const state = await siteState(ctx);
   const { runs, identities } = state;
+  if (page === 'legal') return { runs, name: null, contacts: state.legal.contacts };
   if (page === 'programme')
     return {
       runs,

@@ -6,7 +6,7 @@ import { axesScreens } from './axes.page.ts';
 import { headingScreens, removalScreens, sectionScreens } from './editor.page.tsx';
 import { addImageScreens, editImageScreens, showPageImage } from './images.page.tsx';
 import { draftForm, moveForm, showEditor } from './outline.page.tsx';
-import { type PageLayout, showAccessibility, showPage, showTerritories } from './public.page.tsx';
+import { type PageLayout, showPage, showTerritories } from './public.page.tsx';
 
 const steady = { steady: true } as const;
 
@@ -33,7 +33,6 @@ export const pagesRoutes: readonly Route[] = [
   at('GET', '/territoire', everybody(), showPage('territory'), steady),
   at('GET', '/mentions-legales', everybody(), showPage('legal'), steady),
   at('GET', '/confidentialite', everybody(), showPage('privacy'), steady),
-  at('GET', '/accessibilite', everybody(), showAccessibility, steady),
   at('GET', '/territoires', everybody(), showTerritories, steady),
   at('GET', '/images/:hash', everybody(), showPageImage),
   ...editorRoutes('/territoire/pages/:page', those(sitePermissions, 'page.edit')),

@@ -2,6 +2,7 @@ import type { DataWithFiles } from '#kit/http/territory-files.ts';
 import { postFiles } from './download.page.ts';
 
 export const postsData: DataWithFiles = {
+  purpose: 'publishing',
   download: 'actualites.csv',
   tables: {
     'site.post': {

@@ -159,5 +159,8 @@ export const checklistWords = {
   programme: { fr: 'Présenter le programme', en: 'Introduce the programme' },
   invite: { fr: 'Inviter vos collègues', en: 'Invite your colleagues' },
   legal: { fr: 'Compléter les mentions légales', en: 'Complete the legal notice' },
-  privacy: { fr: 'Adapter la page des données personnelles', en: 'Adapt the privacy page' },
+  contacts: {
+    fr: 'Publier vos coordonnées et celles du DPO',
+    en: 'Publish your contact details and your DPO’s',
+  },
 } as const;

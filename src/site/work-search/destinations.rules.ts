@@ -36,6 +36,11 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/mandats': 'droit équipe team supprimer départ salarié administrateur admin',
   '/mandats/nouveau': 'ajouter collègue accès compte account équipe team',
   '/nouvel-appel': 'label candidature échéance aide',
+  '/site/accessibilite': 'rgaa wcag conformité handicap schéma pluriannuel compliance',
+  '/site/coordonnees': 'dpo dpd délégué hébergeur pied footer security txt',
+  '/site/dossier-technique':
+    'informatique rssi sécurité homologation antivirus sbom sso architecture security firewall',
+  '/site/traitements': 'rgpd dpo dpd finalité',
   '/site/etat': 'sauvegarde version disque serveur smtp disk server',
   '/site/reglages': 'désactiver module fonctionnalité feature menu heure',
   '/reglages/webhooks': 'zapier n8n slack automatiser connecter automate connect',

@@ -3,11 +3,14 @@ import { listPublishedCalls, newCallPath } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import { may, roles, type Viewer } from '#kit/context/viewer.ts';
+import { addDays } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import {
   type ChangeKind,
   type FirstStep,
   setting,
   shortcut,
+  type Task,
   type Tool,
   tab,
   type WorkspaceSource,
@@ -17,9 +20,16 @@ import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
 import { pageNames } from '../core/editor.messages.ts';
+import { auditExpiry } from '../core/legal.rules.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
 import { type SiteState, sitePath, siteState } from '../core/site.queries.ts';
+import { technicalWords } from '../guides/messages.ts';
+import { technicalPath } from '../guides/technical.page.tsx';
+import { auditWords, statementWords } from '../legal/accessibility.messages.ts';
+import { contactWords } from '../legal/messages.ts';
+import { processingWords } from '../legal/processing.messages.ts';
+import { legalPaths } from '../legal/rules.ts';
 import { ownPageWords } from '../own-pages/messages.ts';
 import { pageListPath } from '../own-pages/paths.rules.ts';
 import { viewsPath } from '../page-views/counter.rules.ts';
@@ -29,7 +39,7 @@ import { siteWords } from '../posts/messages.ts';
 import { listPosts } from '../posts/queries.ts';
 import { checklistWords, settingsWords } from '../settings/messages.ts';
 
-export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks: async () => [] };
+export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks };
 
 const words = {
   news: { fr: 'Actualités', en: 'News' },
@@ -50,6 +60,22 @@ const words = {
     en: 'What this site is used for, and its time zone.',
   },
 } as const;
+
+const legalTools: readonly Tool[] = [
+  setting(legalPaths.contacts, contactWords.title, contactWords.about),
+  setting(legalPaths.processing, processingWords.title, processingWords.about),
+  setting(legalPaths.statement, statementWords.title, auditWords.about),
+  setting(technicalPath, technicalWords.title, technicalWords.about),
+];
+
+const auditNoticeDays = 90;
+
+async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
+  if (!may(viewer, sitePermissions, 'settings.edit')) return [];
+  const { audit } = (await siteState(ctx)).legal;
+  if (!audit || auditExpiry(audit) > addDays(civilDay(ctx.now()), auditNoticeDays)) return [];
+  return [{ path: legalPaths.audit, label: auditWords.renew, due: auditExpiry(audit) }];
+}
 
 async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const state = await siteState(ctx);
@@ -82,6 +108,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...offer(undefined, 'settings.edit', setting('/site/reglages', settingsWords.settings, words.settings)),
     ...legal('legal'),
     ...legal('privacy'),
+    ...legalTools.flatMap((tool) => offer(undefined, 'settings.edit', tool)),
   ];
 }
 
@@ -122,10 +149,10 @@ async function applicationStep(ctx: Ctx, organisationId: string): Promise<Step> 
 }
 
 async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step[]> {
-  const page = async (name: Exclude<PageName, 'territory'>): Promise<Step> => [
+  const page = async (name: Exclude<PageName, 'territory' | 'privacy'>, isFilled = false): Promise<Step> => [
     name,
     pages[name].editor,
-    (await findPage(ctx, name)).number > 0,
+    isFilled || (await findPage(ctx, name)).number > 0,
   ];
   const publicSite = async (): Promise<Step[]> => [
     await page('home'),
@@ -162,8 +189,8 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
       return [
         ['invite', '/mandats/nouveau', await hasColleague(ctx, viewer)],
         ...(state.root ? [] : await publicSite()),
-        await page('legal'),
-        await page('privacy'),
+        ['contacts', legalPaths.contacts, Boolean(state.legal.contacts)],
+        await page('legal', Boolean(state.legal.contacts?.host && state.legal.contacts.director)),
       ];
     default:
       return [];

@@ -17,6 +17,9 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   // A job's address lasts for minutes: src/kit/jobs/jobs.story.test.ts reads its pages.
   '/traitements/:id': null,
   '/robots.txt': null,
+  '/.well-known/security.txt': null,
+  '/site/traitements.pdf': null,
+  '/site/traitements.docx': null,
   '/sitemap.xml': null,
   '/apercu.png': null,
   '/territoire/pages/:page': '/territoire/pages/accueil',

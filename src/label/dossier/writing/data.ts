@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const writingData: DataDeclaration = {
+  purpose: 'labels',
   download: { none: 'Working state, of no use outside Totem' },
   tables: {
     'label.question_comment': {
