@@ -15,6 +15,7 @@ import { benchDatabaseRestarts } from './database-restarts.ts';
 import { benchDev } from './dev.ts';
 import { benchDossier } from './dossier.ts';
 import { benchFailover } from './failover.ts';
+import { benchFirstPage } from './first-page.ts';
 import { benchHall } from './hall.ts';
 import { benchHouse } from './house.ts';
 import { benchIdleMemory } from './idle-memory.ts';
@@ -63,6 +64,7 @@ const benches = {
   'database-restarts': benchDatabaseRestarts,
   failover: benchFailover,
   'idle-memory': benchIdleMemory,
+  'first-page': benchFirstPage,
   starts: benchStarts,
   dev: benchDev,
   house: benchHouse,
