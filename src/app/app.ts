@@ -50,7 +50,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { companyGroups } from './company-groups.ts';
-import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
+import { createScopeCache, type DispatchParts, dispatch, publicFrame } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
 import { publicPages } from './public-pages.ts';
 import { publicationsNaming } from './publications.ts';
@@ -364,7 +364,8 @@ async function answer(
       .catch((error: unknown) => answerFailure(route, visit, error, dispatching.log));
   };
   const mayWait = info && viewer.personId === null && mayShowWaiting(route, visit);
-  const response = await (mayWait ? slowPages(visit, info.client.key, draw) : draw());
+  const frame = (): Promise<SiteFrame> => publicFrame(route, visit, dispatching);
+  const response = await (mayWait ? slowPages(visit, info.client.key, draw, frame) : draw());
   countView(route.path, visit, response.status);
   if (viewer.personId !== null && !response.headers.has('cache-control')) {
     response.headers.set('cache-control', 'private, no-store');

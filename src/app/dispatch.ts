@@ -76,6 +76,13 @@ async function refuseSwitchedOff(route: Route, visit: Visit, parts: DispatchPart
   return runScreen({ ...route, gate: everybody(), screen }, { ...visit, site }, parts.log);
 }
 
+/** The frame of a public page, for the waiting page that stands in for it. */
+export async function publicFrame(route: Route, visit: Visit, parts: DispatchParts): Promise<SiteFrame> {
+  const kind = scopeKindOf(route.path);
+  const scope = kind && (await parts.findScope(kind, splitScope(visit.address).slug));
+  return parts.frame(kind && scope ? inScope(visit, visit.viewer, kind, scope) : visit);
+}
+
 async function tryMandates(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
   const kind = scopeKindOf(route.path);
   const { slug } = splitScope(request.address);

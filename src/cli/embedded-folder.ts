@@ -21,6 +21,20 @@ export function hasEmbedded(dataFolder: string): boolean {
   return existsSync(folder) && readdirSync(folder).length > 0;
 }
 
+/** Creates the database as a copy of the template, and answers the migrations that it has. Null if the template does not fit. */
+export async function createFromTemplate(dataFolder: string): Promise<string[] | null> {
+  const { templateMigrations, unpackTemplate } = await import('#kit/db/pglite-template.ts');
+  const migrations = await templateMigrations();
+  if (migrations === null) return null;
+  const folder = embeddedIn(dataFolder);
+  await inOneStep(folder, async (unfinished) => {
+    requireFreeBytes(dataFolder, firstStartBytes);
+    await unpackTemplate(unfinished);
+    if (existsSync(folder)) await rmdir(folder);
+  });
+  return migrations;
+}
+
 /** Creates the database under another name, lets `fill` write without syncing, then syncs it once and renames it. */
 export async function createEmbedded<T>(
   dataFolder: string,

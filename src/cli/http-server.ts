@@ -15,6 +15,8 @@ export interface Answered {
 }
 
 export interface HttpServerParts {
+  /** A server that already has the port. Its requests come here from now on. */
+  readonly listening?: Server | null;
   /** Called once the port is known. */
   readonly appAt: (port: number) => App;
   readonly log: Log;
@@ -58,7 +60,9 @@ export async function startHttpServer(
     // Only on request: a load balancer would take down a site that still serves its pages.
     return status(new URL(request.url).searchParams.has('strict') ? await strictStatus(parts) : 'ok');
   };
-  const server = createServer(
+  const server = parts.listening?.removeAllListeners('request') ?? createServer();
+  server.on(
+    'request',
     getRequestListener(async (request, bindings) => {
       const { incoming, outgoing } = bindings as { incoming: IncomingMessage; outgoing: ServerResponse };
       const began = performance.now();
@@ -124,7 +128,8 @@ async function strictStatus({ hostingProblems }: HttpServerParts): Promise<strin
 
 /** Answers the port taken. */
 export async function listen(server: Server, port: number, host: string): Promise<number> {
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host, resolve));
+  if (!server.listening)
+    await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host, resolve));
   const address = server.address();
   return typeof address === 'object' && address !== null ? address.port : port;
 }

@@ -6,12 +6,18 @@ import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { type Database, openDatabase, readOnly } from '#kit/db/database.ts';
 import { NoDatabase } from '#kit/db/database-error.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
-import { appliedMigrations, migrate, pendingMigrations } from '#kit/db/migrate.ts';
+import { appliedMigrations, isTemplateCopy, migrate, pendingMigrations } from '#kit/db/migrate.ts';
 import { startMaintenance } from '#kit/db/pglite-maintenance.ts';
 import { openSupervised, type SupervisedSource } from '#kit/db/pglite-supervisor.ts';
 import { createFolder } from '#kit/files/sync.ts';
 import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
-import { createEmbedded, embeddedIn, hasEmbedded, keepCopyBefore } from './embedded-folder.ts';
+import {
+  createEmbedded,
+  createFromTemplate,
+  embeddedIn,
+  hasEmbedded,
+  keepCopyBefore,
+} from './embedded-folder.ts';
 import { commandWords } from './messages.ts';
 
 export interface Opened {
@@ -44,8 +50,8 @@ export function sayStep({ step, detail }: HomeStep, lang: Lang): string {
 export function briefSteps(lang: Lang, print: (line: string) => void): (step: HomeStep) => void {
   let isCreating = false;
   return (step) => {
-    if (!step.isNewDatabase) print(sayStep(step, lang));
-    else if (!isCreating) print(commandWords.creating[lang]);
+    if (!step.isNewDatabase || step.step === 'opening') print(sayStep(step, lang));
+    if (step.isNewDatabase && !isCreating) print(commandWords.creating[lang]);
     isCreating = step.isNewDatabase === true;
   };
 }
@@ -60,10 +66,12 @@ export async function openHome(settings: Settings, tell: (line: HomeStep) => voi
   await createFolder(dataFolder);
   let created = false;
   const opened = await embedded(dataFolder, async () => {
-    tell({ step: 'opening', detail: null });
-    if (hasEmbedded(dataFolder)) return;
-    await createEmbedded(dataFolder, (source) => migrateTelling(source, tell));
-    created = true;
+    created = !hasEmbedded(dataFolder);
+    tell({ step: 'opening', detail: null, isNewDatabase: created });
+    if (!created) return;
+    const copied = await createFromTemplate(dataFolder);
+    if (copied === null) await createEmbedded(dataFolder, (source) => migrateTelling(source, tell));
+    for (const detail of copied ?? []) tell({ step: 'migrating', detail, isNewDatabase: true });
   });
   const home = await migrated(opened, settings, tell);
   return created ? { ...home, alreadyMigrated: 0 } : home;
@@ -125,9 +133,10 @@ function migrated(
   return closingOnError(close, async () => {
     const applied = await inTransaction(source, appliedMigrations);
     const [next] = await pendingMigrations(applied);
-    if (next && applied.size > 0 && source.kind === 'pglite')
+    const isCopy = applied.size > 0 && (await inTransaction(source, isTemplateCopy));
+    if (next && !isCopy && applied.size > 0 && source.kind === 'pglite')
       tell({ step: 'copied', detail: await keepCopyBefore(next, dataFolder, source) });
-    const alreadyMigrated = next ? await migrateTelling(source, tell) : applied.size;
+    const alreadyMigrated = next || isCopy ? await migrateTelling(source, tell) : applied.size;
     const database = openDatabase(source);
     await loadTimeZone({ db: readOnly(database) });
     if (source.kind === 'server') return { source, database, alreadyMigrated, close };

@@ -31,6 +31,7 @@ import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, keyFileOf, onlineRegisterOf } from './adapters.ts';
 import { type Handlers, siteUrlOn, startControl } from './control.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
+import type { FirstStart } from './first-start.ts';
 import { healthReadings } from './health-metrics.ts';
 import { createHosting, type ServerHosting } from './hosting.ts';
 import { createHostingCheck, sayProblem } from './hosting-checks.ts';
@@ -50,19 +51,18 @@ const onlinePatience = 4_000;
 /** How long a stop waits for interrupted jobs to roll back, and for the forms behind them. */
 const jobsStopMs = 10_000;
 
+interface ServeOptions {
+  readonly home: Home;
+  readonly firstStart: FirstStart;
+  readonly basemap: Basemap | null;
+  readonly empty: boolean;
+  readonly administrator: string | null;
+  readonly mode: ChosenMode | null;
+  readonly untilStopped: () => Promise<void>;
+}
+
 /** Installs the example on a first start, then serves until told to stop. */
-export async function serve(
-  settings: Settings,
-  io: Io,
-  options: {
-    home: Home;
-    basemap: Basemap | null;
-    empty: boolean;
-    administrator: string | null;
-    mode: ChosenMode | null;
-    untilStopped: () => Promise<void>;
-  },
-): Promise<ExitCode> {
+export async function serve(settings: Settings, io: Io, options: ServeOptions): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
   const { home, basemap } = options;
   home.supervised?.allowLastSpace(true);
@@ -101,7 +101,7 @@ export async function serve(
   const stopTimeZone = await followTimeZone(ctx);
   await settleData(ctx, parts, io);
   for (const warning of mailWarnings(settings)) io.err(warning[io.lang]);
-  const server = await openPorts(settings, parts, home, io);
+  const server = await openPorts(settings, parts, options, io);
   const url = `http://localhost:${server.port}`;
   const publicUrl = settings.publicUrl ?? url;
   const stopControl =
@@ -216,7 +216,12 @@ async function printEntryLink(
 }
 
 /** The site's port, and that of the metrics if there is one. */
-async function openPorts(settings: Settings, parts: AppParts, home: Home, io: Io): Promise<HttpServer> {
+async function openPorts(
+  settings: Settings,
+  parts: AppParts,
+  { home, firstStart }: ServeOptions,
+  io: Io,
+): Promise<HttpServer> {
   const w = inLang(commandWords, io.lang);
   if (parts.publicUrl.startsWith('https:') && settings.trustedProxies.length === 0) io.err(w.proxyNotTrusted);
   const databaseAnswers = (): Promise<boolean> => isAnswering(parts.database);
@@ -246,6 +251,7 @@ async function openPorts(settings: Settings, parts: AppParts, home: Home, io: Io
     ]));
   if (metrics) io.err(w.metrics(metrics.url));
   const site = await startHttpServer(settings, {
+    listening: await firstStart.server(),
     appAt: (port) =>
       createServedApp({ ...parts, publicUrl: settings.publicUrl ?? `http://localhost:${port}` }),
     log: parts.log,
@@ -283,14 +289,15 @@ async function prepare(
   home: Home,
   settings: Settings,
   io: Io,
-  { empty, mode }: { readonly empty: boolean; readonly mode: ChosenMode | null },
+  { empty, mode, firstStart }: ServeOptions,
 ): Promise<'example' | 'own'> {
   const w = inLang(commandWords, io.lang);
   const before = await instanceContent(home.database);
   const content = before ?? (empty ? 'own' : 'example');
   if (empty && content === 'example') io.err(w.emptyIgnored);
-  if (content === 'example') await installExample(home, settings, io, before === null);
+  if (content === 'example') await installExample(home, settings, io, before === null, firstStart);
   else await prepareSigningKey(home, settings, io);
+  firstStart.next('site');
   const isNew = before === null && content === 'own';
   // An upgrade starts no backup unless the host names a destination, and no mail in any case.
   if (isNew || settings.backup?.folder || settings.backup?.s3)
@@ -309,8 +316,10 @@ export async function installExample(
   settings: Settings,
   io: Io,
   isAsked: boolean,
+  firstStart?: FirstStart,
 ): Promise<number> {
   const w = inLang(commandWords, io.lang);
+  firstStart?.next('example');
   if (isAsked) io.err(w.loadingExample);
   await prepareSigningKey(home, settings, io);
   const author = { kind: 'system', id: 'example', mandateId: null } as const;
@@ -321,6 +330,7 @@ export async function installExample(
     total += rows;
   });
   if (isAsked && settings.exampleYear !== false) {
+    firstStart?.next('year');
     const { loadExampleYear } = await import('#app/example-year/example.ts');
     total += await loadExampleYear(ctx);
   }

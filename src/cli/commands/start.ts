@@ -1,5 +1,6 @@
 import { collectWhenIdle } from '#kit/base/idle-collection.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
+import { FirstStart } from '../first-start.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { briefSteps, openHome } from '../open-home.ts';
 import type { Call } from '../read-call.ts';
@@ -13,9 +14,14 @@ export async function startCommand(
   const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
   const threadStarted = Promise.withResolvers<void>();
   const say = briefSteps(io.lang, (line) => io.err(line));
+  const firstStart = new FirstStart(io);
+  // On a temporary disk the embedded database is new at each deployment, while the last one still serves.
+  const waitingAddress = settings.temporaryDisk && settings.databaseUrl === null ? null : settings;
   const opening = openHome(settings, (step) => {
     say(step);
-    threadStarted.resolve();
+    if (step.isNewDatabase) firstStart.begin(waitingAddress);
+    // A new database's files are written first.
+    if (!(step.isNewDatabase && step.step === 'opening')) threadStarted.resolve();
   });
   // Loading code blocks this thread, so the database's must be started first.
   await Promise.race([threadStarted.promise, opening]);
@@ -23,6 +29,7 @@ export async function startCommand(
   collectWhenIdle();
   return serve(settings, io, {
     home,
+    firstStart,
     basemap,
     empty,
     administrator,

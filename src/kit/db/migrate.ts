@@ -1,4 +1,5 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { sha256 } from '../base/ids.ts';
 import { type Connection, type ConnectionSource, inTransaction } from './connection.ts';
 import { MigrationFailed, NewerDatabase } from './database-error.ts';
@@ -19,6 +20,17 @@ export const createMigrationTable = `
     name text primary key, sha256 text not null, applied_at timestamptz not null
   );`;
 
+/** The date of the migrations in the template of pglite-template.ts, until `migrate` gives a copy its own. */
+export const templateDate: Date = new Date('2000-01-02T03:04:05Z');
+
+/** Whether this is a copy of the template that was never migrated. It must have the table of migrations. */
+export async function isTemplateCopy(connection: Connection): Promise<boolean> {
+  const { rows } = await connection.query('select 1 from totem.migration where applied_at = $1 limit 1', [
+    templateDate,
+  ]);
+  return rows.length > 0;
+}
+
 /**
  * Brings the database to this version of the program: plain SQL files in order, forward only. An upgrade is one
  * transaction, so the earlier version still opens the database if it fails. A file changed after it was applied is refused by name.
@@ -34,12 +46,16 @@ export async function migrate(
   });
   const applied: string[] = [];
   const pending = await pendingMigrations(known);
+  const isCopy = await inTransaction(source, isTemplateCopy);
   const isNew = known.size === 0;
   // A new database has no version to go back to, and one transaction would hold a lock for each of its tables and indexes.
   for (const files of isNew ? pending.map((file) => [file]) : [pending])
     await inTransaction(source, async (connection) => {
+      // A database counts as never upgraded when all its migrations have one date.
+      if (isCopy) await connection.query('update totem.migration set applied_at = $1', [now]);
       for (const file of files)
-        if (await applyMigration(connection, file, now, () => tell(file, isNew))) applied.push(file);
+        if (await applyMigration(connection, file, now, () => tell(file, isNew || isCopy)))
+          applied.push(file);
     });
   return { applied, already: known.size };
 }
@@ -86,8 +102,9 @@ export async function pendingMigrations(applied: ReadonlyMap<string, string>): P
   return files.filter((file) => !applied.has(file));
 }
 
-export function migrationText(file: string): Promise<string> {
-  return readFile(new URL(file, folder), 'utf8');
+/** Every start reads them all, and an asynchronous read costs several times more. */
+export async function migrationText(file: string): Promise<string> {
+  return readFileSync(new URL(file, folder), 'utf8');
 }
 
 /** The names of the migration files, in the order they are applied. */

@@ -1,11 +1,13 @@
 // A visitor's browser gets a public page, or a waiting page, within about a second. See docs/reference/jobs.md.
 import { within } from '../base/within.ts';
 import type { Route } from '../http/route.ts';
-import type { Visit } from '../http/visit.ts';
+import type { SiteFrame, Visit } from '../http/visit.ts';
 import { isNavigation } from './job-request.ts';
 import { isPaused, waitingPage } from './waiting-page.tsx';
 
 export const usualVisitorWaitMs = 750;
+/** The site's name and logo are usually in memory. If they take longer than this, the waiting page shows Totem's. */
+const frameWaitMs = 100;
 /** A finished page is kept so long for the browser that comes back for it. */
 const keptMs = 5_000;
 /** Beyond so many, a request keeps its connection and waits. */
@@ -21,7 +23,12 @@ export function mayShowWaiting({ method, steady, job }: Route, { request, path, 
   return isNavigation(request) || request.headers.get('sec-fetch-dest') === 'iframe';
 }
 
-export type SlowPages = (visit: Visit, client: string, draw: () => Promise<Response>) => Promise<Response>;
+export type SlowPages = (
+  visit: Visit,
+  client: string,
+  draw: () => Promise<Response>,
+  frame: () => Promise<SiteFrame>,
+) => Promise<Response>;
 
 export function createSlowPages(waitMs: number): SlowPages {
   if (waitMs === 0) return (_visit, _client, draw) => draw();
@@ -32,8 +39,8 @@ export function createSlowPages(waitMs: number): SlowPages {
     const forgetLater = (): void => void setTimeout(forget, keptMs).unref();
     drawing.then(forgetLater, forgetLater);
   };
-  return async (visit, client, draw) => {
-    if (isPaused(visit)) return waitingPage(visit);
+  return async (visit, client, draw, frame) => {
+    if (isPaused(visit)) return waitingPageIn(frame, visit);
     const { url, headers } = visit.request;
     const key = JSON.stringify([
       client,
@@ -49,6 +56,14 @@ export function createSlowPages(waitMs: number): SlowPages {
     const response = await within(waitMs, drawing);
     if (response) return response;
     keep(key, drawing);
-    return waitingPage(visit);
+    return waitingPageIn(frame, visit);
   };
+}
+
+async function waitingPageIn(frame: () => Promise<SiteFrame>, visit: Visit): Promise<Response> {
+  const site = await within(
+    frameWaitMs,
+    frame().catch(() => null),
+  );
+  return waitingPage({ ...visit, site: site ?? visit.site });
 }

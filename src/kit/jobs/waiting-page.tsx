@@ -28,7 +28,7 @@ export function waitingPage(visit: Visit): Response {
     </>
   );
   const markup = renderToString(
-    <BareDocument visit={visit} title={w.heldUpTitle} head={head} isFramed={isFramed}>
+    <BareDocument visit={visit} title={w.heldUpTitle} head={head} isFramed={isFramed} isBranded>
       <h1>{w.heldUpTitle}</h1>
       <p role="status">{w.preparing}</p>
       <p>
