@@ -1,4 +1,5 @@
 // `npm run template`: makes the empty database that a first start copies, from the released migrations.
+import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, sep } from 'node:path';
@@ -14,6 +15,7 @@ import {
   templateKey,
   templateManifest,
 } from '#kit/db/pglite-template.ts';
+import { everyRow, varyingValue } from './rows.ts';
 
 async function createDatabase(folder: string, files: readonly string[]): Promise<void> {
   const source = await openPgliteApart({ folder, template: null, unsynced: true });
@@ -21,6 +23,8 @@ async function createDatabase(folder: string, files: readonly string[]): Promise
     await inTransaction(source, (connection) => connection.exec(createMigrationTable));
     for (const file of files)
       await inTransaction(source, (connection) => applyMigration(connection, file, templateDate));
+    const varying = (await everyRow(source)).filter((row) => row.match(varyingValue));
+    assert.deepEqual(varying, [], 'Every new site would share these identifiers or dates.');
     const connection = await source.acquire();
     try {
       // Leaves one nearly empty file of write-ahead log, which compresses to nothing.

@@ -5,10 +5,10 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { announceRehearsal } from '#label/example/announcement.example.ts';
-import { sendRehearsalNote } from '#label/example/council-note.example.ts';
+import { prepareRehearsalNote } from '#label/example/council-note.example.ts';
 import { illustrateRehearsal } from '#label/example/dossier.example.ts';
 import { sentNote } from '#label/parts.tsx';
-import { addOwnTerritory } from '#network/example/example.ts';
+import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { companiesById } from '#register/public.ts';
@@ -19,24 +19,30 @@ import { addEvents } from './events.example.ts';
 import { addIntroductions } from './introductions.example.ts';
 import { addLabels } from './labels.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
-import { addReport } from './report.example.ts';
+import { prepareReport } from './report.example.ts';
 import { addSurvey } from './survey.example.ts';
 import { addPaymentOrder, addWaitingWork, isUnused } from './waiting.example.ts';
-import { companyId, signedBy, viewerOf, type Year } from './year.ts';
+import { type AddPart, companyId, signedBy, viewerOf, type Year } from './year.ts';
 
-/** In order. Each answers how many records it added. */
-const parts: Readonly<Record<string, (year: Year) => Promise<number>>> = {
-  companies: addCompanies,
-  members: addMembers,
-  events: addEvents,
-  survey: addSurvey,
-  reminder: addReminder,
-  introductions: addIntroductions,
-  needs: addNeeds,
-  notes: addNotes,
-  report: addReport,
-  delegation: addDelegation,
-  press: addPressContact,
+type PreparePart = (year: Year) => Promise<AddPart>;
+
+function writing(add: (year: Year) => Promise<number>): PreparePart {
+  return async (year) => (joined) => add({ ...year, ctx: joined });
+}
+
+/** In order. */
+const parts: Readonly<Record<string, PreparePart>> = {
+  companies: writing(addCompanies),
+  members: writing(addMembers),
+  events: writing(addEvents),
+  survey: writing(addSurvey),
+  reminder: writing(addReminder),
+  introductions: writing(addIntroductions),
+  needs: writing(addNeeds),
+  notes: writing(addNotes),
+  report: prepareReport,
+  delegation: writing(addDelegation),
+  press: writing(addPressContact),
 };
 
 /**
@@ -54,9 +60,9 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   const editor = (await viewerOf(ctx, 'territory-editor')) ?? lead;
   const year = { content, lead, editor, today, lastYear: Number(today.slice(0, 4)) - 1 };
   let added = 0;
-  for (const [name, add] of Object.entries(parts))
-    added += await loadOnce(ctx, `register/example-year/${name}`, (joined) => add({ ...year, ctx: joined }));
-  added += await loadOnce(loader, 'network/example', addOwnTerritory);
+  for (const [name, prepare] of Object.entries(parts))
+    added += await loadPrepared(ctx, `register/example-year/${name}`, () => prepare({ ...year, ctx }));
+  added += await loadPrepared(loader, 'network/example', () => prepareOwnTerritory(loader));
   if (!(await isUnused(loader))) return added;
   added += await loadOnce(loader, 'network/example/labels', (joined) => addLabels({ ...year, ctx: joined }));
   added += await loadOnce(ctx, 'register/example-year/dossier', (joined) =>
@@ -65,17 +71,23 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   added += await loadOnce(ctx, 'register/example-year/announcement', (joined) =>
     announceRehearsal(joined, lead),
   );
-  added += await loadOnce(ctx, 'register/example-year/council-note', async (joined) => {
-    const papers = await sendRehearsalNote(joined, sentNote);
-    return papers ? addRehearsalPapers(joined, papers) : 0;
+  added += await loadPrepared(ctx, 'register/example-year/council-note', async () => {
+    const send = await prepareRehearsalNote(ctx, sentNote);
+    return async (joined) => (send ? addRehearsalPapers(joined, await send(joined)) : 0);
   });
   added += await addPaymentOrder(loader);
   return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }
 
-async function loadOnce(ctx: Ctx, subject: string, add: (joined: Ctx) => Promise<number>): Promise<number> {
+function loadOnce(ctx: Ctx, subject: string, add: AddPart): Promise<number> {
+  return loadPrepared(ctx, subject, async () => add);
+}
+
+/** `prepare` reads before the transaction. Inside it nothing is cached, and each figure would read the directory again. */
+async function loadPrepared(ctx: Ctx, subject: string, prepare: () => Promise<AddPart>): Promise<number> {
   const loaded = { event: 'example.loaded', subject };
   if ((await chainedRows(ctx, { subject, events: [loaded.event] })).length > 0) return 0;
+  const add = await prepare();
   return recordAsOne(ctx, async (joined) => {
     const count = await add(joined);
     await record(joined, loaded, async () => ok(null));

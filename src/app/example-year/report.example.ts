@@ -6,17 +6,16 @@ import { draftContent } from '#reports/content/report.component.ts';
 import { readDrafts, readEditions } from '#reports/core/queries.ts';
 import { publishReport, saveDraft } from '#reports/editing/actions.ts';
 import { identityOf, siteState } from '#site/core/site.queries.ts';
-import { saved, type Year } from './year.ts';
+import { type AddPart, saved, type Year } from './year.ts';
 
 /** Last year's report, unless the team has begun one of its own. Its PDFs are made when they are asked for, to keep the first start short. */
-export async function addReport({ ctx, content, lastYear }: Year): Promise<number> {
-  if ((await readDrafts(ctx)).length > 0 || (await readEditions(ctx)).length > 0) return 0;
+export async function prepareReport({ ctx, content, lastYear }: Year): Promise<AddPart> {
+  if ((await readDrafts(ctx)).length > 0 || (await readEditions(ctx)).length > 0) return async () => 0;
   // It was published at loading, so the report would not pick it by itself.
   const cohort = (await listCohorts(ctx)).find(
     (one) => one.ruleSetId === exampleId('champions/rules') && one.asOf.startsWith(String(lastYear)),
   );
   const draft = { year: lastYear, settings: { ...content.report, ...(cohort && { cohort: cohort.slug }) } };
-  await saved(saveDraft(ctx, null, submitted(draft, 'example/year/report')));
   const { colour, logo } = identityOf(await siteState(ctx), ctx.territory);
   const site = { identity: { ...defaultIdentity, colour, logo: logo?.sha256 } };
   const edition = {
@@ -28,6 +27,9 @@ export async function addReport({ ctx, content, lastYear }: Year): Promise<numbe
     editionsSeen: 0,
     pdf: null,
   };
-  await saved(publishReport(ctx, edition, 'example/year/report/publication'));
-  return 1;
+  return async (joined) => {
+    await saved(saveDraft(joined, null, submitted(draft, 'example/year/report')));
+    await saved(publishReport(joined, edition, 'example/year/report/publication'));
+    return 1;
+  };
 }

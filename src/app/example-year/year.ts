@@ -66,3 +66,6 @@ export async function viewerOf(ctx: Ctx, key: string, person: string = key): Pro
   if (!acting) return null;
   return { personId, name: (await personName(ctx, [personId])).get(personId) ?? null, acting, mandates };
 }
+
+/** Writes a part of the example in this transaction, and answers how many records it added. */
+export type AddPart = (joined: Ctx) => Promise<number>;

@@ -139,13 +139,15 @@ export async function loadNetworkExample(ctx: Ctx): Promise<number> {
   return territories.length;
 }
 
-/** Adds the example's own territory, unless the fictitious network is gone. Answers how many territories were added. */
-export async function addOwnTerritory(ctx: Ctx): Promise<number> {
-  if (!(await activeMembers(ctx)).some((one) => one.kind === 'example')) return 0;
+/** Reads the example's own territory and answers how to add it, unless the fictitious network is gone. */
+export async function prepareOwnTerritory(ctx: Ctx): Promise<(joined: Ctx) => Promise<number>> {
+  if (!(await activeMembers(ctx)).some((one) => one.kind === 'example')) return async () => 0;
   const reading = await readExampleTerritory(ctx, { name: (await readContent()).ownName, version: null });
-  if (reading === 'unchanged' || reading instanceof ReadError) return 0;
-  await addFictitious(ctx, new Map([[exampleTerritoryId, reading]]));
-  return 1;
+  if (reading === 'unchanged' || reading instanceof ReadError) return async () => 0;
+  return async (joined) => {
+    await addFictitious(joined, new Map([[exampleTerritoryId, reading]]));
+    return 1;
+  };
 }
 
 async function readContent(): Promise<{ ownName: string; territories: Fictitious[] }> {

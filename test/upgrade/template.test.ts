@@ -13,13 +13,11 @@ import { appliedMigrations, migrationFiles, templateDate } from '#kit/db/migrate
 import { schemasOf } from '#kit/db/table-load.ts';
 import { openInThread, preparedArchive } from '../harness/test-database.ts';
 import { describeSchemas } from '../schema-files/describe.ts';
-
-async function rowsOf<Row>(source: ConnectionSource, query: string): Promise<Row[]> {
-  return (await inTransaction(source, (connection) => connection.query(query, []))).rows as Row[];
-}
+import { everyRow, rowsOf, varyingValue } from '../schema-files/rows.ts';
 
 async function contentOf(source: ConnectionSource): Promise<Record<string, unknown>> {
-  const content: Record<string, unknown> = {
+  return {
+    rows: (await everyRow(source)).map((row) => row.replace(varyingValue, '')).sort(),
     schemas: await describeSchemas(source),
     definitions: await readDefinitions(
       { db: readOnly(openDatabase(source)) },
@@ -34,10 +32,6 @@ async function contentOf(source: ConnectionSource): Promise<Record<string, unkno
     ),
     settings: await rowsOf(source, 'select name, setting from pg_file_settings order by 1'),
   };
-  const tables = `select relid::regclass::text as name from pg_stat_user_tables where relid <> 'totem.migration'::regclass`;
-  for (const { name } of await rowsOf<{ name: string }>(source, tables))
-    content[name] = await rowsOf(source, `select whole_row::text from ${name} as whole_row order by 1`);
-  return content;
 }
 
 test('a copy of the template, even one left by an interrupted start, becomes what the migrations make', async (t) => {
