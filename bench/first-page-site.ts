@@ -41,7 +41,7 @@ export async function fillSite(checkout: string, folder: string, companies: numb
     const form = preview.form(factImportWords.apply);
     (await lead.navigate(form.action || preview.path, form.bodyWith({}))).withStatus(200);
     const exported = (await program.line.get('/acteurs/faits-entreprises.csv', { cookie })).body.toString();
-    assert.ok(exported.split('\n').length > 2.4 * companies, 'some figures were not imported');
+    assert.ok(exported.split('\n').length > 2.4 * companies, `figures are missing: ${preview.text.slice(0, 2_000)}`);
     return { cookie, selectionPath };
   } finally {
     await program.stop();
@@ -54,8 +54,8 @@ function figuresFile(companies: number): string {
     const [name, people] = [nameOf(rank), 5 + (rank % 90)];
     const round = [name, 'Levée de fonds', `${year}-03-14`, String(500_000 + 100 * (companies - rank))];
     return [
-      [name, 'Effectif', `${year}-12-31`, String(people)],
-      [name, 'Chiffre d’affaires', `${year}-12-31`, String(people * 110_000)],
+      [name, 'Effectif', String(year), String(people)],
+      [name, 'Chiffre d’affaires', String(year), String(people * 110_000)],
       ...(rank % 5 < 2 ? [round] : []),
     ];
   });

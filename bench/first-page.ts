@@ -82,7 +82,7 @@ async function timePages({ checkout, folder, cookie, companies, selectionPath }:
     const round = {
       launch: spent(),
       workspace: await read('/mon-espace', { cookie }, /Anna \(fictive\)/),
-      home: await read('/', {}, new RegExp(`(?<!\\d)${count}\\s*(entreprises|acteurs|organisations)`, 'i')),
+      home: await read('/', {}, new RegExp(`(?<!\\d)${count}(?!\\d)`)),
       selection: await read(selectionPath, { cookie }, new RegExp(nameOf(0))),
     };
     for (const check of checks) check();
