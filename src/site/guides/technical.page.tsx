@@ -18,6 +18,7 @@ export const showTechnicalGuide: Screen = async (visit) => {
     body: (
       <article
         class="prose"
+        data-wide=""
         lang="fr"
         dangerouslySetInnerHTML={{ __html: await guideHtml(markdown, slugOf) }}
       />
