@@ -36,6 +36,36 @@ for (const platform of new Set([process.platform, isWindows ? 'win32' : 'darwin'
   });
 }
 
+test('on macOS, the lock ignores TMPDIR, and still excludes a released Totem', {
+  skip: isWindows,
+}, async (t) => {
+  const usual = tmpdir();
+  const folder = mkdtempSync('/tmp/totem-lock-');
+  t.after(() => {
+    process.env['TMPDIR'] = usual;
+    rmSync(folder, { recursive: true });
+  });
+  const lockWith = (temporary: string): ReturnType<typeof lockFolder> => {
+    process.env['TMPDIR'] = temporary;
+    return lockFolder(folder, 'darwin');
+  };
+  const values = ['/tmp/', join(folder, 'absent'), join(folder, 'long'.repeat(30)), folder];
+  for (const first of values) {
+    const unlock = await lockWith(first);
+    for (const second of values) await assert.rejects(lockWith(second), FolderInUse);
+    await unlock();
+  }
+  const hash = createHash('sha256').update(realpathSync(folder)).digest('hex');
+  const address = join(folder, `totem-${hash.slice(0, 32)}.sock`);
+  const released = createServer().listen(address).unref();
+  await once(released, 'listening');
+  await assert.rejects(lockWith(folder), FolderInUse);
+  await once(released.close(), 'close');
+  const unlock = await lockWith(folder);
+  await assert.rejects(once(released.listen(address), 'listening'), { code: 'EADDRINUSE' });
+  await unlock();
+});
+
 test('on Linux, a folder held under another version of Node or by a released Totem is in use', {
   skip: process.platform !== 'linux',
 }, async (t) => {

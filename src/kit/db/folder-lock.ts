@@ -19,7 +19,7 @@ export class FolderInUse extends Error {
 /**
  * Takes the data folder for this process, until the answer is called or the process ends, however it ends.
  * The lock is on the folder itself on Linux, and is a named pipe on Windows: the system frees both when the process dies.
- * Elsewhere it is a socket file in the temporary folder, taken over when nobody listens on it any more.
+ * Elsewhere it is a socket file in /tmp, taken over when nobody listens on it any more.
  */
 export async function lockFolder(
   folder: string,
@@ -29,12 +29,28 @@ export async function lockFolder(
     .update(await realpath(folder))
     .digest('hex')
     .slice(0, 32)}`;
-  const file = join(tmpdir(), `${name}.sock`);
   if (platform === 'linux') return lockOnLinux(folder, name);
-  const address = platform === 'win32' ? `\\\\.\\pipe\\${name}` : file;
-  const server = (await listenOn(address)) ?? (address === file ? await takeOver(file) : null);
+  if (platform !== 'win32') return lockWithSocketFiles(folder, `${name}.sock`);
+  const server = await listenOn(`\\\\.\\pipe\\${name}`);
   if (!server) throw new FolderInUse(folder);
   return () => close(server);
+}
+
+/** TMPDIR differs between a terminal, cron and sudo. Releases up to 0.7 lock there alone, so that socket is taken too. */
+async function lockWithSocketFiles(folder: string, name: string): Promise<() => Promise<void>> {
+  const [file, earlierFile] = [join('/tmp', name), join(tmpdir(), name)];
+  const isSameFolder = (await realpath('/tmp')) === (await realpath(tmpdir()).catch(() => null));
+  const server = (await listenOn(file)) ?? (await takeOver(file));
+  if (!server) throw new FolderInUse(folder);
+  const isUsable = !isSameFolder && Buffer.byteLength(earlierFile) < addressBytes;
+  const earlier = isUsable ? await socketInFolder(earlierFile) : 'unavailable';
+  const unlock = async (): Promise<void> => {
+    if (earlier && earlier !== 'unavailable') await close(earlier);
+    await close(server);
+  };
+  if (earlier) return unlock;
+  await unlock();
+  throw new FolderInUse(folder);
 }
 
 /** The size of a socket's address. Node 20 pads a shorter abstract name with zeros and later versions do not, which makes two names. */
@@ -89,7 +105,7 @@ async function flock(descriptor: number): Promise<'locked' | 'taken' | 'unavaila
   return status === 1 && !hasError ? 'taken' : 'unavailable';
 }
 
-/** Only without `flock`, since some programs cannot copy a folder that holds a socket. Null when it is taken. */
+/** In the data folder only without `flock`, since some programs cannot copy a folder that holds a socket. Null when it is taken. */
 async function socketInFolder(file: string): Promise<Server | 'unavailable' | null> {
   try {
     return (await listenOn(file)) ?? (await takeOver(file));
