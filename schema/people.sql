@@ -259,6 +259,7 @@ CREATE TABLE people.outbox_message (
   about jsonb,
   format text,
   mailing_id uuid,
+  exempt_from_hold timestamptz,
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
   CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused', 'stale')),

@@ -91,6 +91,7 @@ CREATE TABLE totem.site_state (
   needs_review boolean NOT NULL DEFAULT false,
   recorded_numbers jsonb NOT NULL DEFAULT '{}'::jsonb,
   typed_numbers jsonb NOT NULL DEFAULT '{}'::jsonb,
+  held_since timestamptz,
   PRIMARY KEY (is_only),
   CHECK (is_only),
   CHECK (mode IN ('live', 'unconfirmed', 'held', 'copy'))

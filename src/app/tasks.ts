@@ -5,7 +5,7 @@ import { draftsTask } from '#intake/drafts/tasks.ts';
 import { timestampsTask } from '#journal/checkpoints/tasks.ts';
 import { type Area, hasArea } from '#kit/context/areas.ts';
 import type { Mailer } from '#kit/context/mail.ts';
-import { siteMay } from '#kit/context/site-mode.ts';
+import { siteMay, siteMaySendUnasked } from '#kit/context/site-mode.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
 import { conflictsTask } from '#label/jury/tasks.ts';
@@ -57,8 +57,8 @@ function withAreas(task: RecurringTask, area?: Area): RecurringTask {
 }
 
 /** For a task that calls another server in the site's name. */
-function unlessHeld(task: RecurringTask): RecurringTask {
-  return { ...task, run: async (ctx, run) => (await siteMay(ctx, 'send')) && task.run(ctx, run) };
+function unlessHeld(task: RecurringTask, mayRun = siteMaySendUnasked): RecurringTask {
+  return { ...task, run: async (ctx, run) => (await mayRun(ctx)) && task.run(ctx, run) };
 }
 
 /** The recurring tasks of an instance. Those that are due together start in this order. */
@@ -66,7 +66,8 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
   const tasks: RecurringTask[] = [
     ...(mailer ? [mailTask(mailer, senderLookOf), claimContactsTask] : []),
-    unlessHeld(webhooksTask(webhookSources, parts)),
+    // A restore pauses each endpoint, and its owner may resume it.
+    unlessHeld(webhooksTask(webhookSources, parts), (ctx) => siteMay(ctx, 'send')),
     followedListsTask,
     ...(onlineRegister ? [unlessHeld(discoveryTask(onlineRegister))] : []),
     deadlinesTask,

@@ -1,7 +1,7 @@
 // The embedded database's folder: created whole or not at all, and copied while it is open. The caller holds the data folder's lock.
 import { randomUUID } from 'node:crypto';
 import { constants, existsSync, readdirSync } from 'node:fs';
-import { copyFile, mkdir, readdir, rm, rmdir, stat } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rename, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { minimumFreeBytes, requireFreeBytes } from '#kit/db/disk-space.ts';
@@ -42,18 +42,46 @@ export async function createEmbedded<T>(
 ): Promise<T> {
   const folder = embeddedIn(dataFolder);
   return inOneStep(folder, async (unfinished) => {
-    requireFreeBytes(dataFolder, firstStartBytes);
-    const source = await openPgliteApart({ folder: unfinished, template: null, unsynced: true });
-    const result = await fill(source)
-      .finally(() => source.close())
-      .catch((error: unknown) => {
-        // A crash for lack of space does not say its cause.
-        requireFreeBytes(dataFolder, minimumFreeBytes);
-        throw error;
-      });
+    const result = await fillNew(dataFolder, unfinished, fill);
     if (existsSync(folder)) await rmdir(folder);
     return result;
   });
+}
+
+const restorePrefix = 'database.unfinished-restore-';
+
+/** The same for a restore, which replaces the database if there is one. If it is killed, its folder is left to say so. */
+export function restoreEmbedded<T>(
+  dataFolder: string,
+  fill: (source: ConnectionSource) => Promise<T>,
+): Promise<T> {
+  return inOneStep(
+    embeddedIn(dataFolder),
+    (unfinished) => fillNew(dataFolder, unfinished, fill),
+    restorePrefix,
+  );
+}
+
+export function unfinishedRestoreIn(dataFolder: string): string | null {
+  const name = existsSync(dataFolder) && readdirSync(dataFolder).find((one) => one.startsWith(restorePrefix));
+  return name ? join(dataFolder, name) : null;
+}
+
+async function fillNew<T>(
+  dataFolder: string,
+  folder: string,
+  fill: (source: ConnectionSource) => Promise<T>,
+): Promise<T> {
+  requireFreeBytes(dataFolder, firstStartBytes);
+  await mkdir(folder, { mode: 0o700 });
+  const source = await openPgliteApart({ folder, template: null, unsynced: true });
+  return fill(source)
+    .finally(() => source.close())
+    .catch((error: unknown) => {
+      // A crash for lack of space does not say its cause.
+      requireFreeBytes(dataFolder, minimumFreeBytes);
+      throw error;
+    });
 }
 
 /** Copies the open database's files to a new folder. Statements wait meanwhile. */
@@ -99,17 +127,24 @@ export async function deleteOldUpgradeCopies(dataFolder: string, now: Date): Pro
   }
 }
 
-async function inOneStep<T>(folder: string, write: (unfinished: string) => Promise<T>): Promise<T> {
+async function inOneStep<T>(
+  folder: string,
+  write: (unfinished: string) => Promise<T>,
+  ownPrefix?: string,
+): Promise<T> {
   const prefix = `${basename(folder)}.unfinished-`;
   for (const name of await readdir(dirname(folder)))
     if (name.startsWith(prefix))
       await rm(join(dirname(folder), name), { recursive: true, force: true, maxRetries: 3 });
   // A new name each time: the child of a killed process may still be writing to the last one.
-  const unfinished = join(dirname(folder), prefix + randomUUID());
+  const unfinished = join(dirname(folder), (ownPrefix ?? prefix) + randomUUID());
+  const replaced = join(dirname(folder), prefix + randomUUID());
   try {
     const result = await write(unfinished);
     await syncTree(unfinished);
+    if (existsSync(folder)) await rename(folder, replaced);
     await renameSynced(unfinished, folder);
+    await rm(replaced, { recursive: true, force: true });
     return result;
   } finally {
     await rm(unfinished, { recursive: true, force: true });

@@ -4,11 +4,12 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { wallClock } from '#kit/dates/clock.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { type Database, openDatabase, readOnly } from '#kit/db/database.ts';
-import { NoDatabase } from '#kit/db/database-error.ts';
+import { NoDatabase, UnfinishedRestore } from '#kit/db/database-error.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
 import { appliedMigrations, isTemplateCopy, migrate, pendingMigrations } from '#kit/db/migrate.ts';
 import { startMaintenance } from '#kit/db/pglite-maintenance.ts';
 import { openSupervised, type SupervisedSource } from '#kit/db/pglite-supervisor.ts';
+import { GuardedSource } from '#kit/db/restore-guard.ts';
 import { createFolder } from '#kit/files/sync.ts';
 import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
 import {
@@ -17,6 +18,7 @@ import {
   embeddedIn,
   hasEmbedded,
   keepCopyBefore,
+  unfinishedRestoreIn,
 } from './embedded-folder.ts';
 import { commandWords } from './messages.ts';
 
@@ -85,7 +87,7 @@ export async function openExistingHome(settings: Settings): Promise<Home> {
 /** An existing database, without migrating it. */
 export async function openAsItIs({ databaseUrl, dataFolder }: Settings): Promise<Opened> {
   if (databaseUrl === null) {
-    if (!hasEmbedded(dataFolder)) throw new NoDatabase(dataFolder);
+    if (!hasEmbedded(dataFolder) && !unfinishedRestoreIn(dataFolder)) throw new NoDatabase(dataFolder);
     return embedded(dataFolder, async () => {});
   }
   const opened = await onServer(databaseUrl);
@@ -97,7 +99,7 @@ export async function openAsItIs({ databaseUrl, dataFolder }: Settings): Promise
 }
 
 /** Runs `work` while no other process does on this database: two first starts would both install the example. */
-export function oneAtATime<T>({ source }: Home, work: () => Promise<T>): Promise<T> {
+export function oneAtATime<T>({ source }: Pick<Home, 'source'>, work: () => Promise<T>): Promise<T> {
   // The embedded database's folder is locked already, and it has no second connection.
   if (source.kind === 'pglite') return work();
   return inTransaction(source, async (connection) => {
@@ -109,13 +111,15 @@ export function oneAtATime<T>({ source }: Home, work: () => Promise<T>): Promise
 }
 
 async function onServer(url: string): Promise<Opened> {
-  const source = (await import('#kit/db/server-source.ts')).openServer(url);
+  const source = new GuardedSource((await import('#kit/db/server-source.ts')).openServer(url));
   return { source, close: () => source.close() };
 }
 
 async function embedded(dataFolder: string, onceLocked: () => Promise<void>): Promise<Opened> {
   const unlock = await lockFolder(dataFolder);
   return closingOnError(unlock, async () => {
+    const unfinished = unfinishedRestoreIn(dataFolder);
+    if (unfinished) throw new UnfinishedRestore(unfinished);
     await onceLocked();
     const source = await openSupervised({
       folder: embeddedIn(dataFolder),

@@ -6,10 +6,12 @@ import {
   MigrationFailed,
   NewerDatabase,
   NoDatabase,
+  UnfinishedRestore,
 } from '#kit/db/database-error.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { embeddedMajor, OtherPostgresVersion } from '#kit/db/pglite-version.ts';
 import { BasemapFault } from '#kit/http/basemap.ts';
+import { backupWords } from './backup/messages.ts';
 import { type ExitCode, fail, type Io } from './io.ts';
 import { commandWords } from './messages.ts';
 import type { Call } from './read-call.ts';
@@ -23,8 +25,11 @@ type Command = (call: Call, around: Surroundings) => Promise<ExitCode>;
 
 // Each brings only what it needs: a rule asked of standard input answers before the whole program would be read.
 const commands: Readonly<Record<string, Command>> = {
-  start: async (call, { io, untilStopped }) =>
-    (await import('./commands/start.ts')).startCommand(call, io, untilStopped),
+  start: async (call, { io, untilStopped }) => {
+    const { startCommand } = await import('./commands/start.ts');
+    const { restartingAfterRestore } = await import('./follow-restore.ts');
+    return restartingAfterRestore(io, untilStopped, (until) => startCommand(call, io, until));
+  },
   'sign-in-link': async ({ settings, words }, { io }) =>
     (await import('./commands/sign-in-link.ts')).signInLinkCommand(settings, io, words.slice(1)),
   token: async (call, { io }) => (await import('./commands/token.ts')).tokenCommand(call, io),
@@ -106,6 +111,8 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
       const say = commandsForNewFolder.has(name) ? w.folderInUse : w.stopServerFirst;
       return fail(io, 3, 'FOLDER_IN_USE', say(error.folder));
     }
+    if (error instanceof UnfinishedRestore)
+      return fail(io, 3, 'RESTORE_UNFINISHED', sayUnfinished(error, call.lang));
     if (error instanceof NoDatabase) return fail(io, 1, 'NO_DATABASE', w.noDatabase(error.message));
     if (error instanceof NewerDatabase)
       return fail(io, 3, 'NEWER_DATABASE', w.newerDatabase(error.migrations.join(', ')));
@@ -123,6 +130,10 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
     const advice = isTlsFault ? `. ${w.databaseTls}` : '';
     return fail(io, 1, 'FAILED', w.databaseUnreachable(message || String(code)) + advice);
   }
+}
+
+function sayUnfinished({ folder }: UnfinishedRestore, lang: Lang): string {
+  return folder ? backupWords.unfinishedIn[lang](folder) : backupWords.unfinished[lang];
 }
 
 function sayDiskFull({ shortage }: DiskFull, lang: Lang): string {

@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { ObligationRecorder } from '#site/backups/record.actions.ts';
 import { settleSiteMode } from '#site/restore/actions.ts';
-import { modeWords } from '#site/restore/messages.ts';
+import { modeWords, restoreWords } from '#site/restore/messages.ts';
 import { type ChosenMode, restorePath } from '#site/restore/rules.ts';
 import { backupWords } from './backup/messages.ts';
 import { siteAddress } from './hosting.ts';
@@ -17,9 +17,10 @@ export async function startInMode(
   io: Io,
   chosen: ChosenMode | null,
 ): Promise<void> {
-  const { mode } = await settleSiteMode(ctx, siteAddress(settings), chosen);
+  const { mode, heldSince } = await settleSiteMode(ctx, siteAddress(settings), chosen);
   // A held site is printed with the hosting problems.
   if (mode === 'unconfirmed' || mode === 'copy') io.err(modeWords[mode][io.lang]);
+  if (mode === 'unconfirmed' && heldSince) io.err(restoreWords.mailWaits[io.lang]);
   if (mode === 'unconfirmed' || mode === 'held')
     io.err(backupWords.review[io.lang](siteAddress(settings) + restorePath));
 }

@@ -112,13 +112,14 @@ export async function addMessages(
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
       attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id,
-      about, format, mailing_id)
+      about, format, mailing_id, exempt_from_hold)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId"
+      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId",
+      (select held_since from totem.site_state where ${isCausedByPerson(tx)})
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
@@ -137,6 +138,12 @@ function keptTexts({ body, versions, format, bulk = false }: Message & { readonl
     kept: keptText(plainMail(body, format), bulk),
     ...(versions && { versions: { fr: withKept(versions.fr), en: withKept(versions.en) } }),
   };
+}
+
+/** A visitor's form and the host's commands are signed by the system, like the recurring tasks. */
+function isCausedByPerson(tx: Tx): boolean {
+  const author = authorOf(tx);
+  return author?.kind !== 'system' || ['visitor', 'command-line'].includes(author.id);
 }
 
 function defaultSender(tx: Tx): NonNullable<Message['from']> {

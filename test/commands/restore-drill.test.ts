@@ -44,6 +44,7 @@ import { type World, worldOn } from '../harness/world.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
 
 interface Site extends World {
+  stop(): Promise<void>;
   destroy(): Promise<void>;
 }
 
@@ -94,9 +95,12 @@ async function start(settings: Settings, at?: Date): Promise<Site> {
   await settleSiteMode(world.ctx, address, null);
   const site: Site = {
     ...world,
-    async destroy() {
+    async stop() {
       running.delete(site);
       await home.close();
+    },
+    async destroy() {
+      await site.stop();
       rmSync(settings.dataFolder, { recursive: true });
     },
   };
@@ -241,7 +245,7 @@ test('after a lost disk, an erasure, a refusal, a revocation, a hidden figure an
   const site = await restored(liveUrl);
   await storedRow(site, 'journal.entry', { event: 'backup.restored' });
   await mailEverybody(site);
-  assert.deepEqual(await deliver(site), [staying, staying]);
+  assert.deepEqual(await deliver(site), [staying]);
   assert.deepEqual(await searchSubjects(site.ctx, company.email, false), []);
   assert.equal((await new ApiClient(site, token).send('GET', '/memberships')).status, 401);
   assert.equal(await isPublished(site), false);
@@ -256,14 +260,26 @@ test('after a lost disk, an erasure, a refusal, a revocation, a hidden figure an
     return [earlier.filter((name) => backups.objects.has(name)).length, uploads.objects.size];
   };
   assert.deepEqual(await leftAfter(45), [11, 2]);
+  assert.deepEqual(await deliver(site), []);
   await review(site, { mode: 'live' });
+  assert.deepEqual(new Set(await deliver(site)), new Set([staying]));
   assert.deepEqual(await leftAfter(46), [9, 1]);
   live.at(site.ctx.now().toISOString());
   await site.destroy();
 });
 
 test('without the record, the last numbers are asked for; a damaged backup names the others', async () => {
-  const site = await restored(liveUrl, { obligations: 'none' });
+  // As on a platform, the target has started once, and has backed itself up to the same bucket.
+  const settings = await newSettings(liveUrl);
+  const earlier = backupNames();
+  const unused = await start(settings);
+  await startBackups(unused.ctx, { sendsAlerts: false });
+  await night(unused, 47);
+  await unused.stop();
+  const [own = ''] = backupNames().filter((name) => !earlier.includes(name));
+  assert.equal((await runRestore(settings, { obligations: 'none' }))['message'], undefined);
+  assert.ok(backups.objects.delete(own));
+  const site = await start(settings, live.ctx.now());
   const { territory_id } = await storedRow(site, 'register.dues_receipt', { number: 1 });
   await review(site, { mode: 'live', [`receipt_${String(territory_id).replaceAll('-', '')}`]: '17' });
   assert.equal(await issueReceipt(site, 2028), 18);

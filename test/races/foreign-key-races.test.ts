@@ -23,7 +23,13 @@ test('a key checked by statement leaves no orphan on a server', async (t) => {
   t.after(() => source.close().then(server.stop));
   const run = (statement: string) => inTransaction(source, (connection) => connection.exec(statement));
   const load = (rows: string) =>
-    inTransaction(source, (connection) => loadTables(connection, migrations, () => connection.exec(rows)));
+    inTransaction(source, (connection) =>
+      loadTables(
+        (work) => work(connection),
+        migrations,
+        () => connection.exec(rows),
+      ),
+    );
 
   await t.test('a restore refuses one', () =>
     assert.rejects(load(`${tables}; alter table totem.child disable trigger user; ${add(99)}`), broken),

@@ -7,13 +7,17 @@ import { filesSubject, verifyFiles } from '#journal/stored-files.queries.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { exampleId, sha256 } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import { inTransaction } from '#kit/db/connection.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
+import { noteWords } from '#label/council-note/messages.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { checkBackup, restoreBackup } from '../../src/cli/backup/restore-backup.ts';
 import { type BackupReport, writeBackup } from '../../src/cli/backup/write-backup.ts';
 import { confirmImport, judgeList } from '../harness/import-steps.ts';
 import { sqlOn } from '../harness/other-file.ts';
+import { storedRow } from '../harness/stored.ts';
+import { startExternal, uploadLetter } from '../harness/support-steps.ts';
 import { blankArchive, openInThread, preparedArchive } from '../harness/test-database.ts';
 import { type World, worldOn } from '../harness/world.ts';
 import { testAmongStories as test } from '../plan.ts';
@@ -36,11 +40,35 @@ function backUp({ source, ctx }: World, path: string, files = ctx.files): Promis
   return writeBackup(path, source, async () => source, { ...ctx, files });
 }
 
-test('a backup taken while an import deletes its file restores to a copy that verifies', () =>
+/** Uploads a letter of support and writes a council note. Answers how to read the hashes of their downloads on a site. */
+async function addDossierPapers(world: World): Promise<(site: World) => Promise<string[]>> {
+  const lead = await world.enter('mandate/territory-lead');
+  const dossier = await startExternal(lead);
+  await uploadLetter(lead, dossier, 'Banque du Port');
+  const form = (await lead.get(`${dossier}/dossier/notes`)).form(noteWords.create);
+  const note = await lead.send(form, { council: 'Conseil du Cap', project: 'Un projet' });
+  const { id } = await storedRow(world, 'label.letter');
+  return async (site) => {
+    const reader = await site.enter('mandate/territory-lead');
+    const hashes: string[] = [];
+    for (const path of [
+      `${dossier}/dossier/lettres/${id}/lettre.pdf`,
+      `${note.withStatus(200).path}/note.pdf`,
+    ]) {
+      const response = await reader.raw(path);
+      assert.equal(response.headers.get('content-type'), 'application/pdf', path);
+      hashes.push(sha256(Buffer.from(await response.arrayBuffer())));
+    }
+    return hashes;
+  };
+}
+
+test('a backup taken while an import deletes its file restores to a copy that verifies, with its papers', () =>
   withInstance(async (world, folder) => {
     const lead = await world.enter('mandate/territory-lead');
     const list = 'Entreprise;Type;Nom;Prénom;E-mail\nAlgorel;PME;Fictive;Anne;anne@exemple.invalid\n';
     const preview = await judgeList(lead, list);
+    const papersOn = await addDossierPapers(world);
     let copies = 0;
     const files: FileStore = {
       ...world.ctx.files,
@@ -55,10 +83,12 @@ test('a backup taken while an import deletes its file restores to a copy that ve
     const target = await openInThread(await blankArchive());
     try {
       const store = createDiskStore(join(folder, 'files'));
-      await restoreBackup(path, await checkBackup(path), target, store);
+      await restoreBackup(path, await checkBackup(path), (work) => inTransaction(target, work), store);
       const copy = worldOn(target, { example: false, sandbox: false });
       assert.deepEqual((await verifyRecords({ ...copy.ctx, files: store })).faults, []);
       assert.deepEqual(await sqlOn(copy, 'select name from register.actor'), [{ name: 'Algorel' }]);
+      Object.assign(copy.parts, { files: store });
+      assert.deepEqual(await papersOn(copy), await papersOn(world));
     } finally {
       await target.close();
     }

@@ -72,13 +72,13 @@ export const backupWords = {
   },
   liveOnlyAt: {
     fr: (address: string): string =>
-      `À l’adresse ${address}, le site enverra ses e-mails et fera ses sauvegardes. Ailleurs, il attendra votre choix. Pour un essai, démarrez-le avec --as copy.`,
+      `À l’adresse ${address}, le site enverra les nouveaux e-mails de ses utilisateurs et fera ses sauvegardes. Ailleurs, il attendra votre choix. Pour un essai, démarrez-le avec --as copy.`,
     en: (address: string): string =>
-      `At ${address}, the site will send its email and make its backups. Elsewhere it will wait for your choice. For a trial, start it with --as copy.`,
+      `At ${address}, the site will send its users’ new email and make its backups. Elsewhere it will wait for your choice. For a trial, start it with --as copy.`,
   },
   addressUnknown: {
-    fr: 'Cette sauvegarde n’indique pas l’adresse de son site : il enverra ses e-mails dès son démarrage. Pour un essai, démarrez-le avec --as copy.',
-    en: 'This backup does not give its site’s address: it will send its email as soon as it starts. For a trial, start it with --as copy.',
+    fr: 'Cette sauvegarde n’indique pas l’adresse de son site : il enverra les nouveaux e-mails de ses utilisateurs dès son démarrage. Pour un essai, démarrez-le avec --as copy.',
+    en: 'This backup does not give its site’s address: it will send its users’ new email as soon as it starts. For a trial, start it with --as copy.',
   },
   review: {
     fr: (url: string): string =>
@@ -123,11 +123,29 @@ export const backupWords = {
     fr: (why: string) => `La restauration a échoué : ${why}`,
     en: (why: string) => `The restore failed: ${why}`,
   },
+  unfinished: {
+    fr: 'Une restauration de cette base est en cours ou a été interrompue : le site n’est pas servi. Si elle ne tourne plus, relancez « totem restore ».',
+    en: 'A restore of this database is running or was interrupted, so the site is not served. If it is no longer running, run "totem restore" again.',
+  },
+  unfinishedIn: {
+    fr: (folder: string): string =>
+      `Une restauration a été interrompue. Relancez « totem restore », ou supprimez ${folder} pour y renoncer.`,
+    en: (folder: string): string =>
+      `A restore was interrupted. Run "totem restore" again, or delete ${folder} to give it up.`,
+  },
+  servingAgain: {
+    fr: 'La restauration a pris fin : le site reprend.',
+    en: 'The restore has ended: the site is resuming.',
+  },
+  earlierRunning: {
+    fr: 'Une version antérieure de Totem fonctionne sur cette base. Rien n’a été écrit. Arrêtez-la ou mettez-la à niveau, puis recommencez.',
+    en: 'An earlier version of Totem is running on this database. Nothing was written. Stop it or upgrade it, then try again.',
+  },
   notEmpty: {
     fr: (target: string) =>
-      `${target} contient déjà des données. Rien n’a été écrit. Restaurez dans un nouveau dossier (--data) ou une base vide (DATABASE_URL).`,
+      `${target} contient déjà des données. Rien n’a été écrit. Restaurez dans un nouveau dossier (--data), une base vide (DATABASE_URL) ou un site qui n’a aucun compte.`,
     en: (target: string) =>
-      `${target} already holds data. Nothing was written. Restore into a new folder (--data) or an empty database (DATABASE_URL).`,
+      `${target} already holds data. Nothing was written. Restore into a new folder (--data), an empty database (DATABASE_URL) or a site that has no account.`,
   },
   UNREADABLE: {
     fr: (path: string, why: string) => `${path} est illisible (${why}). Rien n’a été écrit.`,

@@ -1,9 +1,11 @@
 import { dataDeclarations } from '#app/data.ts';
-import { present } from '#kit/base/result.ts';
+import { keysInJournal } from '#journal/checkpoints/keys.queries.ts';
+import type { PublicKey } from '#journal/checkpoints/keys.rules.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Connection, ConnectionSource } from '#kit/db/connection.ts';
 import { openDatabase, readOnly } from '#kit/db/database.ts';
 import { appliedMigrations, applyMigration, pendingMigrations } from '#kit/db/migrate.ts';
+import type { RunStep } from '#kit/db/table-load.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
 import { type FinishedRestore, finishRestore } from '#site/restore/finish.actions.ts';
@@ -20,23 +22,29 @@ interface RestoreOrder extends Pick<Ctx, 'files' | 'now'> {
   readRecords(siteId: string): Promise<ObligationRecord[]>;
 }
 
-export type RestoredSite = RestoreReport & FinishedRestore;
+export interface RestoredSite extends RestoreReport, FinishedRestore {
+  /** The signing keys that its journal names. */
+  readonly publicKeys: readonly PublicKey[];
+}
 
-/** Loads, migrates and applies the obligations in one transaction, so that no failure leaves a copy that takes itself for live. */
-export async function restoreSite(target: ConnectionSource, order: RestoreOrder): Promise<RestoredSite> {
+/** Fills an empty database, which nothing else can open until this has succeeded. */
+export type Fill<T> = (runStep: RunStep, replacesSite: boolean) => Promise<T>;
+
+/** Loads, migrates and applies the obligations. */
+export async function restoreSite(runStep: RunStep, order: RestoreOrder): Promise<RestoredSite> {
   const { backup, manifest, mode } = order;
-  let finished: FinishedRestore | undefined;
-  const report = await restoreBackup(backup, manifest, target, order.files, async (connection) => {
+  const report = await restoreBackup(backup, manifest, runStep, order.files);
+  const { siteId, seq } = await runStep((connection) => journalPosition(contextOn(connection, order)));
+  const found = await order.readRecords(siteId);
+  const at = order.now();
+  for (const file of await pendingMigrations(await runStep(appliedMigrations)))
+    await runStep((connection) => applyMigration(connection, file, at));
+  return runStep(async (connection) => {
     const ctx = contextOn(connection, order);
-    const { siteId, seq } = await journalPosition(ctx);
-    const found = await order.readRecords(siteId);
-    const at = ctx.now();
-    for (const file of await pendingMigrations(await appliedMigrations(connection)))
-      await applyMigration(connection, file, at);
     await loadTimeZone(ctx);
-    finished = await finishRestore(ctx, { backupAt: new Date(manifest.createdAt), seq, found, mode });
+    const finished = await finishRestore(ctx, { backupAt: new Date(manifest.createdAt), seq, found, mode });
+    return { ...report, ...finished, publicKeys: await keysInJournal(ctx) };
   });
-  return { ...report, ...present(finished, 'a restore is finished before it commits') };
 }
 
 /** Its transactions are savepoints of the one that is open on this connection. */

@@ -1,21 +1,21 @@
-import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Settings } from '#app/settings.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Clock, wallClock } from '#kit/dates/clock.ts';
-import type { ConnectionSource } from '#kit/db/connection.ts';
-import { FolderInUse, lockFolder } from '#kit/db/folder-lock.ts';
-import { createFolder } from '#kit/files/sync.ts';
-import { modeWords, sayRestoreLosses } from '#site/restore/messages.ts';
+import { FolderInUse } from '#kit/db/folder-lock.ts';
+import { readBackupName } from '#site/backups/rules.ts';
+import { modeWords, restoreWords, sayRestoreLosses } from '#site/restore/messages.ts';
 import type { ObligationRecord } from '#site/restore/record.rules.ts';
 import { type ChosenMode, restorePath } from '#site/restore/rules.ts';
-import { fileStoreOf, keyFileOf } from '../adapters.ts';
+import { fileStoreOf } from '../adapters.ts';
 import { type ArchiveSource, BadBackup, type Manifest } from '../backup/archive.ts';
 import { backupWords } from '../backup/messages.ts';
-import { checkBackup, TargetNotEmpty } from '../backup/restore-backup.ts';
+import { checkBackup } from '../backup/restore-backup.ts';
+import { restoreKey } from '../backup/restore-key.ts';
 import { type RestoredSite, restoreSite } from '../backup/restore-site.ts';
 import { backupsIn, keysReader, openBackup, type Place, readRecords } from '../backup/restore-source.ts';
-import { createEmbedded, hasEmbedded } from '../embedded-folder.ts';
+import { fillTarget, replacedBackupSeries } from '../backup/restore-target.ts';
+import { TargetInUse, TargetNotEmpty } from '../backup/unused-site.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 
 export interface RestoreCall {
@@ -28,7 +28,7 @@ export interface RestoreCall {
   readonly obligations?: string | null;
 }
 
-/** `totem restore FILE`: checks the whole file, then fills a new data folder or an empty server database and migrates it. */
+/** `totem restore FILE`: checks the whole file, then fills a database that has no account and migrates it. */
 export async function restoreCommand(
   settings: Settings,
   io: Io,
@@ -40,11 +40,7 @@ export async function restoreCommand(
   const bucket = (fromBucket && settings.backup?.s3) || null;
   if (fromBucket && !bucket) return fail(io, 2, 'BAD_OPTIONS', w.bucketNeeded);
   const newest =
-    bucket && args.length === 0
-      ? await backupsIn(bucket)
-          .then((sites) => sites.flatMap((names) => names.slice(0, 1)))
-          .catch((error: Error) => error)
-      : null;
+    bucket && args.length === 0 ? await newestBackups(bucket, settings).catch((error: Error) => error) : null;
   if (newest instanceof Error)
     return fail(io, 2, 'UNREADABLE', w.UNREADABLE('TOTEM_BACKUP_S3_BUCKET', newest.message));
   if (newest?.length === 0) return fail(io, 2, 'UNREADABLE', w.emptyBucket);
@@ -76,18 +72,27 @@ export async function restoreCommand(
   };
   try {
     const order = { backup, manifest, mode, now, files: fileStoreOf(settings), readRecords: records };
-    const restored = await inTarget(settings, (source) => restoreSite(source, order));
+    const { restored, keyNotice } = await fillTarget(settings, async (runStep, replacesSite) => {
+      const restored = await restoreSite(runStep, order);
+      return { restored, keyNotice: await restoreKey(settings, restored, replacesSite, io.lang) };
+    });
     printOutcome(manifest, restored, io);
-    const { signingKeys } = restored;
-    if (settings.signingKey || existsSync(settings.keyFile)) return 0;
-    if (signingKeys) await keyFileOf(settings).create(signingKeys);
-    io.err((signingKeys ? w.keyRestored : w.keyNotRestored)(settings.keyFile));
+    if (keyNotice) io.err(keyNotice);
     return 0;
   } catch (error) {
     if (error instanceof FolderInUse) throw error;
     if (error instanceof TargetNotEmpty) return fail(io, 3, 'TARGET_NOT_EMPTY', w.notEmpty(error.message));
+    if (error instanceof TargetInUse) return fail(io, 3, 'TARGET_NOT_EMPTY', w.earlierRunning);
     return fail(io, 1, 'FAILED', w.restoreFailed((error as Error).message));
   }
+}
+
+/** The newest backup of each site, except the one to replace, which may have backed itself up since its first start. */
+async function newestBackups(place: Place, settings: Settings): Promise<string[]> {
+  const newest = (await backupsIn(place)).flatMap((names) => names.slice(0, 1));
+  if (newest.length < 2) return newest;
+  const replaced = await replacedBackupSeries(settings).catch(() => null);
+  return newest.filter((name) => readBackupName(name)?.series !== replaced);
 }
 
 function usualPlace({ backup, dataFolder }: Settings): Place {
@@ -116,23 +121,6 @@ function printOutcome(
   for (const line of sayRestoreLosses(state, io.lang)) io.err(line);
   if (mode !== 'unconfirmed') io.err(modeWords[mode][io.lang]);
   else io.err(address ? w.liveOnlyAt(address) : w.addressUnknown);
+  if (mode === 'unconfirmed') io.err(restoreWords.mailWaits[io.lang]);
   if (state.needsReview) io.err(w.review(restorePath));
-}
-
-async function inTarget(
-  { databaseUrl, dataFolder }: Settings,
-  fill: (source: ConnectionSource) => Promise<RestoredSite>,
-): Promise<RestoredSite> {
-  if (databaseUrl !== null) {
-    const source = (await import('#kit/db/server-source.ts')).openServer(databaseUrl);
-    return fill(source).finally(() => source.close());
-  }
-  await createFolder(dataFolder);
-  const unlock = await lockFolder(dataFolder);
-  try {
-    if (hasEmbedded(dataFolder)) throw new TargetNotEmpty(dataFolder);
-    return await createEmbedded(dataFolder, fill);
-  } finally {
-    await unlock();
-  }
 }

@@ -1,4 +1,5 @@
 import { collectWhenIdle } from '#kit/base/idle-collection.ts';
+import type { ConnectionSource } from '#kit/db/connection.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
 import { FirstStart } from '../first-start.ts';
 import type { ExitCode, Io } from '../io.ts';
@@ -9,7 +10,7 @@ import type { Call } from '../read-call.ts';
 export async function startCommand(
   { settings, empty, administrator, restore }: Call,
   io: Io,
-  untilStopped: () => Promise<void>,
+  untilStopped: (source: ConnectionSource) => Promise<void>,
 ): Promise<ExitCode> {
   const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
   const threadStarted = Promise.withResolvers<void>();
@@ -34,6 +35,6 @@ export async function startCommand(
     empty,
     administrator,
     mode: restore.mode ?? null,
-    untilStopped,
+    untilStopped: () => untilStopped(home.source),
   });
 }

@@ -25,7 +25,16 @@ export async function siteMay({ db }: Pick<Ctx, 'db'>, action: OutsideAction): P
   return (await sql`select where ${siteMaySql(action)}`.execute(db)).rows.length > 0;
 }
 
-/** A held site is not one yet: it may be the live site, moved to a new address. */
-export async function isTestCopy({ db }: Pick<Ctx, 'db'>): Promise<boolean> {
-  return (await sql`select from totem.site_state where mode = 'copy'`.execute(db)).rows.length > 0;
+/** Whether its tasks may call other servers and send mail that nobody has just asked for. After a restore, not before it is confirmed. */
+export async function siteMaySendUnasked({ db }: Pick<Ctx, 'db'>): Promise<boolean> {
+  const { rows } = await sql`select where ${siteMaySql('send')}
+    and not exists (select from totem.site_state where held_since is not null)`.execute(db);
+  return rows.length > 0;
+}
+
+/** A held site is not one yet: it may be the live site, moved to a new address. With `at`, whether it was one then. */
+export async function isTestCopy({ db }: Pick<Ctx, 'db'>, at?: Date): Promise<boolean> {
+  const { rows } = await sql`select from totem.site_state
+    where mode = 'copy' and (coalesce(held_since, since) > ${at ?? null}) is not true`.execute(db);
+  return rows.length > 0;
 }

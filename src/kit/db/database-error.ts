@@ -31,6 +31,17 @@ export class DatabaseUnavailable extends Error {
   }
 }
 
+/** A restore is running, or was interrupted. */
+export class UnfinishedRestore extends DatabaseUnavailable {
+  /** Where an embedded database was being restored. */
+  readonly folder: string | null;
+  constructor(folder: string | null = null) {
+    super(new Error('a restore is not finished'));
+    this.name = 'UnfinishedRestore';
+    this.folder = folder;
+  }
+}
+
 export interface DiskShortage {
   readonly folder: string;
   /** In bytes. */

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { verifyAll } from '#journal/public.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import type { Connection } from './connection.ts';
-import { checkStatementKeys, statementKeys } from './statement-keys.ts';
+import { statementKeyChecks, statementKeys } from './statement-keys.ts';
 
 async function connectionOf({ source }: World): Promise<Connection> {
   const connection = await source.acquire();
@@ -63,7 +63,7 @@ onEmpty('an orphan is refused when it is copied in, and found when triggers were
   await assert.rejects(copy(), broken);
   await connection.exec('rollback to empty; alter table register.import_row disable trigger user');
   await copy();
-  await assert.rejects(checkStatementKeys(connection), broken);
+  await assert.rejects(connection.exec((await statementKeyChecks(connection)).join(';')), broken);
   await connection.exec('rollback to empty');
 });
 

@@ -22,9 +22,11 @@ export function statementKeys(connection: Connection): Promise<StatementKey[]> {
   return select<StatementKey>(connection, statementKeysQuery);
 }
 
-/** Fails as a foreign key does if a row that was written with triggers off has no parent. */
-export async function checkStatementKeys(connection: Connection): Promise<void> {
-  for (const { name, table, columns, parent, parentColumns } of await statementKeys(connection))
-    await connection.exec(`alter table ${table} add constraint ${name} foreign key (${columns}) references ${parent} (${parentColumns});
-      alter table ${table} drop constraint ${name}`);
+/** Statements that fail as a foreign key does if a row that was written with triggers off has no parent. */
+export async function statementKeyChecks(connection: Connection): Promise<string[]> {
+  return (await statementKeys(connection)).map(
+    ({ name, table, columns, parent, parentColumns }) =>
+      `alter table ${table} add constraint ${name} foreign key (${columns}) references ${parent} (${parentColumns});
+      alter table ${table} drop constraint ${name}`,
+  );
 }

@@ -26,6 +26,10 @@ export const frameWords = {
     en: 'Only the site’s administrator can turn it back on.',
   },
   mailHeld: { fr: 'Ce site n’envoie pas les e-mails', en: 'This site is not sending email' },
+  automaticMailHeld: {
+    fr: 'Site restauré : les e-mails antérieurs et automatiques sont en attente',
+    en: 'Restored site: earlier and automatic emails are on hold',
+  },
   testCopy: { fr: 'Copie d’essai du site', en: 'Test copy of the site' },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },

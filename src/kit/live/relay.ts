@@ -1,9 +1,11 @@
 // Carries live messages between the processes of one PostgreSQL database, with LISTEN and NOTIFY.
+
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { sql } from 'kysely';
 import pg from 'pg';
 import { wallClock } from '../dates/clock.ts';
+import type { Connection } from '../db/connection.ts';
 import type { Database } from '../db/database.ts';
 import { findPrimary } from '../db/server-probe.ts';
 import { createLive, type Live, type RelayedLive } from './live.ts';
@@ -45,6 +47,14 @@ export async function connectLive(
   const relay = new Relay(url, database, log, timing, first);
   await relay.start();
   return { live: relay.live, close: () => relay.close() };
+}
+
+const peersQuery =
+  'select pid from pg_stat_activity where datname = current_database() and application_name = $1';
+
+/** Whether a `totem start` is connected to this database. */
+export async function hasRunningServer(connection: Connection): Promise<boolean> {
+  return (await connection.query(peersQuery, [channel])).rows.length > 0;
 }
 
 class Relay {
@@ -186,9 +196,7 @@ class Relay {
   }
 
   async #listPeers(client: pg.Client): Promise<number[]> {
-    const text =
-      'select pid from pg_stat_activity where datname = current_database() and application_name = $1';
-    const { rows } = await this.#inTime(client.query<{ pid: number }>(text, [channel]));
+    const { rows } = await this.#inTime(client.query<{ pid: number }>(peersQuery, [channel]));
     return rows.map((row) => row.pid);
   }
 

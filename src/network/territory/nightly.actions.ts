@@ -1,4 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import { siteMaySendUnasked } from '#kit/context/site-mode.ts';
 import { addDays, momentOf } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { addHostedTerritories } from '../members/actions.ts';
@@ -25,7 +26,10 @@ function last(hour: string, now: Date): Date {
 export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): Promise<void> {
   await freezeOwnYears(ctx, reach);
   await addHostedTerritories(ctx, reach);
-  const members = await activeMembers(ctx);
+  const mayCall = await siteMaySendUnasked(ctx);
+  const members = (await activeMembers(ctx)).filter(
+    (one) => mayCall || one.kind !== 'instance' || one.id === exampleTerritoryId,
+  );
   const night = last('03:00', ctx.now());
   const due = new Set(members.flatMap(({ id, triedAt }) => (triedAt === null || triedAt < night ? id : [])));
   const outcomes = await readMembers(
@@ -39,7 +43,7 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): P
     ctx,
     outcomes.filter((one) => due.has(one.id)),
   );
-  for (const office of await listOffices(ctx))
+  for (const office of mayCall ? await listOffices(ctx) : [])
     if (office.triedAt < last('05:00', ctx.now()) || awaitsCredential(office))
       await refreshOffice(ctx, reach, office);
   await freezeBaselines(ctx, reach);

@@ -1,7 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isTestCopy } from '#kit/context/site-mode.ts';
 import type { Letterhead, PageHead } from '#kit/pdf/pdf-document.ts';
-import { blankLetterhead, type SavedLetterhead } from './rules.ts';
+import { blankLetterhead, markedAsTestCopy, type SavedLetterhead } from './rules.ts';
 import type { LetterheadTables } from './tables.ts';
 
 type Reader = Pick<Ctx, 'db' | 'files'>;
@@ -41,8 +42,11 @@ export async function letterheadAt(
   organisationId: string | null,
   at?: Date,
 ): Promise<Letterhead> {
-  if (organisationId === null) return { ...blankLetterhead, name: '', logo: null };
-  return readLetterhead(ctx, organisationId, at);
+  const head =
+    organisationId === null
+      ? { ...blankLetterhead, name: '', logo: null }
+      : await readLetterhead(ctx, organisationId, at);
+  return (await isTestCopy(ctx, at)) ? markedAsTestCopy(head) : head;
 }
 
 /** The same for a document of the programme as a whole, which its office issues, or else the instance. */

@@ -2,6 +2,7 @@ import type { Result } from '#kit/base/result.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import type { Letterhead } from '#kit/pdf/pdf-document.ts';
 
 export interface LetterheadTexts {
   /** Blank for the organisation's name. */
@@ -50,4 +51,16 @@ export function readLetterheadTexts(
     contact: lines('contact', 4),
     footer: lines('footer', 1),
   });
+}
+
+/** A letterhead has no language. */
+const testCopyMark = 'COPIE D’ESSAI, SANS VALEUR / TEST COPY, NOT VALID';
+
+/** At the top of the first page and at the foot of each: a copy gives out the same numbers as the live site. */
+export function markedAsTestCopy(head: Letterhead): Letterhead {
+  return {
+    ...head,
+    above: [testCopyMark, head.above].filter(Boolean).join('\n'),
+    footer: [testCopyMark, head.footer].filter(Boolean).join(' – '),
+  };
 }

@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
-import { siteMay } from '#kit/context/site-mode.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
@@ -18,6 +17,7 @@ import { page } from '#kit/ui/page.tsx';
 import { addressesHiddenFromDemo, mayInvite } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
 import { mayKeepMandate } from '../core/permissions.ts';
+import { heldMailNotice } from '../waiting-mail/held.queries.ts';
 import { stopForm, waitingMailings } from '../waiting-mail/stop.page.tsx';
 import { WithAddress } from './address.component.tsx';
 import { causesQuestion } from './causes.component.ts';
@@ -57,6 +57,7 @@ const showOwnMail: Screen = async (visit) => {
         failureWords[one.state === 'sending' ? 'unconfirmed' : (one.failure ?? 'temporary')][lang],
     },
   ];
+  const held = await heldMailNotice(ctx);
   const queued = visit.url.searchParams.get('renvoyes') ?? '';
   return page(visit, {
     title: w.title,
@@ -68,9 +69,7 @@ const showOwnMail: Screen = async (visit) => {
         {/^\d{1,6}$/.test(queued) && (
           <Notice kind="info" role="status" text={ifMailed(visit, shared.queued(Number(queued)))} />
         )}
-        {!(await siteMay(ctx, 'send')) && (
-          <Notice kind="warning" title={frameWords.mailHeld[lang]} text={frameWords.mailHeldDetail[lang]} />
-        )}
+        {held && <Notice kind="warning" title={held[lang]} text={frameWords.mailHeldDetail[lang]} />}
         <PauseNotice lang={lang} pause={pause} />
         {await waitingMailings(visit)}
         {causes.length > 0 && <resendForm.Form visit={visit} thing={causes} />}

@@ -1,13 +1,27 @@
 import { type RawBuilder, sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { MailTopic } from '#kit/context/mail-topic.ts';
-import { siteMaySql } from '#kit/context/site-mode.ts';
+import { siteMay, siteMaySendUnasked, siteMaySql } from '#kit/context/site-mode.ts';
 import { companyRoles } from '#kit/context/viewer.ts';
+import { frameWords } from '#kit/http/messages.ts';
 
 /** Marks the link that somebody asked for on the sign-in page. */
 export const signInRequestTopic: MailTopic = { name: 'signInRequest', holds: async () => true };
 
-/** A condition on `people.outbox_message`. A copy sends nothing but the sign-in links that its staff ask for. */
-export const isNotHeld: RawBuilder<boolean> = sql`(${siteMaySql('send')}
+/**
+ * A condition on `people.outbox_message`. Until a restored site is confirmed, only the mail that people cause on it leaves. A copy sends
+ * nothing but the sign-in links that its staff ask for.
+ */
+export const isNotHeld: RawBuilder<boolean> = sql`(not exists (select from totem.site_state
+    where held_since is not null and held_since is distinct from exempt_from_hold)
+  and (${siteMaySql('send')}
   or about @> ${JSON.stringify([{ topic: signInRequestTopic.name }])}::jsonb and lower(recipient) in (
     select person.email from people.person join people.mandate on mandate.person_id = person.id
-    where mandate.role not in (${sql.join(['beneficiary', ...companyRoles])})))`;
+    where mandate.role not in (${sql.join(['beneficiary', ...companyRoles])}))))`;
+
+/** What to tell the team while mail is held. */
+export async function heldMailNotice(ctx: Pick<Ctx, 'db'>): Promise<Said | null> {
+  if (await siteMaySendUnasked(ctx)) return null;
+  return (await siteMay(ctx, 'send')) ? frameWords.automaticMailHeld : frameWords.mailHeld;
+}

@@ -54,7 +54,7 @@ function fields(_: Visit, { state, issued, waitingMail }: Loaded): FormField<Ans
   const discard = ask.tick(said((lang) => w.discardsMail[lang](waitingMail)));
   return ask.group({
     mode: ask.choice(w.mode, { live: w.live, copy: w.copy }, { kind: 'radio', hint: w.modeHint }),
-    discardsMail: modeAllows(state.mode, 'send') ? ask.fixed(false) : discard,
+    discardsMail: modeAllows(state.mode, 'send') && !state.heldSince ? ask.fixed(false) : discard,
     ...(issued.length > 0 && ask.section(w.numbers, numbers, { kind: 'group', hint: w.numbersHint })),
   });
 }
@@ -66,6 +66,7 @@ function Losses({ state, lang }: { readonly state: RestoreState; readonly lang: 
       {state.backupAt && (
         <Notice kind={state.needsReview ? 'warning' : 'info'}>
           <p>{w.restored[lang](formatInstant(state.backupAt, lang))}</p>
+          {state.heldSince && state.needsReview && <p>{w.mailWaits[lang]}</p>}
           {sayRestoreLosses(state, lang).map((text) => (
             <p key={text}>{text}</p>
           ))}

@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
+import { siteMaySendUnasked } from '#kit/context/site-mode.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
+import { addMessage } from '#people/writes.ts';
+import { membersPath } from '#register/memberships/rules.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { apiAs } from '../../../test/harness/api-client.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
 import {
   administratorEmail,
@@ -12,10 +19,12 @@ import {
   withMail,
 } from '../../../test/harness/hosted-site.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
+import { waitAMinute } from '../../../test/harness/publishing-steps.ts';
 import { mockBucket } from '../../../test/harness/s3-mock.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import { onEmpty, onPeople, story, type World } from '../../../test/harness/world.ts';
 import { backupWords } from '../backups/messages.ts';
 import { readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
@@ -74,6 +83,62 @@ onEmpty(
     assert.deepEqual([await sent(), await modeAt(world, first)], [0, 'unconfirmed']);
   },
 );
+
+onEmpty(
+  'after a restore, waiting and automatic mail is held until it is confirmed or discarded',
+  async (world) => {
+    host(world, settingsWith({ ...withMail, PUBLIC_URL: first }));
+    const anna = await signInAdministrator(world);
+    const queue = (id: string, subject: string): Promise<unknown> =>
+      record({ ...world.ctx, author: { kind: 'system', id, mandateId: null } }, [], async (tx) =>
+        ok(await addMessage(tx, { recipient: 'eve@a.invalid', subject, body: subject }, world.ctx.now())),
+      );
+    const sent = async (): Promise<string[]> => {
+      const subjects: string[] = [];
+      await deliverOutbox(world.ctx, { send: async ({ subject }) => void subjects.push(subject) });
+      return subjects.sort();
+    };
+    await sent();
+    // The first backup has no address, like those before release 0.7. The second has this one.
+    for (const discardsMail of [false, true]) {
+      await queue('visitor', 'waiting');
+      await restore(world);
+      assert.equal(await modeAt(world, first), 'unconfirmed');
+      await queue('memberships', 'reminder');
+      await queue('visitor', 'asked');
+      assert.deepEqual([await sent(), await siteMaySendUnasked(world.ctx)], [['asked'], false]);
+      (await anna.get('/mon-espace/courriels')).shows(frameWords.automaticMailHeld);
+      const page = await anna.get(restorePath);
+      page.shows(restoreWords.mailWaits);
+      await anna.send(page.form(restoreWords.save), { mode: 'live', discardsMail });
+      assert.deepEqual(
+        [await sent(), await siteMaySendUnasked(world.ctx)],
+        [discardsMail ? [] : ['reminder', 'waiting'], true],
+      );
+    }
+  },
+);
+
+onPeople('a copy marks the receipts that it issues, and earlier ones keep their bytes', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: 'Cyntaris', kind: 'startup' });
+  await saveForm(team, '/acteurs/cyntaris/contacts/nouveau', { name: 'Sam', email: 'sam@c.invalid' });
+  const api = await apiAs(world, 'territory-lead');
+  const issue = async (year: number): Promise<() => Promise<Buffer>> => {
+    await api.done('POST', '/memberships', { organisation: 'Cyntaris', year, duesCents: 15_000, paid: true });
+    await runTask(world, 'memberships');
+    const { membership_id } = await storedRow(world, 'register.dues_receipt', { year });
+    return async () =>
+      Buffer.from(await (await team.raw(`${membersPath}/${membership_id}/recu`)).arrayBuffer());
+  };
+  const earlier = await issue(2026);
+  const bytes = await earlier();
+  waitAMinute(world);
+  await settleSiteMode(world.ctx, first, 'copy');
+  const later = await issue(2027);
+  assert.ok(bytes.equals(await earlier()));
+  assert.match(pdfText(await later()), /TEST COPY/);
+});
 
 story('a site’s own record names nobody and changes nothing; a later one hides and ends', async (world) => {
   const record = { ...(await readObligations(world.ctx, neverRestored)), at: 0, seq: 1 };

@@ -1,11 +1,10 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Hosting } from '#kit/context/hosting.ts';
-import { siteMay } from '#kit/context/site-mode.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { type FirstStep, setting, type Task, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { ownMailPath } from '#kit/lists/list.ts';
-import { listPasskeys, passkeysPath } from '#people/public.ts';
+import { heldMailNotice, listPasskeys, passkeysPath } from '#people/public.ts';
 import { backupWords } from '../backups/messages.ts';
 import { readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
@@ -28,10 +27,8 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   const { hosting } = ctx;
   if (!hosting) return [];
   if (!administers(viewer)) {
-    const isHeld = may(viewer, sitePermissions, 'page.edit') && !(await siteMay(ctx, 'send'));
-    return isHeld
-      ? [{ path: ownMailPath, label: frameWords.mailHeld, detail: frameWords.mailHeldDetail, due: null }]
-      : [];
+    const held = may(viewer, sitePermissions, 'page.edit') && (await heldMailNotice(ctx));
+    return held ? [{ path: ownMailPath, label: held, detail: frameWords.mailHeldDetail, due: null }] : [];
   }
   const status = await readBackupStatus(ctx);
   const problems = [

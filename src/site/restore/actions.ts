@@ -17,7 +17,7 @@ export async function storeRestoreState(tx: Tx, state: RestoreState): Promise<vo
   await sql`insert into totem.site_state default values on conflict do nothing`.execute(tx);
   await sql`update totem.site_state set mode = ${state.mode}, address = ${state.address}, since = ${state.since},
     backup_at = ${state.backupAt}, obligations_at = ${state.obligationsAt}, needs_review = ${state.needsReview},
-    recorded_numbers = ${JSON.stringify(state.recordedNumbers)}::jsonb,
+    held_since = ${state.heldSince}, recorded_numbers = ${JSON.stringify(state.recordedNumbers)}::jsonb,
     typed_numbers = ${JSON.stringify(state.typedNumbers)}::jsonb`.execute(tx);
 }
 
@@ -43,13 +43,15 @@ export function chooseSiteMode(
     events: { event: 'site_mode.chosen', subject: restoreSubject, data: { mode }, topic: settingsTopic },
     work: async (tx) => {
       const before = await readRestoreState({ db: tx });
+      if (review?.discardsMail) await dropMessages(tx, sql`state = 'waiting'`, 'stopped');
+      const copiedAt = before.mode === 'live' ? ctx.now() : (before.heldSince ?? before.since);
       await storeRestoreState(tx, {
         ...before,
         mode,
+        heldSince: mode === 'live' ? null : copiedAt,
         ...(mode === 'live' && { address }),
         ...(review && { needsReview: false, typedNumbers: review.numbers }),
       });
-      if (review?.discardsMail) await dropMessages(tx, sql`state = 'waiting'`, 'stopped');
       if (mode === 'live' && before.mode !== 'live') await resumeWhatRestorePaused(tx);
       return ok(null);
     },

@@ -47,6 +47,7 @@ export function finishRestore(outer: Ctx, { backupAt, seq, found, mode }: Restor
       mode: mode ?? (before.mode === 'copy' ? 'copy' : 'unconfirmed'),
       address: mode === 'live' ? null : before.address,
       since: ctx.now(),
+      heldSince: mode === 'live' ? null : ctx.now(),
       backupAt,
       obligationsAt: knownUntil,
       needsReview: mode !== 'copy',

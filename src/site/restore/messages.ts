@@ -48,6 +48,10 @@ export const restoreWords = {
     fr: (count: number): string => `Ne pas envoyer les e-mails en attente (${count})`,
     en: (count: number): string => `Do not send the waiting emails (${count})`,
   },
+  mailWaits: {
+    fr: 'Les e-mails en attente dans la sauvegarde sont peut-être déjà partis. Ils attendent que le site soit confirmé « en service », comme les rappels, les autres e-mails automatiques, les webhooks et la lecture du réseau.',
+    en: 'The emails that were waiting in the backup may already have been sent. They wait until the site is confirmed as live, as do reminders, other automatic emails, webhooks and the reading of the network.',
+  },
   save: { fr: 'Enregistrer', en: 'Save' },
   inDemo: {
     fr: 'Ce choix ne se modifie pas dans cette démonstration.',
@@ -58,8 +62,8 @@ export const restoreWords = {
 export const modeWords = {
   live: { fr: 'Ce site est en service.', en: 'This site is live.' },
   unconfirmed: {
-    fr: 'Ce site a été restauré ou déplacé. Il envoie les e-mails, mais ne supprime ni fichier ni sauvegarde antérieure tant qu’un administrateur n’a pas confirmé qu’il est le site en service.',
-    en: 'This site was restored or moved. It sends email, but deletes no file or earlier backup until an administrator confirms that it is the live site.',
+    fr: 'Ce site a été restauré ou déplacé. Il envoie les nouveaux e-mails de ses utilisateurs, mais ne supprime ni fichier ni sauvegarde antérieure tant qu’un administrateur n’a pas confirmé qu’il est le site en service.',
+    en: 'This site was restored or moved. It sends its users’ new email, but deletes no file or earlier backup until an administrator confirms that it is the live site.',
   },
   held: {
     fr: 'Ce site n’a pas l’adresse du site d’origine. Les e-mails, les webhooks, les sauvegardes et la suppression des fichiers attendent le choix d’un administrateur. L’équipe reçoit toujours ses liens de connexion.',

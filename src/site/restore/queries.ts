@@ -9,7 +9,7 @@ import { neverRestored, type RestoreState } from './rules.ts';
 export async function readRestoreState({ db }: Pick<Ctx, 'db'>): Promise<RestoreState> {
   const { rows } = await sql<RestoreState>`
     select mode, address, since, backup_at as "backupAt", obligations_at as "obligationsAt", needs_review as "needsReview",
-      recorded_numbers as "recordedNumbers", typed_numbers as "typedNumbers"
+      recorded_numbers as "recordedNumbers", typed_numbers as "typedNumbers", held_since as "heldSince"
     from totem.site_state`.execute(db);
   return rows[0] ?? neverRestored;
 }

@@ -9,6 +9,7 @@ export interface RestoreState {
   readonly mode: SiteMode;
   readonly address: string | null;
   readonly since: Date | null;
+  readonly heldSince: Date | null;
   readonly backupAt: Date | null;
   readonly obligationsAt: Date | null;
   readonly needsReview: boolean;
@@ -20,6 +21,7 @@ export const neverRestored: RestoreState = {
   mode: 'live',
   address: null,
   since: null,
+  heldSince: null,
   backupAt: null,
   obligationsAt: null,
   needsReview: false,
