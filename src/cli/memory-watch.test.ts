@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCache } from '#kit/cache/cache.ts';
-import { heapLimit, idleLimit, memoryLimit, shrinkTo } from './memory-watch.ts';
+import { heapLimit, idleLimit, memoryLimit, roomMaker, shrinkTo } from './memory-watch.ts';
 
 const mebibyte = 2 ** 20;
 
@@ -37,4 +37,20 @@ test('room for a child process costs the caches only when collecting garbage is 
   assert.deepEqual(kept, []);
   await shrinkTo(0, collect);
   assert.deepEqual(kept, [true, true, false]);
+});
+
+test('room is made by collecting garbage, then by dropping caches, and is then refused', async () => {
+  const cache = createCache<string>(1);
+  await cache.get('a', '1', async () => 'kept');
+  let garbage = 20;
+  const makeRoom = roomMaker(100, {
+    usedBytes: () => 40 + garbage + (cache.peek('a') ? 30 : 0),
+    collect: () => {
+      garbage = 0;
+    },
+  });
+  assert.deepEqual([makeRoom(1), garbage], [true, 20]);
+  assert.deepEqual([makeRoom(10), garbage, await cache.peek('a')], [true, 0, 'kept']);
+  assert.deepEqual([makeRoom(40), cache.peek('a')], [true, undefined]);
+  assert.equal(makeRoom(60), false);
 });

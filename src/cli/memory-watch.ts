@@ -1,9 +1,12 @@
 // Keeps the process within a small host's memory: caches give way as the heap fills.
+
 import { totalmem } from 'node:os';
 import { constants, type NodeGCPerformanceDetail, PerformanceObserver } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
-import { getHeapStatistics } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { beforeEachProcess, runOneProcessAtATime } from '#kit/base/job-process.ts';
+import { type RoomMaker, setRoomMaker } from '#kit/base/memory-room.ts';
 import { dropUnusedValues } from '#kit/cache/cache.ts';
 
 const mebibyte = 2 ** 20;
@@ -68,10 +71,47 @@ export async function shrinkTo(bytes: number, collect: () => Promise<void> = col
   }
 }
 
+/** Work is refused beyond this share of the limit: the rest is for small requests. */
+const fullShare = 0.95;
+/** Idle caches are dropped down to this share, so that the next statement does not collect again. */
+const roomyShare = 0.9;
+
+export interface Heap {
+  /** Garbage included. */
+  usedBytes(): number;
+  collect(): void;
+}
+
+export function roomMaker(limit: number, heap: Heap): RoomMaker {
+  return (bytes) => {
+    const fits = (share: number): boolean => heap.usedBytes() + bytes <= share * limit;
+    if (fits(fullShare)) return true;
+    for (const idleMs of [Infinity, 5_000, 0]) {
+      // What was just used would have to be read again at once.
+      if (idleMs === 0 && fits(fullShare)) return true;
+      dropUnusedValues(idleMs);
+      heap.collect();
+      if (fits(roomyShare)) return true;
+    }
+    return fits(fullShare);
+  };
+}
+
+const ownHeap: Heap = {
+  usedBytes: () => getHeapStatistics().used_heap_size,
+  collect: () => {
+    // V8 would take a few collections in a row that free little for a reason to end the process.
+    setFlagsFromString('--no-detect-ineffective-gcs-near-heap-limit');
+    setFlagsFromString('--expose-gc');
+    runInNewContext('gc()');
+  },
+};
+
 export function watchMemory(heap: number): void {
   const memory = memoryLimit(heap);
   // A heap that was set too large for its container must not be filled.
   const limit = Math.min(heap, memory / 2);
+  setRoomMaker(roomMaker(Math.min(heap, (memory / 2) * withBuffersFactor), ownHeap));
   runOneProcessAtATime(memory < smallMemoryBytes);
   beforeEachProcess((megabytes) => shrinkTo(memory - megabytes * mebibyte));
   new PerformanceObserver((list) => {

@@ -109,8 +109,8 @@ export const problems = {
   ),
   UNAVAILABLE: problem(
     503,
-    'La base de données est indisponible. Réessayez, avec la même Idempotency-Key pour une écriture.',
-    'The database is unavailable. Try again, with the same Idempotency-Key for a write.',
+    'La base de données est indisponible, ou la mémoire manque. Réessayez, avec la même Idempotency-Key pour une écriture.',
+    'The database is unavailable, or memory is short. Try again, with the same Idempotency-Key for a write.',
   ),
 } as const;
 export type ProblemCode = keyof typeof problems;

@@ -1,4 +1,5 @@
 import { memoize } from '../base/memoize.ts';
+import { createCache } from './cache.ts';
 import { compareTexts, differenceOf } from './sorted-rows.ts';
 
 type Counts = ReadonlyMap<string, number>;
@@ -14,18 +15,27 @@ export function rowCounter<Row extends object>(
   compare: (a: Row, b: Row) => number,
   keysOf: (row: Row) => readonly string[],
 ): (rows: readonly Row[]) => Counts {
-  type Counted = { readonly rows: readonly Row[]; readonly counts: Counts };
+  type Counted = { readonly rows: WeakRef<readonly Row[]>; readonly counts: Counts };
   let recent: Counted[] = [];
+  // It alone holds the recent lists, so that they are freed when memory is short.
+  const held = createCache<unknown>(1);
   return memoize((rows: readonly Row[]): Counts => {
-    const base = recent.find((one) => Math.abs(one.rows.length - rows.length) < rows.length / 10);
+    const base = recent.find(
+      (one) => Math.abs((one.rows.deref()?.length ?? 0) - rows.length) < rows.length / 10,
+    );
     const counts = new Map(base?.counts);
-    forEachDifference(base?.rows ?? [], rows, compare, (row, step) => {
+    forEachDifference(base?.rows.deref() ?? [], rows, compare, (row, step) => {
       for (const key of keysOf(row)) counts.set(key, (counts.get(key) ?? 0) + step);
     });
     const hasNewKeys = counts.size !== base?.counts.size;
     for (const [key, count] of counts) if (count === 0) counts.delete(key);
     const sorted = hasNewKeys ? new Map([...counts].sort(([a], [b]) => compareTexts(a, b))) : counts;
-    recent = [{ rows, counts: sorted }, ...recent.filter((one) => one !== base)].slice(0, listsKept);
+    recent = [{ rows: new WeakRef(rows), counts: sorted }, ...recent.filter((one) => one !== base)].slice(
+      0,
+      listsKept,
+    );
+    held.delete('');
+    void held.get('', '', async () => recent.map((one) => one.rows.deref()));
     return sorted;
   });
 }

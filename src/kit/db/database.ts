@@ -12,6 +12,7 @@ import {
   sql,
   type Transaction,
 } from 'kysely';
+import { requireRoom } from '../base/memory-room.ts';
 import { assert } from '../base/result.ts';
 import { type Connection, type ConnectionSource, CopiedRows } from './connection.ts';
 import { SharedConnection, type SharedSource, sharedSource } from './shared-connection.ts';
@@ -146,6 +147,8 @@ class Borrowed implements DatabaseConnection {
       return { rows: [] };
     }
     const { rows, affectedRows } = await this.raw.query(query.sql, query.parameters);
+    // A server gives no rows for a text of several statements.
+    requireRoom(rows?.length ?? 0);
     return { rows: rows as R[], numAffectedRows: BigInt(affectedRows) };
   }
   streamQuery<R>(): AsyncIterableIterator<QueryResult<R>> {

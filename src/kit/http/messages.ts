@@ -77,6 +77,10 @@ export const frameWords = {
     fr: 'Trop de demandes viennent de votre réseau. Rien n’a été enregistré.',
     en: 'Too many requests have been sent from your network. Nothing was saved.',
   },
+  MEMORY_SHORT: {
+    fr: 'Le serveur manque de mémoire pour cette demande. Aucune donnée n’est perdue. Réessayez dans une minute ; si cela se répète, l’hébergeur du site doit lui donner plus de mémoire.',
+    en: 'The server does not have enough memory for this request. No data was lost. Try again in a minute; if it happens again, the site’s host needs to give it more memory.',
+  },
   FAILED: {
     fr: 'Une erreur est survenue sur le serveur. Aucune modification partielle n’a été enregistrée.',
     en: 'Something went wrong on the server. No partial changes were saved.',
@@ -95,6 +99,7 @@ export const stopTitles = {
   BODY_UNREADABLE: { fr: 'Envoi illisible', en: 'Unreadable request' },
   WRONG_ORIGIN: { fr: 'Demande refusée', en: 'Request refused' },
   TOO_MANY_REQUESTS: { fr: 'Trop de demandes', en: 'Too many requests' },
+  MEMORY_SHORT: { fr: 'Mémoire insuffisante', en: 'Not enough memory' },
   FAILED: { fr: 'Une erreur est survenue', en: 'Something went wrong' },
 } as const;
 

@@ -9,6 +9,7 @@ export type StopReason =
   | 'BODY_UNREADABLE'
   | 'WRONG_ORIGIN'
   | 'TOO_MANY_REQUESTS'
+  | 'MEMORY_SHORT'
   | 'FAILED';
 
 export const statusOf: Readonly<Record<StopReason, number>> = {
@@ -20,6 +21,7 @@ export const statusOf: Readonly<Record<StopReason, number>> = {
   BODY_UNREADABLE: 400,
   WRONG_ORIGIN: 403,
   TOO_MANY_REQUESTS: 429,
+  MEMORY_SHORT: 503,
   FAILED: 500,
 };
 

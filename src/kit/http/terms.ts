@@ -1,8 +1,10 @@
 // Legal abbreviations come from hundreds of messages and citations, so they are explained once, on the finished page.
 import type { Lang, Said } from '../base/i18n.ts';
 
-const terms: readonly { readonly pattern: RegExp; readonly meaning: Said }[] = [
+/** Every match of a pattern has its `letters`, which are quicker to look for. */
+const terms: readonly { readonly letters: string; readonly pattern: RegExp; readonly meaning: Said }[] = [
   {
+    letters: 'CGCT',
     pattern: /\bCGCT\b/,
     meaning: {
       fr: 'CGCT\u00a0: code général des collectivités territoriales.',
@@ -10,6 +12,7 @@ const terms: readonly { readonly pattern: RegExp; readonly meaning: Said }[] = [
     },
   },
   {
+    letters: 'CTES',
     // Not in a name written in capitals.
     pattern: /@CTES\b|(?<![A-Z]{2} )\bACTES\b(?! [A-Z]{2})/,
     meaning: {
@@ -18,6 +21,7 @@ const terms: readonly { readonly pattern: RegExp; readonly meaning: Said }[] = [
     },
   },
   {
+    letters: 'e minimis',
     pattern: /\b[Dd]e minimis\b/,
     meaning: {
       fr: 'De minimis\u00a0: petites aides publiques que l’Union européenne dispense d’autorisation, sous un plafond par entreprise.',
@@ -55,7 +59,9 @@ export function withTermsExplained(markup: string, lang: Lang): string {
   const end = markup.lastIndexOf('</main>');
   if (start === -1) return markup;
   let main = markup.slice(start, end);
-  for (const { pattern, meaning } of terms) {
+  const used = terms.filter(({ letters }) => main.includes(letters));
+  if (used.length === 0) return markup;
+  for (const { pattern, meaning } of used) {
     const place = placeOf(pattern, main);
     if (place === null) continue;
     const attribute = ` data-term="${meaning[lang]}"`;

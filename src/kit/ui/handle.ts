@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { addressIn, type Lang } from '../base/i18n.ts';
+import { MemoryShort } from '../base/memory-room.ts';
 import { QueueFull, runForVisitor } from '../base/visitor-work.ts';
 import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
@@ -109,6 +110,13 @@ async function runForm(route: Route, visit: Visit): Promise<Response> {
 export function answerFailure(route: Route, visit: Visit, error: unknown, log: Log): Response {
   const unavailable = asDiskFull(error) ?? error;
   if (unavailable instanceof DatabaseUnavailable) throw unavailable;
+  const refusal = route.open || isForPrograms(visit) ? jsonRefusal : refusalPage;
+  if (error instanceof MemoryShort) {
+    log({ level: 'warn', part: 'memory', route: `${route.method} ${route.path}`, error: error.message });
+    const response = refusal(visit, 'MEMORY_SHORT');
+    response.headers.set('retry-after', '60');
+    return response;
+  }
   const reference = randomBytes(4).toString('hex');
   log({
     level: 'error',
@@ -117,7 +125,7 @@ export function answerFailure(route: Route, visit: Visit, error: unknown, log: L
     route: `${route.method} ${route.path}`,
     error: error instanceof Error ? error.stack : String(error),
   });
-  return (route.open || isForPrograms(visit) ? jsonRefusal : refusalPage)(visit, 'FAILED', reference);
+  return refusal(visit, 'FAILED', reference);
 }
 
 /** A refusal before any route was found. */

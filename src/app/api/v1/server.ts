@@ -1,9 +1,11 @@
 // Answers everything under /api/v1. It reads no cookie and draws no page, so it stands beside the site's router.
+
 import { randomBytes } from 'node:crypto';
 import { problems } from '#kit/api/messages.ts';
 import { Problem, problemText, problemType } from '#kit/api/problem.ts';
 import type { Resource } from '#kit/api/resource.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { MemoryShort } from '#kit/base/memory-room.ts';
 import { eachMandate, nobody } from '#kit/context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '#kit/db/database-error.ts';
 import { type ApiRateLimits, createApiRateLimits } from '#kit/http/rate-limits.ts';
@@ -154,6 +156,10 @@ function problemOf(error: unknown, { log }: ApiParts, info: RequestInfo | undefi
   if (error instanceof Problem) return error;
   if (error instanceof Stop) return new Problem(error.reason === 'NOT_FOUND' ? 'NOT_FOUND' : 'FORBIDDEN');
   const line = { route: info?.route ?? apiRoot, requestId: info?.id };
+  if (error instanceof MemoryShort) {
+    log({ ...line, level: 'warn', part: 'memory', error: error.message });
+    return new Problem('UNAVAILABLE', { headers: { 'retry-after': '60' } });
+  }
   const unavailable = asDiskFull(error) ?? error;
   if (unavailable instanceof DatabaseUnavailable) {
     log({ ...line, level: 'warn', part: 'database', error: unavailable.message });
