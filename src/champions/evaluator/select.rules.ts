@@ -57,7 +57,7 @@ export interface Decision {
 interface Entry extends Decision {
   verdict: Verdict;
   track: string | null;
-  readonly standings: Standing[];
+  standings: readonly Standing[];
 }
 
 const verdicts: Readonly<Record<Standing['outcome'], Verdict>> = {
@@ -71,6 +71,8 @@ const verdicts: Readonly<Record<Standing['outcome'], Verdict>> = {
   unmet: 'out',
 };
 
+const noStandings: readonly Standing[] = [];
+
 /** One decision for each company, in the order given. Ids are unique. */
 export function select(rules: Rules, companies: readonly Company[]): Decision[] {
   const entries = companies.map(
@@ -79,7 +81,7 @@ export function select(rules: Rules, companies: readonly Company[]): Decision[] 
       verdict: 'out',
       track: null,
       eligible: evaluate(rules.eligibility, company.facts),
-      standings: [],
+      standings: noStandings,
     }),
   );
   for (const track of rules.tracks) runTrack(track, entries);
@@ -89,19 +91,20 @@ export function select(rules: Rules, companies: readonly Company[]): Decision[] 
 function runTrack(track: Track, entries: readonly Entry[]): void {
   const { ranking } = track;
   const competing = new Map<Company, Entry>();
+  const noteUnranked = unrankedNoter(track);
   for (const entry of entries) {
     if (entry.verdict === 'in' || entry.eligible === false) continue;
     const { facts } = entry.company;
     const required = evaluate(track.requires, facts);
-    if (required === false) note(entry, { track, outcome: 'unmet' });
+    if (required === false) noteUnranked(entry, 'unmet');
     else if (
       required === null ||
       entry.eligible === null ||
       (ranking && rankedValue(facts, ranking.by) === null)
     )
-      note(entry, { track, outcome: 'unknown' });
-    else if (!ranking) note(entry, { track, outcome: 'admitted' });
-    else if (ranking.places === null) note(entry, { track, outcome: 'places_unknown' });
+      noteUnranked(entry, 'unknown');
+    else if (!ranking) noteUnranked(entry, 'admitted');
+    else if (ranking.places === null) noteUnranked(entry, 'places_unknown');
     else competing.set(entry.company, entry);
   }
   if (!ranking || ranking.places === null) return;
@@ -130,9 +133,24 @@ function mayTakePlace({ company: { facts }, outcome }: Placing, ranking: Ranking
   );
 }
 
-function note(entry: Entry, standing: Standing): void {
+/** Most companies fare alike in every track, so they share one list of standings. */
+function unrankedNoter(track: Track): (entry: Entry, outcome: Standing['outcome']) => void {
+  const last = new Map<Standing['outcome'], Record<'before' | 'after', readonly Standing[]>>();
+  return (entry, outcome) => {
+    const [before, known] = [entry.standings, last.get(outcome)];
+    const shared = known?.before === before ? known.after : undefined;
+    note(entry, { track, outcome }, shared);
+    if (!shared) last.set(outcome, { before, after: entry.standings });
+  };
+}
+
+function note(
+  entry: Entry,
+  standing: Standing,
+  standings: readonly Standing[] = entry.standings.concat(standing),
+): void {
   const verdict = verdicts[standing.outcome];
-  entry.standings.push(standing);
+  entry.standings = standings;
   if (verdict !== 'out') entry.verdict = verdict;
   if (verdict === 'in') entry.track = standing.track.id;
 }

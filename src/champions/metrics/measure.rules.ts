@@ -186,9 +186,11 @@ function unknown(gap: Gap): Measure {
 function citing(used: readonly Pick<CompanyFact, 'source' | 'confidential'>[], measure: Measure): Measure {
   if (used.length === 0) return measure;
   const sources = [...new Set(used.map((one) => one.source.title))];
-  return used.some((one) => one.confidential)
-    ? { ...measure, sources, confidential: true }
-    : { ...measure, sources };
+  const cited: Partial<Measure> = used.some((one) => one.confidential)
+    ? { sources, confidential: true }
+    : { sources };
+  // Not a spread: V8 may give each spread copy a hidden class of its own.
+  return Object.assign({}, measure, cited);
 }
 
 function amount([cents = 0n]: readonly bigint[]): Measure {

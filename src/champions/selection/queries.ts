@@ -1,7 +1,8 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
+import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
@@ -12,6 +13,7 @@ import {
   isActiveOn,
   membershipFields,
   placeOf,
+  type Standing,
   selectableCompanies,
   sharedSirenHolders,
   standingsBySlug,
@@ -27,6 +29,7 @@ import { measureField, testedField, withFieldLabels } from '../rule-sets/field-c
 import { testableFields } from '../rule-sets/queries.ts';
 import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { contendersOf, type HandDecision, type Measured, type Run, runSelection } from './run.rules.ts';
+import { measureSharer } from './shared-measures.rules.ts';
 import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -53,13 +56,22 @@ export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<Cu
   return currentRun(ctx, ruleSet, ruleSet.owner.kind === 'programme' ? await site.network?.siteIds(ctx) : []);
 }
 
+/** What several runs of one owner read once. When memory is short, the caches would be dropped and loaded again for each. */
+export interface SharedReads {
+  companies?: readonly (readonly Company[])[];
+  /** By territory id. */
+  readonly standings: Map<string, ReadonlyMap<string, Standing>>;
+}
+
 export async function computeRun(
   ctx: Reader,
   { id, owner, content }: RuleSet,
   siteIds: readonly string[] = [],
+  reads: SharedReads = { standings: new Map() },
 ): Promise<CurrentRun> {
   const others = siteIds.length > 0 ? await companiesOfSites(ctx, siteIds) : [];
-  const listed = inOrder(owner, await companiesOf(ctx, owner), others);
+  reads.companies ??= await companiesOf(ctx, owner);
+  const listed = inOrder(owner, reads.companies, others);
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
   const companies = listed.filter(
@@ -70,16 +82,22 @@ export async function computeRun(
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
   const fields = await testableFields(ctx, owner);
-  const tested = await measureFields(ctx, owner, content);
-  const measure = measurers(JSON.stringify(content), () => companyMeasurer(content));
-  const measured = companies.map((company): Measured => {
+  const tested = await measureFields(ctx, owner, content, reads);
+  const measure = await measurers.get(JSON.stringify(content), '', async () => companyMeasurer(content));
+  const shared = measureSharer();
+  const measured = companies.map((company, at): Measured => {
+    if (at % 1000 === 0) requireRoom(companies.length - at);
     const [own, answers] = [measure(company), assessed?.get(company.id)];
     const tests = tested.get(company.id);
     if (answers === undefined && tests === undefined) return own;
     const named = Object.entries({ ...answers, ...tests }).filter(([fact]) =>
       Object.hasOwn(own.measures, fact),
     );
-    return { ...own, measures: { ...own.measures, ...Object.fromEntries(named) } };
+    return {
+      id: own.id,
+      region: own.region,
+      measures: shared(Object.assign({}, own.measures, Object.fromEntries(named))),
+    };
   });
   const actors = new Map(companies.map((one) => [one.id, one]));
   const byHand = await readHandDecisions(ctx, id);
@@ -87,15 +105,18 @@ export async function computeRun(
     const hand = byHand.get(one.id);
     return hand ? { ...one, hand } : one;
   });
+  requireRoom(decided.length, 400);
   const run = runSelection(withFieldLabels(content, fields), decided);
   return { ...run, contenders: contendersOf(run), actors, sharedSirens };
 }
 
-const measurers = recentResults<(company: Company) => Measured>(2);
+/** Each holds every company's measures, so it must give way when memory is short. */
+const measurers = createCache<(company: Company) => Measured>(2);
 
 /** Measures a company once: it stays the same object until it changes. */
 function companyMeasurer(content: RuleSet['content']): (company: Company) => Measured {
   const facts = factsNamed(content).map((fact) => ({ fact, measure: measurerOf(fact, content) }));
+  const shared = measureSharer();
   const needsRegion = content.tracks.some((one) => one.ranking?.minimumPerRegion);
   return memoize((company: Company & Partial<Pick<NetworkCompany, 'hasTotalsOnly'>>): Measured => {
     const measures: Partial<Record<FactName, Measure>> = {};
@@ -104,7 +125,11 @@ function companyMeasurer(content: RuleSet['content']): (company: Company) => Mea
         company.hasTotalsOnly && (fact === 'acquired' || fact === 'ipo_amount')
           ? { value: null, gap: 'not_recorded' }
           : measure(company);
-    return { id: company.id, region: needsRegion ? regionOf(company) : null, measures };
+    return {
+      id: company.id,
+      region: needsRegion ? regionOf(company) : null,
+      measures: shared(measures),
+    };
   });
 }
 
@@ -113,20 +138,23 @@ async function measureFields(
   { db }: Reader,
   owner: Owner,
   rules: RuleSet['content'],
+  reads: SharedReads,
 ): Promise<Map<string, Measured['measures']>> {
   const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
   const measures = new Map<string, Measured['measures']>();
   const needsStanding = factsNamed(rules).includes('counts_here');
   if (tests.length === 0 && !needsStanding) return measures;
+  const shared = measureSharer();
   const keys = [...new Set(tests.map(({ test }) => test.key))];
   for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations({ db })) {
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
     if (needsStanding) {
-      const standings = await standingsBySlug({ db, territory });
+      const standings = reads.standings.get(id) ?? (await standingsBySlug({ db, territory }));
+      reads.standings.set(id, standings);
       for (const company of await selectableCompanies({ db, territory })) {
         const standing = standings.get(company.slug);
-        if (standing) measures.set(company.id, { counts_here: countsHere(standing) });
+        if (standing) measures.set(company.id, shared({ counts_here: countsHere(standing) }));
       }
     }
     if (tests.length === 0) continue;
@@ -137,7 +165,10 @@ async function measureFields(
     for (const { fact, test } of tests) {
       const field = testedField(fields, test);
       for (const actor of actors)
-        measures.set(actor.id, { ...measures.get(actor.id), [fact]: measureField(field, actor, test) });
+        measures.set(
+          actor.id,
+          shared({ ...measures.get(actor.id), [fact]: measureField(field, actor, test) }),
+        );
     }
   }
   return measures;

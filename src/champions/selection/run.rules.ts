@@ -115,9 +115,11 @@ export function handDecisionsOf(run: Run): (HandDecision & { readonly id: string
   });
 }
 
-const companyOf = memoize(
-  ({ id, region, measures }: Measured): Company => ({ id, group: region, facts: factsOf(measures) }),
-);
+const keptFacts = memoize((measures: Measured['measures']) => factsOf(measures));
+
+function companyOf({ id, region, measures }: Measured): Company {
+  return { id, group: region, facts: keptFacts(measures) };
+}
 
 export function withVerdict({ decisions }: Run, verdict: Verdict): Decision[] {
   return decisions.filter((one) => one.verdict === verdict);

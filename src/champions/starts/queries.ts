@@ -6,7 +6,7 @@ import { findCohortEvenWithdrawn } from '../cohorts/queries.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import { rankedValue } from '../evaluator/condition.rules.ts';
 import { readDataYears } from '../rule-sets/companies.queries.ts';
-import { computeRun } from '../selection/queries.ts';
+import { computeRun, type SharedReads } from '../selection/queries.ts';
 import { measureFor, trackResults } from '../selection/result.rules.ts';
 import { type DatedRanking, type RankingPreview, rankingRules, readyRankings, usualPlaces } from './rules.ts';
 
@@ -20,9 +20,10 @@ async function previewOf(
   owner: Owner,
   ranking: DatedRanking,
   siteIds: readonly string[],
+  reads: SharedReads,
 ): Promise<RankingPreview> {
   const content = rankingRules(owner, ranking, usualPlaces);
-  const run = await computeRun(ctx, { id: previewId, owner, version: 1, content }, siteIds);
+  const run = await computeRun(ctx, { id: previewId, owner, version: 1, content }, siteIds, reads);
   const audience = owner.kind === 'territory' ? 'team' : 'office';
   const eligible = run.decisions.filter((one) => one.eligible === true);
   const rows = trackResults(run, audience).flatMap(({ selected, next }) => [...selected, ...next]);
@@ -49,9 +50,10 @@ export const rankingPreviews: (
   load: async (ctx, owner, today, siteIds) => {
     const years = await readDataYears(ctx, owner, today);
     const previews: RankingPreview[] = [];
+    const reads: SharedReads = { standings: new Map() };
     for (const ranking of readyRankings)
       previews.push(
-        await previewOf(ctx, owner, { ...ranking, asOf: today, year: years[ranking.yearOf] }, siteIds),
+        await previewOf(ctx, owner, { ...ranking, asOf: today, year: years[ranking.yearOf] }, siteIds, reads),
       );
     return previews;
   },
