@@ -170,12 +170,16 @@ async function stateAfter(db: ReadDb, before: JournalState | null): Promise<Jour
 
 /** Whether a subject is one of these, or below one. */
 export function isUnder(subject: string, subjects: readonly string[]): boolean {
-  return subjects.some((one) => `${subject}/`.startsWith(`${one}/`));
+  return subjects.some((one) => subject.startsWith(one) && (subject[one.length] ?? '/') === '/');
 }
 
 /** The latest row under one of these subjects, each a `module` or a `module/kind`. */
 export function latestIn({ byKind }: JournalState, subjects: readonly string[]): LatestEntry | null {
-  return latestOf([...byKind].flatMap(([kind, entry]) => (isUnder(kind, subjects) ? entry : [])));
+  const entries: LatestEntry[] = [];
+  byKind.forEach((entry, kind) => {
+    if (isUnder(kind, subjects)) entries.push(entry);
+  });
+  return latestOf(entries);
 }
 
 function latestOf(entries: readonly LatestEntry[]): LatestEntry | null {

@@ -5,6 +5,8 @@ const formats: Readonly<Record<Lang, Intl.NumberFormat[]>> = { fr: [], en: [] };
 
 /** A number as its reader writes it, rounded to so many decimals: « 40 000 », "40,000". */
 export function formatNumber(value: number | bigint | `${number}`, lang: Lang, decimals = 6): string {
+  // Most numbers of a page are small counts, and `Intl` is slow.
+  if (typeof value === 'number' && value > 0 && value < 1000 && Number.isInteger(value)) return String(value);
   formats[lang][decimals] ??= new Intl.NumberFormat(lang, { maximumFractionDigits: decimals });
   return formats[lang][decimals].format(value);
 }

@@ -7,6 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
+import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
@@ -196,6 +197,19 @@ type GroupProps = {
 function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
+  const rows = memoizedMarkup(['groups', lang, visit.href('/acteurs'), total, lines], () =>
+    lines.map((line) => (
+      <tr key={line.key}>
+        <th scope="row">{line.label[lang]}</th>
+        <NumberCell
+          path={line.filters === null ? null : visit.href(addressOf('/acteurs', { filters: line.filters }))}
+        >
+          {formatNumber(line.count, lang)}
+        </NumberCell>
+        <td class="num">{shareSaid(line.count, total, lang)}</td>
+      </tr>
+    )),
+  );
   const table = (
     <section class="table-scroll" aria-labelledby={`by-${id}`} tabindex={0}>
       <table class="table" data-density="dense">
@@ -215,21 +229,7 @@ function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
             </th>
           </tr>
         </thead>
-        <tbody>
-          {lines.map((line) => (
-            <tr key={line.key}>
-              <th scope="row">{line.label[lang]}</th>
-              <NumberCell
-                path={
-                  line.filters === null ? null : visit.href(addressOf('/acteurs', { filters: line.filters }))
-                }
-              >
-                {formatNumber(line.count, lang)}
-              </NumberCell>
-              <td class="num">{shareSaid(line.count, total, lang)}</td>
-            </tr>
-          ))}
-        </tbody>
+        <tbody dangerouslySetInnerHTML={rows} />
         {note === null && (
           <tfoot>
             <tr>

@@ -1,4 +1,5 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
+import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { fitted, textWidth } from '../charts/placement.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';
@@ -25,11 +26,15 @@ export function barsHeight(bars: readonly Bar[]): number {
 
 type BarsProps = { x: number; y: number; width: number; title: string; note: string; bars: readonly Bar[] };
 
-export function BarBlock({ x, y, width, title, note, bars }: BarsProps) {
+export function BarBlock(props: BarsProps): VNode {
+  return <g dangerouslySetInnerHTML={memoizedMarkup(['bars', props], () => <Bars {...props} />)} />;
+}
+
+function Bars({ x, y, width, title, note, bars }: BarsProps) {
   const most = Math.max(1, ...bars.map((one) => one.count));
   const room = width - labels - 56;
   return (
-    <g>
+    <>
       <BlockHead {...{ x, y, width, title, note }} />
       {bars.map((bar, rank) => {
         const top = y + head + rank * rowHeight;
@@ -53,7 +58,7 @@ export function BarBlock({ x, y, width, title, note, bars }: BarsProps) {
           </Linked>
         );
       })}
-    </g>
+    </>
   );
 }
 
@@ -87,14 +92,18 @@ type ColumnsProps = {
 };
 
 /** A column by year, from zero; the year chosen in the warm colour. */
-export function ColumnBlock({ x, y, width, title, note, columns, stepMax = 64 }: ColumnsProps) {
+export function ColumnBlock(props: ColumnsProps): VNode {
+  return <g dangerouslySetInnerHTML={memoizedMarkup(['columns', props], () => <Columns {...props} />)} />;
+}
+
+function Columns({ x, y, width, title, note, columns, stepMax = 64 }: ColumnsProps) {
   const step = Math.min(stepMax, width / Math.max(1, columns.length));
   const line = y + head + 22 + plot;
   // Words need room: where years are many, only some are written.
   const every = Math.max(1, Math.ceil(34 / step));
   const values = step >= 44 || columns.every((one) => one.text.length <= 2);
   return (
-    <g>
+    <>
       <BlockHead {...{ x, y, width, title, note }} />
       <line class="p-axis" x1={x} x2={x + width} y1={line} y2={line} />
       {columns.map((one, rank) => {
@@ -158,7 +167,7 @@ export function ColumnBlock({ x, y, width, title, note, columns, stepMax = 64 }:
           </Linked>
         );
       })}
-    </g>
+    </>
   );
 }
 

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
+import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';
@@ -83,6 +84,10 @@ export function PerimeterSelect({ visit, name, places, chosen, views = [] }: Sel
       {w.option(one.name[lang], formatNumber(one.count, lang))}
     </option>
   );
+  const towns = memoizedMarkup(
+    ['towns', lang, chosen, places.communes.map(({ token, name, count }) => [token, name[lang], count])],
+    () => places.communes.map(option),
+  );
   return (
     <select id={name} name={name}>
       {option(places.territory)}
@@ -93,7 +98,7 @@ export function PerimeterSelect({ visit, name, places, chosen, views = [] }: Sel
           {places.each.map(option)}
         </optgroup>
       )}
-      {places.communes.length > 0 && <optgroup label={w.towns}>{places.communes.map(option)}</optgroup>}
+      {places.communes.length > 0 && <optgroup label={w.towns} dangerouslySetInnerHTML={towns} />}
       {views.length > 0 && (
         <optgroup label={w.views.replace(/\s*:$/, '')}>
           {views.map((one) => (

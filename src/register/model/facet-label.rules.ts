@@ -38,7 +38,7 @@ export function namesIn(
 /** What a value of a facet is called; a commune and a field of the territory’s own by the name that the register gives it. */
 export function facetLabel(facet: Facet, value: string, name: Said | null = null): Said {
   if (value === unknownValue) return unknownSaid[facet];
-  if (facet === 'kind' && name) return name;
+  if ((facet === 'kind' || facet === 'commune') && name) return name;
   const own = facet === 'domain' ? ownFieldSaid(value) : areaName(value);
   return nameOf(vocabularies[facet], value) ?? name ?? own ?? { fr: value, en: value };
 }

@@ -80,8 +80,10 @@ export async function publicNeeds(
 }
 
 /** Team-only needs and actors included: read them through `openNeeds`. */
-const needRows = cachedRows((ctx, those) =>
-  selectNeeds(ctx, sql`${owned(ctx, 'a')} and ${those('n.actor_id')}`),
+const needRows = cachedRows(
+  (ctx, those) => selectNeeds(ctx, sql`${owned(ctx, 'a')} and ${those('n.actor_id')}`),
+  // An edit gives nobody a first need.
+  { afterEdits: async (_ctx, _ids, held) => held },
 );
 
 function openOn(

@@ -4,6 +4,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { runStepsWithPauses } from '#kit/base/steps.ts';
+import { rowsOf } from '#kit/db/parameters.ts';
 import { subdomainNames } from '../actors/subdomains.queries.ts';
 import { cachedByActor, cachedRows, type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -12,7 +13,7 @@ import { searchedNames } from '../places/abroad.rules.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { createSearchIndex, type SearchIndex } from './search-index.rules.ts';
 import type { LinkCounts } from './select-actors.rules.ts';
-import { readTags } from './tags.queries.ts';
+import { selectTags } from './tags.queries.ts';
 import { beginningsOf, wordsOf } from './words.rules.ts';
 
 interface Searchable {
@@ -106,18 +107,14 @@ type ActorRow = Omit<IndexedActor, 'reasons'> & Readonly<Record<'city' | 'countr
 async function readWhole(ctx: Reader, sectors: SectorNames): Promise<SearchIndex> {
   const index = createSearchIndex();
   const size = ctx.giveWay ? backgroundRows : batchRows;
-  await ctx.giveWay?.();
-  const reasons = await readReasons(ctx, owned(ctx, 'a'));
-  await ctx.giveWay?.();
-  const former = await readFormerNames(ctx, owned(ctx, 'a'));
-  const tags = await tagsByRank(ctx, owned(ctx, 'a'));
+  const additions = await readAdditions(ctx, sectors);
   let after = { sortName: '', rank: -1 };
   for (;;) {
     await ctx.giveWay?.();
     const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
       where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${size}`.execute(ctx.db);
-    index.put(completed(rows, { reasons, former, tags, sectors }));
+    index.put(completed(rows, additions));
     const last = rows.at(-1);
     if (last === undefined || rows.length < size) break;
     after = last;
@@ -132,46 +129,58 @@ async function readChanged(
   sectors: SectorNames,
 ): Promise<readonly IndexedActor[]> {
   const written = sql`${those('a.id')} and ${owned(ctx, 'a')}`;
-  const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
-    where ${written} order by a.sort_name collate "C", a.rank`.execute(ctx.db);
-  const former = await readFormerNames(ctx, those('n.actor_id'));
-  const reasons = await readReasons(ctx, those('i.actor_id'));
-  return completed(rows, { reasons, former, tags: await tagsByRank(ctx, those('v.actor_id')), sectors });
+  const actors = sql`select ${columns(ctx)} from register.actor as a where ${written} order by a.sort_name collate "C", a.rank`;
+  const { rows } = await sql<AdditionRows & { actors: ActorRow[] }>`
+    select ${rowsOf(actors)} as actors, ${rowsOf(selectFormerNames(those('n.actor_id')))} as former,
+      ${rowsOf(selectReasons(those('i.actor_id')))} as reasons, ${rowsOf(selectTags(those('v.actor_id')))} as tags`.execute(
+    ctx.db,
+  );
+  return rows.flatMap((row) => completed(row.actors, additionsOf(row, sectors)));
 }
 
-async function tagsByRank(ctx: Reader, which: RawBuilder<unknown>): Promise<ReadonlyMap<number, string>> {
-  return new Map((await readTags(ctx, which)).map((row) => [row.rank, row.words]));
+interface AdditionRows {
+  readonly reasons: readonly { reasons: readonly string[]; ranks: string }[];
+  readonly former: readonly { rank: number; names: string }[];
+  readonly tags: readonly { rank: number; words: string }[];
+}
+
+function additionsOf({ reasons, former, tags }: AdditionRows, sectors: SectorNames): Additions {
+  return {
+    reasons: new Map(
+      reasons.flatMap((row) => row.ranks.split(',').map((rank) => [Number(rank), row.reasons] as const)),
+    ),
+    former: new Map(former.map((row) => [row.rank, row.names])),
+    tags: new Map(tags.map((row) => [row.rank, row.words])),
+    sectors,
+  };
+}
+
+async function readAdditions(ctx: Reader, sectors: SectorNames): Promise<Additions> {
+  await ctx.giveWay?.();
+  const { rows: reasons } = await selectReasons(owned(ctx, 'a')).execute(ctx.db);
+  await ctx.giveWay?.();
+  const { rows: former } = await selectFormerNames(owned(ctx, 'a')).execute(ctx.db);
+  const { rows: tags } = await selectTags(owned(ctx, 'a')).execute(ctx.db);
+  return additionsOf({ reasons, former, tags }, sectors);
 }
 
 /**
  * Why actors are listed, by the database’s numbers of them. Asked once and not batch by batch: it is said by rows of others (migration
  * 0107 marks the actors that they change), a hash of which costs less than so many look-ups. Few combinations: an answer of few rows.
  */
-async function readReasons(
-  ctx: Reader,
-  which: RawBuilder<unknown>,
-): Promise<ReadonlyMap<number, readonly string[]>> {
-  const { rows } = await sql<{ reasons: readonly string[]; ranks: string }>`
+function selectReasons(which: RawBuilder<unknown>): RawBuilder<AdditionRows['reasons'][number]> {
+  return sql`
     select reasons, string_agg(rank::text, ',') as ranks from (
       select a.rank, array_agg(distinct i.reason order by i.reason) as reasons
       from register.actor_inclusion as i join register.actor as a on a.id = i.actor_id where ${which} group by a.rank
-    ) as one group by reasons`.execute(ctx.db);
-  return new Map(
-    rows.flatMap(({ reasons, ranks }) => ranks.split(',').map((rank) => [Number(rank), reasons] as const)),
-  );
+    ) as one group by reasons`;
 }
 
 /** By the database's number of an actor, as `search_names` has them. */
-async function readFormerNames(
-  ctx: Reader,
-  which: RawBuilder<unknown>,
-): Promise<ReadonlyMap<number, string>> {
-  const { rows } = await sql<{ rank: number; names: string }>`
+function selectFormerNames(which: RawBuilder<unknown>): RawBuilder<AdditionRows['former'][number]> {
+  return sql`
     select a.rank, register.plain(string_agg(n.name, ' | ' order by n.name)) as names
-    from register.former_name as n join register.actor as a on a.id = n.actor_id where ${which} group by a.rank`.execute(
-    ctx.db,
-  );
-  return new Map(rows.map((row) => [row.rank, row.names]));
+    from register.former_name as n join register.actor as a on a.id = n.actor_id where ${which} group by a.rank`;
 }
 
 /** What is read beside the actors' rows, by their rank. */

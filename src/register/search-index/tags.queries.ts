@@ -21,8 +21,12 @@ interface TagsRow {
  * What a public search finds besides an actor's own row: its own kind and its values in public columns. `which` is a condition on the
  * value `v` and its actor `a`. Whatever changes one of these names, or makes a column private, marks the actors that it concerns.
  */
-export async function readTags({ db }: Reader, which: RawBuilder<unknown>): Promise<TagsRow[]> {
-  const { rows } = await sql<TagsRow>`with term as materialized (${terms}),
+async function readTags({ db }: Reader, which: RawBuilder<unknown>): Promise<TagsRow[]> {
+  return (await selectTags(which).execute(db)).rows;
+}
+
+export function selectTags(which: RawBuilder<unknown>): RawBuilder<TagsRow> {
+  return sql`with term as materialized (${terms}),
     held as materialized (
       select a.rank, a.slug, a.territory_id, v.field, one.text
       from register.standing_own_value as v join register.actor as a on a.id = v.actor_id,
@@ -32,8 +36,7 @@ export async function readTags({ db }: Reader, which: RawBuilder<unknown>): Prom
     select rank, slug, register.plain(string_agg(words, ' | ')) as words from (
       select rank, slug, words from held join term on (term.territory_id, key, code) = (held.territory_id, field, text)
       union all select rank, slug, text from held join term on (term.territory_id, key) = (held.territory_id, field) and code is null
-    ) as tag group by rank, slug`.execute(db);
-  return rows;
+    ) as tag group by rank, slug`;
 }
 
 /** The same by slug, in any territory. */

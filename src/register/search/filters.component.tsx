@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -192,25 +193,23 @@ function FacetBoxes({
   chosen,
   isNested = false,
 }: ListProps & { isNested?: boolean }): VNode {
-  return (
-    <ul class="facet-values">
-      {values.map(({ value, label, count }) => (
-        <li key={value} class="choice" data-under={isNested && domainOfOwn(value) !== null ? '' : undefined}>
-          <input
-            type="checkbox"
-            id={`${facet}-${value}`}
-            name={facet}
-            value={value}
-            checked={chosen.includes(value)}
-          />
-          <label for={`${facet}-${value}`}>
-            {facetLabel(facet, value, label)[lang]}{' '}
-            <span class="facet-count">{formatNumber(count, lang)}</span>
-          </label>
-        </li>
-      ))}
-    </ul>
+  const boxes = memoizedMarkup(['facet', lang, facet, values, chosen, isNested], () =>
+    values.map(({ value, label, count }) => (
+      <li key={value} class="choice" data-under={isNested && domainOfOwn(value) !== null ? '' : undefined}>
+        <input
+          type="checkbox"
+          id={`${facet}-${value}`}
+          name={facet}
+          value={value}
+          checked={chosen.includes(value)}
+        />
+        <label for={`${facet}-${value}`}>
+          {facetLabel(facet, value, label)[lang]} <span class="facet-count">{formatNumber(count, lang)}</span>
+        </label>
+      </li>
+    )),
   );
+  return <ul class="facet-values" dangerouslySetInnerHTML={boxes} />;
 }
 
 function FacetList({ visit, facet, values, chosen }: ListProps) {
