@@ -1,10 +1,9 @@
-// Fills the register's caches while no request is being answered: after a start, and after many organisations changed.
+// Loads the team's table of a large directory while no request is being answered: after a start, and after many organisations changed.
 import { setTimeout as wait } from 'node:timers/promises';
 import { type AppParts, contextOf } from '#app/app.ts';
 import { isLoadAwaited } from '#kit/cache/cache.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { jobsOf } from '#kit/jobs/job-list.ts';
-import { everyActor, listActors } from '#register/public.ts';
 import {
   largeChangeWatcher,
   largeTables,
@@ -17,8 +16,8 @@ import type { HttpServer } from './http-server.ts';
 /** A step starts only after so long without a request. A browser's requests for one page follow each other more closely. */
 const quietMs = 50;
 const pollMs = 10;
-/** The directory and its search index are read in longer steps, which must not hold up the first page. */
-const indexAfterMs = 1000;
+/** After a start or an import, the first pages go first: loading waits so long, and then for a reader's pause. */
+const [startAfterMs, readerPauseMs] = [1000, 300];
 /** How often it looks for writes, in memory. */
 const watchEveryMs = 500;
 /** So that one long request does not stop a load. */
@@ -36,15 +35,14 @@ export function startWarmUp(parts: AppParts, traffic: Traffic): () => Promise<vo
 
 async function warmUp(parts: AppParts, traffic: Traffic, signal: AbortSignal): Promise<never> {
   const ctx = { ...contextOf(parts, nobody), giveWay: givingWay(traffic) };
-  const indexFrom = performance.now() + indexAfterMs;
   const hasChangedMuch = largeChangeWatcher();
   const hasJob = (): boolean =>
     jobsOf(parts.live)
       .all()
       .some((job) => job.state === 'running');
-  const untilQuiet = async (): Promise<void> => {
+  const untilQuiet = async (ms = quietMs): Promise<void> => {
     signal.throwIfAborted();
-    while (traffic.quietMs() < quietMs || hasJob()) await wait(pollMs, null, { signal });
+    while (traffic.quietMs() < ms || hasJob()) await wait(pollMs, null, { signal });
   };
   const attempt = async (work: () => Promise<unknown>): Promise<void> => {
     await untilQuiet();
@@ -55,6 +53,8 @@ async function warmUp(parts: AppParts, traffic: Traffic, signal: AbortSignal): P
   };
   const warmTables = async (): Promise<void> => {
     if (!(await hasChangedMuch(ctx))) return;
+    await wait(startAfterMs, null, { signal });
+    await untilQuiet(readerPauseMs);
     const tables = await largeTables(ctx);
     await untilQuiet();
     for (const steps of [...tables.map(loadTable), loadColumns(tables), loadIndexes(tables)])
@@ -63,8 +63,6 @@ async function warmUp(parts: AppParts, traffic: Traffic, signal: AbortSignal): P
 
   let moment = parts.live.moment();
   await attempt(warmTables);
-  await wait(Math.max(0, indexFrom - performance.now()), null, { signal });
-  await attempt(() => listActors(ctx, { filters: everyActor, sort: 'name', page: 1 }));
   for (;;) {
     await wait(watchEveryMs, null, { signal });
     if (parts.live.moment() === moment) continue;

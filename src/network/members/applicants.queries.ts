@@ -8,7 +8,7 @@ import {
   readTerritories,
 } from '#label/public.ts';
 import { findScope } from '#people/public.ts';
-import { countActors, everyActor } from '#register/public.ts';
+import { directorySize } from '#register/public.ts';
 import { commitmentsMax, recordedCommitmentsShape } from '../model/label-parts.rules.ts';
 import type { Member } from '../model/member.rules.ts';
 import { nameKey } from '../model/member.rules.ts';
@@ -57,7 +57,7 @@ export async function announcedApplications(
 /** Whether the territory's directory on this site lists an organisation. */
 export async function hasDirectory(ctx: Ctx, territoryId: string): Promise<boolean> {
   const territory = await findScope(ctx, 'territory', territoryId);
-  return territory !== null && (await countActors({ ...ctx, territory }, everyActor)).total > 0;
+  return territory !== null && (await directorySize({ ...ctx, territory })) > 0;
 }
 
 /** The territory that has this label. That is `preferred`, if the two were merged. */

@@ -11,7 +11,7 @@ import { byName, type ListedRow } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader, teamReader, visibleTo } from '../core/visibility.queries.ts';
 import { headcountBrackets, type YearBracket } from '../figure-data/bracket.rules.ts';
-import { figureDependencies } from '../figure-data/cache.queries.ts';
+import { figureDependencies, figuresOfListed } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import {
   type Company,
@@ -25,9 +25,10 @@ import {
   type Audience,
   confidentialYearlyFigures,
   readFacts,
+  readFigures,
   readFiguresAs,
 } from '../figure-data/figures.queries.ts';
-import { raisedToDate } from '../figure-data/figures.rules.ts';
+import { type ActorFigures, raisedToDate } from '../figure-data/figures.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
@@ -36,7 +37,15 @@ type SortedCompany = CompanyWithBrackets & { readonly sortName: string };
 
 const companies = cachedRows(
   async (ctx: Reader, those: Those, audience: Audience) => {
-    const all = await readCompanies(ctx, those, audience, listedFor(ctx));
+    const rows = await readCompanyRows(ctx, those, listedFor(ctx));
+    const all = withFigures(
+      rows,
+      await figuresOfListed(
+        ctx,
+        audience,
+        rows.map((row) => row.id),
+      ),
+    );
     return audience === 'team'
       ? all
       : all.filter(
@@ -46,24 +55,25 @@ const companies = cachedRows(
   { ...figureDependencies, compare: byName, hasTeamCopy: true },
 );
 
-async function readCompanies(
-  ctx: Reader,
-  those: Those,
-  audience: Audience,
-  state: RawBuilder<boolean>,
-): Promise<SortedCompany[]> {
-  const figures = await readFiguresAs(ctx, audience, those.ids, ({ facts, years }) => ({
-    facts,
-    brackets: headcountBrackets(years),
-  }));
-  const { rows } = await sql<Omit<SortedCompany, 'facts'>>`
+type CompanyRow = Omit<SortedCompany, 'facts'>;
+
+async function readCompanyRows(ctx: Reader, those: Those, state: RawBuilder<boolean>): Promise<CompanyRow[]> {
+  const { rows } = await sql<CompanyRow>`
     select id, slug, name, kind, siren, commune_code as "communeCode", domains, active_from as "activeFrom",
       active_until as "activeUntil", sort_name as "sortName"
     from register.actor where ${state} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+  return rows;
+}
+
+function withFigures(
+  rows: readonly CompanyRow[],
+  figures: ReadonlyMap<string, ActorFigures>,
+): SortedCompany[] {
   return rows.flatMap((row) => {
-    const { facts = noFacts, brackets = [] } = figures.get(row.id) ?? {};
+    const { facts = noFacts, years = [] } = figures.get(row.id) ?? {};
     if (!companyKinds.includes(row.kind) && Object.values(facts).every((one) => one.length === 0)) return [];
-    return { ...row, facts, ...(brackets.length > 0 && { brackets }) };
+    const brackets = headcountBrackets(years);
+    return Object.assign(row, brackets.length > 0 ? { facts, brackets } : { facts });
   });
 }
 
@@ -103,7 +113,8 @@ export async function companiesById(
   ids: readonly string[],
   audience: Audience,
 ): Promise<Company[]> {
-  return (await readCompanies(ctx, thoseActors(ids), audience, sql`true`)).sort(byName);
+  const rows = await readCompanyRows(ctx, thoseActors(ids), sql`true`);
+  return withFigures(rows, await readFigures(ctx, audience, ids)).sort(byName);
 }
 
 async function factsBySlug(

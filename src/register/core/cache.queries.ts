@@ -4,6 +4,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isInTransaction, latestEntry } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
 import { type Cache, createCache } from '#kit/cache/cache.ts';
@@ -192,7 +193,7 @@ function byId(a: WithId, b: WithId): number {
 }
 
 /** An actor's rows, among rows sorted by id. */
-function rowsOfActor<Row extends WithId>(rows: readonly Row[], id: string): Row[] {
+export function rowsOfActor<Row extends WithId>(rows: readonly Row[], id: string): Row[] {
   const from = placeOf<WithId>(rows, { id }, 0, byId);
   let until = from;
   while (rows[until]?.id === id) until += 1;
@@ -206,6 +207,8 @@ export interface RowsOptions<Row> {
   readonly reloadAfter?: readonly string[];
   readonly limit?: number;
   readonly hasTeamCopy?: boolean;
+  /** How many actors are read at once, where few of them give a row. */
+  readonly batchSize?: number;
   /** The other actors whose rows hold something of these. */
   readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
   /** For rows that edits and links seldom change: the ids to read again after those, dependents included. `held` are the changed actors that have a row. */
@@ -249,7 +252,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
     ...(options.limit && { limit: options.limit }),
     load: async (ctx, ...args) => {
       const rowsById: Row[] = [];
-      for await (const those of thoseInBatches(ctx))
+      for await (const those of thoseInBatches(ctx, options.batchSize))
         for (const row of shareValues(await read(ctx, those, ...args)).toSorted(byActor)) rowsById.push(row);
       const rows = options.compare ? await runStepsWithPauses(sortInSteps(rowsById, compare)) : rowsById;
       return keptWith(rows, rowsById);
@@ -264,38 +267,46 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
       return keptWith(rows, options.compare ? exchangeRows(before.rowsById, outdated, fresh, byActor) : rows);
     },
   });
-  return async (ctx, ...args) => (await kept(ctx, ...args)).rows;
+  return async (ctx, ...args) => {
+    const { rows } = await kept(ctx, ...args);
+    requireRoom(rows.length);
+    return rows;
+  };
 }
 
-/** How many actors have each value. `read` gives one row for an actor that counts. An update costs as much as the changed actors. */
-export function cachedCounts<Value, Args extends readonly unknown[]>(
-  read: (ctx: Reader, those: Those, ...args: Args) => Promise<readonly { id: string; value: Value }[]>,
+/**
+ * How many actors have each value. `select` is a query for the `rank` and the `value` of each actor that counts. The database groups
+ * them, so no row is read for each actor. An update costs as much as the changed actors.
+ */
+export function cachedCounts<Value extends string, Args extends readonly unknown[]>(
+  select: (ctx: Reader, those: Those, ...args: Args) => RawBuilder<{ rank: number; value: Value }>,
 ): (ctx: Reader, ...args: Args) => Promise<ReadonlyMap<Value, number>> {
-  type Counted = { readonly byActor: Map<string, Value>; readonly counts: ReadonlyMap<Value, number> };
+  type Counted = { readonly byRank: (Value | null)[]; readonly counts: ReadonlyMap<Value, number> };
   const recount = async (before: Counted, those: Those, ctx: Reader, ...args: Args): Promise<Counted> => {
-    const rows = shareValues(await read(ctx, those, ...args));
-    const { byActor } = before;
+    const isChanged = those.ids === 'all' ? sql`false` : those('id');
+    // The changed actors come first, without a value.
+    const { rows } = await sql<{ value: Value | null; ranks: number[] }>`
+      select value, to_json(array_agg(rank order by rank)) as ranks from (${select(ctx, those, ...args)}
+        union all select rank, null from register.actor where ${isChanged}) as one
+      group by value order by value nulls first`.execute(ctx.db);
+    const { byRank } = before;
     const counts = new Map(before.counts);
-    const add = (value: Value | undefined, step: number): void => {
-      if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + step);
+    const add = (value: Value | null | undefined, step: number): void => {
+      if (value) counts.set(value, (counts.get(value) ?? 0) + step);
     };
-    for (const id of those.ids === 'all' ? [] : those.ids) {
-      add(byActor.get(id), -1);
-      byActor.delete(id);
+    for (const { value, ranks } of rows) {
+      add(value, ranks.length);
+      for (const rank of ranks) {
+        add(byRank[rank], -1);
+        byRank[rank] = value;
+      }
     }
-    for (const { id, value } of rows) {
-      add(value, 1);
-      byActor.set(id, value);
-    }
-    return { byActor, counts: new Map([...counts].filter(([, count]) => count > 0)) };
+    return { byRank, counts: new Map([...counts].filter(([, count]) => count > 0)) };
   };
   const counted = cachedByActor<Args, Counted>({
-    load: async (ctx, ...args) => {
-      let all: Counted = { byActor: new Map(), counts: new Map() };
-      for await (const those of thoseInBatches(ctx)) all = await recount(all, those, ctx, ...args);
-      return all;
-    },
-    update: (before, changed, ctx, ...args) => recount(before, thoseActors(changed), ctx, ...args),
+    load: (ctx, ...args) => recount({ byRank: [], counts: new Map() }, thoseActors(), ctx, ...args),
+    update: async (before, changed, ctx, ...args) =>
+      changed.size === 0 ? before : recount(before, thoseActors(changed), ctx, ...args),
   });
   return async (ctx, ...args) => (await counted(ctx, ...args)).counts;
 }

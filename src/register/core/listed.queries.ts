@@ -1,10 +1,10 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import { rowCounter } from '#kit/cache/row-counter.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ActorName } from './actor.rules.ts';
-import { cachedRows, type Those } from './cache.queries.ts';
+import { cachedCounts, cachedRows, type Those } from './cache.queries.ts';
 import { type Counting, countingKey } from './counting.rules.ts';
 import { owned, type Reader } from './territory.queries.ts';
 import { listedFor } from './visibility.queries.ts';
@@ -33,14 +33,30 @@ export function byName(a: Sorted, b: Sorted): number {
   return compareTexts(a.sortName, b.sortName) || compareTexts(a.slug, b.slug);
 }
 
+/** The team's choice for a row of `register.actor` that is one of those, as an SQL value. */
+export function countingOf(those: Those): RawBuilder<Counting | null> {
+  return sql`(select jsonb_object_agg(actor_id, value) from register.standing_own_value
+    where field = ${sql.lit(countingKey)} and ${those('actor_id')}) ->> id::text`;
+}
+
+/** How many public actors of each kind are listed. */
+export const countKinds = cachedCounts(
+  (ctx: Reader, those: Those) => sql<{ rank: number; value: Kind }>`
+    select rank, kind as value from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`,
+);
+
+/** How many organisations the public directory has. It reads neither their rows nor the search index. */
+export async function directorySize(ctx: Reader): Promise<number> {
+  return [...(await countKinds(ctx)).values()].reduce((sum, count) => sum + count, 0);
+}
+
 /** The territory's listed actors, by name. */
 export const listedRows = cachedRows(
   async (ctx: Reader, those: Those): Promise<ListedRow[]> => {
     const { rows } = await sql<ListedRow>`
       select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, subdomains, commune, commune_code as "communeCode",
         active_from as "activeFrom", active_until as "activeUntil", country,
-        (select jsonb_object_agg(actor_id, value) from register.standing_own_value
-          where field = ${sql.lit(countingKey)} and ${those('actor_id')}) ->> id::text as counting
+        ${countingOf(those)} as counting
       from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },

@@ -10,12 +10,14 @@ import { ownPage } from '../../../test/harness/publishing-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { ownPageWords } from '../own-page/messages.ts';
+import { countDoubts } from './doubts.queries.ts';
 import { countingFormPath, doubtsPath } from './list.page.tsx';
 import { countingRefusals, countingWords } from './messages.ts';
-import { countDoubts } from './queries.ts';
+import { countingRows } from './queries.ts';
 
 const members = [
   ['Arvelune', 'sme', 'Grenoble', '20'],
@@ -181,3 +183,32 @@ onPeople('local jobs that an earlier release left public follow the company’s 
   );
   assert.equal(await years(), 0);
 });
+
+onPeople(
+  'the task counts the doubts that its list shows, whatever the kind, town and size',
+  async (world) => {
+    const lead = await leadOfGrenoble(world);
+    const rows = ['sme', 'large_company', 'academic'].flatMap((kind) =>
+      ['Grenoble', 'Lyon', ''].flatMap((commune) =>
+        ['', '499', '500', '250-999', 'plus de 499', '1k+'].map((staff) => ({
+          kind,
+          commune,
+          headcount_2025: staff,
+        })),
+      ),
+    );
+    await save(lead, ...rows.map((row, at) => [null, { name: `Fictive ${at}`, ...row }]));
+    const counts = async () => [
+      await countDoubts(world.ctx, '2026-11-23'),
+      (await countingRows(world.ctx, '2026-11-23')).filter((row) => row.doubt).length,
+    ];
+    assert.deepEqual(await counts(), [23, 23]);
+    await addFact(lead, 'arvelune', 'headcount', { date: '2020', value: '800' });
+    await addFact(lead, 'fictive-0', 'headcount', { date: '2020', value: '800', confidential: 'yes' });
+    assert.deepEqual(await counts(), [24, 24]);
+    const companies = await companiesWithConfidentialFacts({ db: world.ctx.db.withTables() });
+    assert.equal(companies.find((one) => one.slug === 'fictive-0')?.facts.headcount[0]?.confidential, true);
+    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '69' });
+    assert.deepEqual(await counts(), [22, 22]);
+  },
+);

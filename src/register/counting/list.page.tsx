@@ -16,9 +16,10 @@ import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { changeNotice } from '../table/history.page.tsx';
+import { countDoubts } from './doubts.queries.ts';
 import { countingExportNames } from './export-names.rules.ts';
 import { countingWords } from './messages.ts';
-import { type CountingRow, countDoubts, countingRows } from './queries.ts';
+import { type CountingRow, countingRows } from './queries.ts';
 
 export const countingFormPath = `${countingPath}/selection/choix`;
 export const doubtsPath = `${countingPath}?verifier=size&verifier=town`;

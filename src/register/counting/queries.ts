@@ -1,28 +1,13 @@
-import { memoize } from '#kit/base/memoize.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { headcountIn, type YearHeadcount } from '../figure-data/headcount-choice.rules.ts';
-import { type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
-import { isActiveOn, type Standing } from '../figures/measure.rules.ts';
+import { measureTerritory } from '../figures/measure.queries.ts';
+import type { Standing } from '../figures/measure.rules.ts';
 import { measuredFigures } from '../figures/measured-figures.rules.ts';
 import { territoryChoices } from '../publishing/queries.ts';
 import { isDeclared, yearSubject } from '../publishing/rules.ts';
-import { type Doubt, doubtAbout } from './rules.ts';
-
-function activeCompanies({ companies, apart, day }: DirectoryMeasure): DirectoryMeasure['companies'] {
-  const others = apart.filter((one) => one.standing !== 'not_company' && isActiveOn(one.organisation, day));
-  return [...companies, ...others];
-}
-
-const doubtCount = memoize(
-  (measured: DirectoryMeasure): number =>
-    activeCompanies(measured).filter((line) => doubtAbout(line, measured.perimeter)).length,
-);
-
-export async function countDoubts(ctx: Reader, day: string): Promise<number> {
-  return doubtCount(await measureTerritory(ctx, day));
-}
+import { activeCompanies, type Doubt, doubtAbout } from './rules.ts';
 
 export interface CountingRow {
   readonly actor: ListedRow;
@@ -49,7 +34,7 @@ async function readHiddenStaff(ctx: Reader, year: number): Promise<Map<string, r
 /** The active public companies, the largest first. */
 export async function countingRows(ctx: Reader, day: string): Promise<CountingRow[]> {
   const measured = await measureTerritory(ctx, day);
-  const lines = new Map(activeCompanies(measured).map((line) => [line.organisation.id, line]));
+  const lines = new Map(activeCompanies(measured, day).map((line) => [line.organisation.id, line]));
   const year = Number(day.slice(0, 4));
   const hidden = await readHiddenStaff(ctx, year);
   const rows = (await listedRows(ctx)).flatMap((actor): CountingRow | [] => {

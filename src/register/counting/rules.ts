@@ -1,4 +1,9 @@
-import type { Measurable, MeasuredLine } from '../figures/measure.rules.ts';
+import {
+  isActiveOn,
+  type Measurable,
+  type MeasuredLine,
+  type TerritoryMeasure,
+} from '../figures/measure.rules.ts';
 import { type CountedPerimeter, townSide } from '../places/in-perimeter.rules.ts';
 
 export type Doubt = 'town' | 'size';
@@ -12,4 +17,13 @@ export function doubtAbout(
   if (organisation.counting || standing === 'not_company') return null;
   if (standing === 'large' && jobs === null) return 'size';
   return townSide(organisation, perimeter) === 'unknown' ? 'town' : null;
+}
+
+/** Whether they count or not. */
+export function activeCompanies<One extends Measurable>(
+  { companies, apart }: TerritoryMeasure<One>,
+  day: string,
+): MeasuredLine<One>[] {
+  const others = apart.filter((one) => one.standing !== 'not_company' && isActiveOn(one.organisation, day));
+  return [...companies, ...others];
 }

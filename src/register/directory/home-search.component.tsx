@@ -1,10 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { everyActor } from '../model/filters.rules.ts';
+import { directorySize } from '../core/listed.queries.ts';
 import { needKinds, needLabels } from '../need-data/need.rules.ts';
 import { currentNeeds } from '../need-data/queries.ts';
-import { countActors } from '../search/filters.queries.ts';
 import { queryLengthMax } from '../search/read-filters.rules.ts';
 
 const words = {
@@ -16,7 +15,7 @@ const words = {
 /** The directory's search, for a home page. Each need that somebody has is one more button. Null while the directory is empty. */
 export async function homeSearch(visit: Visit): Promise<VNode | null> {
   const { ctx, lang } = visit;
-  if (!ctx.territory || (await countActors(ctx, everyActor)).total === 0) return null;
+  if (!ctx.territory || (await directorySize(ctx)) === 0) return null;
   const w = inLang(words, lang);
   const held = new Set((await currentNeeds(ctx)).flatMap(({ needs }) => needs.map((need) => need.kind)));
   return (

@@ -8,8 +8,17 @@ import { type ComparedActor, keyBearersMax, PairIndex } from './pair-index.rules
 /** Every pair of a register, in the order in which they are to be looked at. */
 function findDuplicates(actors: readonly ComparedActor[]): DuplicatePair[] {
   const index = new PairIndex();
-  for (const actor of actors) index.add(actor);
-  return actors.flatMap(({ id }) => index.pairsOf(id, () => true)).sort(byConsequence);
+  const asked = new Set(actors.filter((one) => index.add(one)).map(({ id }) => id));
+  return pairsOf(index, asked, actors).sort(byConsequence);
+}
+
+function pairsOf(
+  index: PairIndex,
+  ids: ReadonlySet<string>,
+  actors: readonly ComparedActor[],
+): DuplicatePair[] {
+  const matches = [...ids].flatMap((id) => index.matchesOf(id, (other) => ids.has(other)));
+  return index.pairsOf(matches, new Map(actors.map((one) => [one.id, one])));
 }
 
 let count = 0;
@@ -273,7 +282,7 @@ test('after each of many edits, the updated index gives the pairs of a new one',
     const all = Array.from({ length }, drawn);
     const index = new PairIndex();
     for (const one of all) index.add(one);
-    let pairs = findDuplicates(all);
+    let pairs = pairsOf(index, new Set(all.map(({ id }) => id)), all);
     for (let edit = 0; edit < 40; edit += 1) {
       const old = pick(all);
       const edited = { ...drawn(), id: old.id, slug: old.slug };
@@ -281,7 +290,7 @@ test('after each of many edits, the updated index gives the pairs of a new one',
       const affected = index.replace(new Set([old.id]), [edited]);
       pairs = [
         ...pairs.filter(({ a, b }) => !affected.has(a.id) && !affected.has(b.id)),
-        ...[...affected].flatMap((id) => index.pairsOf(id, (other) => affected.has(other))),
+        ...pairsOf(index, affected, all),
       ].sort(byConsequence);
       assert.deepEqual(pairs, findDuplicates(all), `${length} actors, edit ${edit}`);
     }

@@ -3,8 +3,9 @@
 import { present } from '#kit/base/result.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
-import { shareValues } from '#kit/cache/share-values.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import {
+  compareIdentities,
   type Identity,
   type IdentityContext,
   identityKeys,
@@ -23,18 +24,22 @@ export interface ComparedActor extends DuplicateActor {
   readonly linkedTo: readonly string[];
 }
 
-interface Side {
-  readonly actor: ComparedActor;
-  readonly identity: Identity;
-}
+/** What the rule of identity reads. The rest is read only for the actors that it pairs. */
+export type IndexedActor = Pick<
+  DuplicateActor,
+  'id' | 'name' | 'names' | 'sirens' | 'website' | 'communeCode' | 'country'
+>;
 
-function sideOf(actor: ComparedActor): Side {
-  return { actor, identity: identityOf({ ...actor, websites: actor.website ? [actor.website] : [] }) };
+/** The ids of two actors that the rule does not tell apart. */
+export type Match = readonly [string, string];
+
+function identityOfActor({ name, names, sirens, website, communeCode, country }: IndexedActor): Identity {
+  return identityOf({ name, names, sirens, communeCode, country, websites: website ? [website] : [] });
 }
 
 /** The actors are kept outside the heap. */
 export class PairIndex {
-  readonly #actors = new PackedList<ComparedActor>();
+  readonly #actors = new PackedList<IndexedActor>();
   readonly #byId = new NumbersByKey();
   readonly #byKey = new NumbersByKey();
   readonly #sites = new SiteBearers();
@@ -48,20 +53,24 @@ export class PairIndex {
     return this.#size;
   }
 
-  add(actor: ComparedActor): void {
-    const { identity } = sideOf(actor);
+  /** Answers whether it may match an actor that was added before it. So one of the two actors of each match answers true. */
+  add(actor: IndexedActor): boolean {
+    const identity = identityOfActor(actor);
     const position = this.#actors.add(actor);
+    const keys = identityKeys(identity);
+    const mayMatch = keys.some((key) => soughtKeys(key).some((sought) => this.#hasFewBearers(sought)));
     this.#byId.add(actor.id, position);
-    for (const key of identityKeys(identity)) this.#byKey.add(key, position);
+    for (const key of keys) this.#byKey.add(key, position);
     this.#sites.add(identity);
     this.#size += 1;
+    return mayMatch;
   }
 
   /** Puts `fresh` in place of the actors with these ids. Gives the ids of all whose pairs may have changed. */
-  replace(ids: ReadonlySet<string>, fresh: readonly ComparedActor[]): Set<string> {
+  replace(ids: ReadonlySet<string>, fresh: readonly IndexedActor[]): Set<string> {
     const removed = [...ids].flatMap((id) => this.#byId.get(id));
     const changed = [...removed.map((position) => this.#actorAt(position)), ...fresh];
-    const touched = new Set(changed.flatMap((actor) => identityKeys(sideOf(actor).identity)));
+    const touched = new Set(changed.flatMap((actor) => identityKeys(identityOfActor(actor))));
     const before = [...touched].map((key) => [key, this.#effectOf(key)] as const);
     for (const position of removed) this.#remove(position);
     for (const actor of fresh) this.add(actor);
@@ -71,39 +80,48 @@ export class PairIndex {
     return new Set([...ids, ...others.map((position) => this.#actorAt(position).id)]);
   }
 
-  /** An actor's pairs. To get each pair once, those with an actor that `isAlsoAsked` are given for only one of the two. */
-  pairsOf(id: string, isAlsoAsked: (id: string) => boolean): DuplicatePair[] {
+  /** An actor's matches. To get each once, those with an actor that `isAlsoAsked` are given for only one of the two. */
+  matchesOf(id: string, isAlsoAsked: (id: string) => boolean): Match[] {
     const [position] = this.#byId.get(id);
     if (position === undefined) return [];
-    const own = sideOf(this.#actorAt(position));
-    return this.#candidatesOf(own.identity).flatMap((candidate) => {
+    const own = identityOfActor(this.#actorAt(position));
+    return this.#candidatesOf(own).flatMap((candidate): Match[] => {
       if (candidate === position) return [];
-      const actor = this.#actorAt(candidate);
-      const isFirst = own.actor.slug < actor.slug;
-      if (!isFirst && isAlsoAsked(actor.id)) return [];
-      const [a, b] = isFirst ? [own, sideOf(actor)] : [sideOf(actor), own];
-      const pair = judgePair(a, b, this.#context, own.actor.linkedTo.includes(actor.id));
-      if (pair === null) return [];
-      const [x, y] = [this.#inPair(position, own.actor), this.#inPair(candidate, actor)];
-      return { ...pair, a: isFirst ? x : y, b: isFirst ? y : x };
+      const other = this.#actorAt(candidate);
+      if (candidate > position && isAlsoAsked(other.id)) return [];
+      return compareIdentities(own, identityOfActor(other), this.#context).is === 'different'
+        ? []
+        : [[id, other.id]];
+    });
+  }
+
+  /** The pairs that these matches make. `actors` are by id; a match with one that is not among them makes none. */
+  pairsOf(matches: readonly Match[], actors: ReadonlyMap<string, ComparedActor>): DuplicatePair[] {
+    return matches.flatMap((ids) => {
+      const [a, b] = ids
+        .flatMap((id) => actors.get(id) ?? [])
+        .sort((x, y) => compareTexts(x.slug, y.slug))
+        .map((actor) => ({ actor, identity: identityOfActor(actor) }));
+      return (a && b && judgePair(a, b, this.#context, a.actor.linkedTo.includes(b.actor.id))) ?? [];
     });
   }
 
   #remove(position: number): void {
-    const { actor, identity } = sideOf(this.#actorAt(position));
+    const actor = this.#actorAt(position);
+    const identity = identityOfActor(actor);
     this.#byId.remove(actor.id, position);
     for (const key of identityKeys(identity)) this.#byKey.remove(key, position);
     this.#sites.remove(identity);
     this.#size -= 1;
   }
 
-  #actorAt(position: number): ComparedActor {
+  #actorAt(position: number): IndexedActor {
     return present(this.#actors.at(position), 'a key names an actor');
   }
 
-  /** One object for all the pairs of an actor. */
-  #inPair(position: number, actor: ComparedActor): ComparedActor {
-    return this.#actors.shared(position, shareValues([actor])[0]) ?? actor;
+  #hasFewBearers(key: string): boolean {
+    const count = this.#byKey.count(key);
+    return count > 0 && count <= keyBearersMax;
   }
 
   #candidatesOf(identity: Identity): number[] {

@@ -1,7 +1,8 @@
-import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import { mapWithPauses, withPauses } from '#kit/base/sequence.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
+import { shareValues } from '#kit/cache/share-values.ts';
 import { replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { idArray } from '#kit/db/parameters.ts';
@@ -9,7 +10,7 @@ import { type ActorProfile, findActor } from '../actors/actor.queries.ts';
 import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
 import { type ActorReadings, actorReadings, type FieldTold, tellFields } from '../actors/values.queries.ts';
 import { mergedValues } from '../actors/values.rules.ts';
-import { cachedByActor } from '../core/cache.queries.ts';
+import { cachedByActor, thoseActors, thoseInBatches } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
@@ -27,7 +28,8 @@ import {
 } from '../model/pair.rules.ts';
 import { requestSourceTitle } from './access.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
-import { type ComparedActor, PairIndex } from './pair-index.rules.ts';
+import { indexedActors } from './indexed-actors.queries.ts';
+import { type ComparedActor, type Match, PairIndex } from './pair-index.rules.ts';
 
 /** Every listed actor as doubles are looked for, or those of these ids; in the order of their slugs. */
 export async function duplicateActors(
@@ -89,10 +91,11 @@ export async function pairsSaid(
 
 /** Beyond, nobody is compared: a register of this size is of a country, and would not hold in memory beside the rest. */
 export const actorsMax = 200_000;
-/** Between two actors of this many, others are served. A page waits for so many at each of its statements. */
-const atOnce = 2;
 /** The embedded database runs one statement at a time, so a large register is read in parts. */
 const readAtOnce = 500;
+const indexedAtOnce = 12_500;
+/** Other requests may be served after so many actors. */
+const comparedAtOnce = 50;
 
 export interface FoundPairs {
   /** How many actors were looked at; more than `actorsMax`: none was. */
@@ -115,41 +118,44 @@ export const foundPairs: (ctx: Reader) => Promise<FoundPairs> = cachedByActor({
     if (index === null) return searchAll(ctx);
     const affected = new Set<string>();
     for (const ids of partsOf([...changed]))
-      for (const id of index.replace(new Set(ids), await duplicateActors(ctx, ids))) affected.add(id);
+      for (const id of index.replace(new Set(ids), await indexedActors(ctx, thoseActors(ids))))
+        affected.add(id);
     if (index.size > actorsMax) return searchAll(ctx);
-    const fresh = await pairsOf(index, affected);
+    const fresh = await pairsOf(ctx, index, affected);
     const isOutdated = ({ a, b }: DuplicatePair): boolean => affected.has(a.id) || affected.has(b.id);
     return { index, actors: index.size, pairs: replaceRows(before.pairs, isOutdated, fresh, byConsequence) };
   },
 });
 
 async function searchAll(ctx: Reader): Promise<IndexedPairs> {
-  const { rows } = await sql<{ ids: string[] }>`select to_json(array(select id from register.actor
-    where state = 'listed' and ${owned(ctx)} order by slug collate "C")) as ids`.execute(ctx.db);
-  const ids = rows[0]?.ids ?? [];
-  if (ids.length > actorsMax) return { index: null, actors: ids.length, pairs: [] };
+  const { rows } = await sql<{ count: number }>`select count(*)::int as count from register.actor
+    where state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+  const actors = rows[0]?.count ?? 0;
+  if (actors > actorsMax) return { index: null, actors, pairs: [] };
   const index = new PairIndex();
-  for (const some of partsOf(ids))
-    await withPauses(await duplicateActors(ctx, some), (actor) => index.add(actor));
-  const pairs = await pairsOf(index, new Set(ids));
-  return { index, actors: ids.length, pairs: await runStepsWithPauses(sortInSteps(pairs, byConsequence)) };
+  const asked = new Set<string>();
+  for await (const those of actors <= indexedAtOnce ? [thoseActors()] : thoseInBatches(ctx, indexedAtOnce))
+    for await (const some of withPauses(partsOf(await indexedActors(ctx, those), comparedAtOnce)))
+      for (const actor of some) if (index.add(actor)) asked.add(actor.id);
+  const pairs = await pairsOf(ctx, index, asked);
+  return { index, actors: index.size, pairs: await runStepsWithPauses(sortInSteps(pairs, byConsequence)) };
 }
 
-function* partsOf(ids: readonly string[]): Generator<readonly string[]> {
-  for (let from = 0; from < ids.length; from += readAtOnce) yield ids.slice(from, from + readAtOnce);
+function* partsOf<Item>(items: readonly Item[], size = readAtOnce): Generator<readonly Item[]> {
+  for (let from = 0; from < items.length; from += size) yield items.slice(from, from + size);
 }
 
-async function pairsOf(index: PairIndex, ids: ReadonlySet<string>): Promise<DuplicatePair[]> {
-  const found: DuplicatePair[] = [];
-  await withPauses([...ids], (id) => found.push(...index.pairsOf(id, (other) => ids.has(other))));
-  return found;
-}
-
-async function withPauses<T>(items: readonly T[], work: (item: T) => void): Promise<void> {
-  for (const [rank, item] of items.entries()) {
-    if (rank % atOnce === atOnce - 1) await setImmediate();
-    work(item);
-  }
+/** Links and sources are read only for the actors that match another. */
+async function pairsOf(ctx: Reader, index: PairIndex, ids: ReadonlySet<string>): Promise<DuplicatePair[]> {
+  const matches: Match[] = [];
+  for await (const some of withPauses(partsOf([...ids], comparedAtOnce)))
+    for (const id of some) matches.push(...index.matchesOf(id, (other) => ids.has(other)));
+  const actors = new Map<string, ComparedActor>();
+  for (const some of partsOf([...new Set(matches.flat())]))
+    for (const actor of shareValues(await duplicateActors(ctx, some))) actors.set(actor.id, actor);
+  return (
+    await mapWithPauses(partsOf(matches, comparedAtOnce), (some) => index.pairsOf(some, actors))
+  ).flat();
 }
 
 export interface ListedPair extends DuplicatePair {

@@ -1,9 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
+import { isInTransaction } from '#journal/public.ts';
 import { among, preparedIfFew } from '#kit/db/parameters.ts';
-import { cachedRows, type RowsOptions, type Those } from '../core/cache.queries.ts';
+import { cachedRows, type RowsOptions, rowsOfActor, type Those } from '../core/cache.queries.ts';
+import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
-import { readFigures } from './figures.queries.ts';
+import { type Audience, actorsWithPrivateFigures, readFigures } from './figures.queries.ts';
 import type { ActorFigures } from './figures.rules.ts';
 
 export const indicatorTables = ['indicator', 'indicator_withdrawal'];
@@ -51,8 +53,38 @@ export const publicFigureRows = cachedRows(
     where ${among('id', [...figures.keys()])} and ${listedFor(ctx)} and ${owned(ctx)}`.execute(ctx.db);
     return rows.flatMap((row) => {
       const own = figures.get(row.id);
-      return own ? { ...row, ...own } : [];
+      return own ? { id: row.id, rank: row.rank, facts: own.facts, years: own.years } : [];
     });
   },
   { ...figureDependencies, afterEdits: figuresAfterEdits },
 );
+
+const keptPrivateActors = keptUntilAct(actorsWithPrivateFigures);
+
+/** So few actors are read again sooner than the private figures of all are found. */
+const fewActors = 50;
+
+/**
+ * What `readFigures` gives for these actors, which are listed for this reader. Public figures are read once
+ * and are in memory once: only the actors of which the team sees more are read again.
+ */
+export async function figuresOfListed(
+  ctx: Reader,
+  audience: Audience,
+  ids: readonly string[],
+): Promise<Map<string, ActorFigures>> {
+  if (isInTransaction(ctx) || ids.length <= fewActors || (audience === 'public' && ctx.seesTeamOnly))
+    return readFigures(ctx, audience, ids);
+  const hidden = audience === 'team' ? await keptPrivateActors(ctx) : new Set<string>();
+  const figures = await readFigures(
+    ctx,
+    audience,
+    ids.filter((id) => hidden.has(id)),
+  );
+  const rows = await publicFigureRows(ctx);
+  for (const id of ids) {
+    const [row] = hidden.has(id) ? [] : rowsOfActor(rows, id);
+    if (row) figures.set(id, row);
+  }
+  return figures;
+}

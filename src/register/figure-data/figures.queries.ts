@@ -1,8 +1,7 @@
 // The one read of company facts and indicator figures. Confidential rows are left out in SQL, so nothing in a public answer holds them.
 
 import { type RawBuilder, sql } from 'kysely';
-import { isInTransaction } from '#journal/public.ts';
-import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { sharedText } from '#kit/cache/share-values.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -23,7 +22,6 @@ import {
   raisedToDateCode,
   type YearlyType,
 } from './figures.rules.ts';
-import { SharedFacts } from './shared-facts.rules.ts';
 
 /** The team also reads confidential facts and figures. */
 export type Audience = 'public' | 'team';
@@ -172,6 +170,26 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
   return rows;
 }
 
+/**
+ * The ids of the territory's actors of which the team may read more than the public: they are team-only, name a team-only party, or
+ * have something confidential. Every other rule above starts from a confidential fact of the same actor.
+ */
+export async function actorsWithPrivateFigures(ctx: Reader): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string }>`
+    select coalesce(survivor_id, id) as id from register.actor where ${owned(ctx)} and id = any(array(
+      select id from register.actor where visibility = 'team'
+      union select actor_id from register.company_fact where confidential
+      union select f.actor_id from register.company_fact_party as p join register.company_fact as f on f.id = p.fact_id
+        join register.actor as o on o.id = p.actor_id join register.actor as s on s.id = coalesce(o.survivor_id, o.id)
+        where s.visibility = 'team'
+      union select a.id from register.actor as a join register.actor_figure as f on f.actor_id = a.id
+        join register.indicator as i on i.id = f.indicator_id
+        where f.id in (select figure_id from register.figure_visibility where confidential) or ${countsHiddenStaff}))`.execute(
+    ctx.db,
+  );
+  return new Set(rows.map((row) => row.id));
+}
+
 /** Adds those that `known` lacks. */
 async function readSources(
   db: ReadDb,
@@ -186,6 +204,8 @@ async function readSources(
 }
 
 const noParties: readonly Party[] = [];
+/** The same investors come in many rounds. */
+const recentParties = recentResults<Party>(2000);
 
 function same<Text extends string | null>(text: Text): Text {
   return text === null ? text : (sharedText(text) as Text);
@@ -214,14 +234,28 @@ function reportOf(row: ReportRow, source: FactSource): FactReport {
     fromFigures: row.fromFigures,
     importId: same(row.importId ?? null),
     disputed: row.disputed,
-    parties: row.parties ?? noParties,
+    parties:
+      row.parties?.map((party) => recentParties(`${party.slug ?? ''} ${party.name}`, () => party)) ??
+      noParties,
     source,
   };
 }
 
 function indicatorFigureOf(row: FigureRow, source: FactSource): IndicatorFigure {
   const { id, code, type, period, note, mark, readOn, rank, confidential } = row;
-  return { id, code, type, period, content: contentOf(row), note, source, mark, readOn, rank, confidential };
+  return {
+    id,
+    code: same(code),
+    type: same(type),
+    period: same(period),
+    content: contentOf(row),
+    note: same(note),
+    source,
+    mark,
+    readOn: same(readOn),
+    rank,
+    confidential,
+  };
 }
 
 async function withMerged(db: ReadDb, ids: readonly string[]): Promise<Actors> {
@@ -255,14 +289,13 @@ export async function countFigures(ctx: Reader, actors: Actors = owned(ctx, 'a')
 const fewActors = 50;
 
 async function batchesOf(ctx: Reader, ids: readonly string[] | 'all'): Promise<Actors[]> {
+  if (ids.length === 0) return [];
   const actors = ids === 'all' ? owned(ctx, 'a') : await withMerged(ctx.db, ids);
   if (ids !== 'all' && ids.length <= fewActors) return [actors];
   const size = ctx.giveWay ? factsAtOnce / 4 : factsAtOnce;
   const batches = batchesByCount(await countFigures(ctx, actors), (one) => one.count, size);
   return batches.map((batch) => among('a.id', [...new Set(batch.flatMap((one) => one.profiles))]));
 }
-
-const sharedFactsOf = memoize((_db: ReadDb) => new SharedFacts());
 
 /** The answer of `readFigures`, a batch of actors at a time. */
 async function* eachActorFigures(
@@ -271,7 +304,6 @@ async function* eachActorFigures(
   ids: readonly string[] | 'all',
 ): AsyncGenerator<[id: string, figures: ActorFigures]> {
   const { db } = ctx;
-  const shared = isInTransaction(ctx) ? null : sharedFactsOf(db);
   const sources = new Map<string, FactSource>();
   for (const actors of await batchesOf(ctx, ids)) {
     await ctx.giveWay?.();
@@ -293,11 +325,7 @@ async function* eachActorFigures(
       const source = sources.get(row.sourceId);
       if (source) heldBy(row.actorId).figures.push(indicatorFigureOf(row, source));
     }
-    for (const [id, own] of held)
-      yield [
-        id,
-        combineFigures(own.reports, own.figures, (facts) => shared?.share(audience, id, facts) ?? facts),
-      ];
+    for (const [id, own] of held) yield [id, combineFigures(own.reports, own.figures)];
   }
 }
 

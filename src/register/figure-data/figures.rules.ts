@@ -128,21 +128,17 @@ function withRaisedToDate(facts: FactsWithWords, years: readonly YearFigures[]):
   return latest ? { ...facts, [raisedToDate]: latest } : facts;
 }
 
-/**
- * Gives an actor one headcount and one turnover a year, whichever way they were entered, and one figure of each other indicator.
- * `share` may give equal facts to keep instead.
- */
+/** Gives an actor one headcount and one turnover a year, whichever way they were entered, and one figure of each other indicator. */
 export function combineFigures(
   reports: readonly FactReport[],
   figures: readonly IndicatorFigure[],
-  share: (facts: FactsByType) => FactsByType = (facts) => facts,
 ): ActorFigures {
   const groups = Map.groupBy(
     figures,
     (one) => `${one.type ?? `indicator ${one.code}`} ${yearOf(one.period)}`,
   );
   const all = [...reports, ...[...groups.values()].flatMap(yearReports)];
-  const facts = all.length === 0 ? noFacts : share(countOnce(all));
+  const facts = all.length === 0 ? noFacts : countOnce(all);
   const years: YearFigures[] = [];
   for (const type of ['headcount', 'turnover'] as const)
     for (const fact of facts[type]) {

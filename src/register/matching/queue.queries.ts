@@ -3,7 +3,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { mapWithPauses } from '#kit/base/sequence.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { cachedCounts, cachedRows, type Those, thoseActors } from '../core/cache.queries.ts';
+import { cachedCounts, cachedRows, keptDuringEdits, type Those, thoseActors } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
@@ -132,11 +132,19 @@ export interface MatchTotals {
 }
 
 /** How many listed actors are in each state. */
-export const countMatchStates = cachedCounts(async (ctx: Reader, those: Those) => {
-  const { rows } = await sql<{ id: string; value: MatchState }>`
-    select a.id, m.state as value from register.actor_matching as m join register.actor as a on a.id = m.actor_id
-    where ${owned(ctx, 'a')} and ${those('a.id')} and ${those('m.actor_id')}`.execute(ctx.db);
-  return rows;
+const countMatchStates = cachedCounts(
+  (ctx: Reader, those: Those) => sql<{ rank: number; value: MatchState }>`
+    select a.rank, m.state as value from register.actor_matching as m join register.actor as a on a.id = m.actor_id
+    where ${owned(ctx, 'a')} and ${those('a.id')} and ${those('m.actor_id')}`,
+);
+
+export async function countMatchesToReview(ctx: Reader): Promise<number> {
+  return (await hasQuestions(ctx)) ? ((await countMatchStates(ctx)).get('to_review') ?? 0) : 0;
+}
+
+const hasQuestions = keptDuringEdits(async ({ db }): Promise<boolean> => {
+  const { rows } = await sql`select 1 from register.match_question limit 1`.execute(db);
+  return rows.length > 0;
 });
 
 export const matchTotals = keptByArguments(readTotals);

@@ -12,9 +12,8 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { directorySize } from '../core/listed.queries.ts';
 import { publicationPermissions } from '../core/permissions.ts';
-import { everyActor } from '../model/filters.rules.ts';
-import { countActors } from '../search/filters.queries.ts';
 import { type PublishRefusal, publishRegister } from './actions.ts';
 import { versionWords } from './messages.ts';
 import { findVersion, lastVersion, listVersions } from './queries.ts';
@@ -108,7 +107,7 @@ async function isKnownUnchanged(
 export async function showRegisterData(visit: Visit): Promise<Response> {
   const w = inLang(versionWords, visit.lang);
   const mayPublish = may(visit.viewer, publicationPermissions, 'register.publish');
-  const actors = mayPublish ? (await countActors(visit.ctx, everyActor)).total : 0;
+  const actors = mayPublish ? await directorySize(visit.ctx) : 0;
   const versions = await listVersions(visit.ctx);
   const isUnchanged =
     wasRefusedWith(visit, 'NOTHING_NEW') || (await isKnownUnchanged(visit, actors, versions[0]));

@@ -6,11 +6,7 @@ import { listedFor } from '../core/visibility.queries.ts';
 
 /** By language, how many public organisations have a summary in that language only. */
 export const countUntranslatedSummaries: (ctx: Reader) => Promise<ReadonlyMap<Lang, number>> = cachedCounts(
-  async (ctx: Reader, those: Those) => {
-    const { rows } = await sql<{ id: string; value: Lang }>`
-      select id, case when summary_en is null then 'fr' else 'en' end as value from register.actor
-      where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}
-        and (summary_fr is null) <> (summary_en is null)`.execute(ctx.db);
-    return rows;
-  },
+  (ctx: Reader, those: Those) => sql<{ rank: number; value: Lang }>`
+    select rank, case when summary_en is null then 'fr' else 'en' end as value from register.actor
+    where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')} and (summary_fr is null) <> (summary_en is null)`,
 );

@@ -9,14 +9,11 @@ import type { Summary } from './rules.ts';
 
 const needsTranslation = sql`summary_fr is not null and (summary_en is null or translated_hash is not null)`;
 
-const counts = cachedCounts(async (ctx: Reader, those: Those) => {
-  const { rows } = await sql<{ id: string; value: string }>`
-    select id, 'waiting' as value from register.actor
-    where ${listedFor({ db: ctx.db })} and ${owned(ctx)} and ${those('id')} and ${needsTranslation}`.execute(
-    ctx.db,
-  );
-  return rows;
-});
+const counts = cachedCounts(
+  (ctx: Reader, those: Those) => sql<{ rank: number; value: 'waiting' }>`
+    select rank, 'waiting' as value from register.actor
+    where ${listedFor({ db: ctx.db })} and ${owned(ctx)} and ${those('id')} and ${needsTranslation}`,
+);
 
 /** The public summaries whose English is missing or outdated. */
 export async function countToTranslate(ctx: Reader): Promise<number> {

@@ -56,9 +56,8 @@ export async function carriedUnits(ctx: Reader, among: readonly string[] | null)
   const those = among === null ? sql`true` : sql`id = any(${among}::uuid[])`;
   const { rows: actors } = await sql<ActorRow>`
     select id, slug, name, siren, commune, commune_code, active_until from register.actor
-    where state = 'listed' and ${owned(ctx)} and siren is not null and ${those} order by siren, slug collate "C"`.execute(
-    ctx.db,
-  );
+    where state = 'listed' and ${owned(ctx)} and siren in (select siren from sirene.legal_unit) and ${those}
+    order by siren, slug collate "C"`.execute(ctx.db);
   if (actors.length === 0) return [];
   const whose = among === null ? sql`true` : sql`actor_id = any(${among}::uuid[])`;
   const { rows: readings } = await sql<ReadingRow>`

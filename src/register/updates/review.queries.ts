@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { NafCode } from '#sirene/public.ts';
 import { cachedCounts, cachedRows, type Those } from '../core/cache.queries.ts';
@@ -6,7 +6,19 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { oldestFresh } from './review.rules.ts';
 
-/** The listed actors of which no source and nobody has said anything for too long, on that day. */
+/** SQL condition: `a` is a listed actor of which no source and nobody has said anything for too long, on that day. */
+function isStale(ctx: Reader, today: string): RawBuilder<boolean> {
+  const limits = codesOf(kinds).map(
+    (kind) => sql`when ${sql.lit(kind)} then ${oldestFresh(kind, today)}::date`,
+  );
+  const limit = sql`case a.kind ${sql.join(limits, sql` `)} end`;
+  // One recent value is enough, so an actor's others are not read.
+  return sql`a.state = 'listed' and ${owned(ctx, 'a')} and coalesce(
+    (select false from register.standing_value where actor_id = a.id and read_on >= ${limit} limit 1),
+    a.id not in (select a.id from register.standing_confirmation as c join register.actor as a on a.id = c.actor_id
+      where c.confirmed_on >= ${limit}))`;
+}
+
 async function readStale(ctx: Reader, those: Those, today: string): Promise<StaleActor[]> {
   const { rows } = await sql<StaleActor>`
     select a.id, a.slug, a.name, a.kind, greatest(v.day, c.day)::text as day
@@ -15,9 +27,8 @@ async function readStale(ctx: Reader, those: Those, today: string): Promise<Stal
       where ${those('actor_id')} group by actor_id) as v on v.actor_id = a.id
     left join (select actor_id, max(confirmed_on) as day from register.standing_confirmation
       where ${those('actor_id')} group by actor_id) as c on c.actor_id = a.id
-    where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
-  const limits = new Map(codesOf(kinds).map((kind) => [kind, oldestFresh(kind, today)]));
-  return rows.filter(({ kind, day }) => day === null || day < (limits.get(kind) ?? ''));
+    where ${isStale(ctx, today)} and ${those('a.id')}`.execute(ctx.db);
+  return rows;
 }
 
 /** The last day on which a source was read of this actor, or somebody confirmed it; null where none ever was. */
@@ -49,8 +60,9 @@ export interface StaleList {
 const pageSize = 50;
 
 /** How many profiles of each kind are to be looked at again on that day. */
-export const countStale = cachedCounts(async (ctx: Reader, those: Those, today: string) =>
-  (await readStale(ctx, those, today)).map(({ id, kind }) => ({ id, value: kind })),
+export const countStale = cachedCounts(
+  (ctx: Reader, those: Those, today: string) => sql<{ rank: number; value: Kind }>`
+    select a.rank, a.kind as value from register.actor as a where ${isStale(ctx, today)} and ${those('a.id')}`,
 );
 
 const staleRows = cachedRows(readStale, {

@@ -18,11 +18,15 @@ import { countFactRequests } from '../company-facts/requests.queries.ts';
 import { thoseInBatches } from '../core/cache.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { countDoubts } from '../counting/doubts.queries.ts';
+import { countingRows } from '../counting/queries.ts';
 import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
 import { latestTotals } from '../dashboards/totals.queries.ts';
 import { registerYear } from '../dashboards/year.queries.ts';
 import { listDuplicates } from '../duplicates/pairs.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
 import { portraitFigures } from '../figures/figures.queries.ts';
 import { usedIndicators } from '../figures/indicators.queries.ts';
 import { actorLinks } from '../links/links.queries.ts';
@@ -48,13 +52,22 @@ import { likelyDuplicates, type Submission } from '../submissions/queries.ts';
 import type { GridRow } from '../table/grid.rules.ts';
 import { inNameOrder } from '../table/values/listed-ranks.queries.ts';
 import { columnValues } from '../table/values/queries.ts';
+import { countToTranslate } from '../translations/queries.ts';
 import { listStale } from '../updates/review.queries.ts';
+import { countListed } from './queries.ts';
 
 const now = () => new Date('2026-11-27');
 
 /** Every value that is updated from the changed actors, or drawn from one that is. */
 const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   listedRows,
+  countListed,
+  countToTranslate,
+  doubts: async (ctx) => {
+    const listed = (await countingRows(ctx, '2026-11-27')).filter((row) => row.doubt);
+    assert.equal(await countDoubts(ctx, '2026-11-27'), listed.length, 'the task counts what its list shows');
+    return listed.length;
+  },
   actorsAbroad,
   linkCounts,
   listDuplicates,
@@ -104,7 +117,15 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   inNameOrder,
   reconciled: async (ctx) => (await knownActors(ctx)).bySlug,
   companiesWithPublicFacts,
-  companiesWithConfidentialFacts,
+  companiesWithConfidentialFacts: async (ctx) => {
+    const [companies, stored] = [
+      await companiesWithConfidentialFacts(ctx),
+      await readFigures(ctx, 'team', 'all'),
+    ];
+    for (const { id, slug, facts } of companies)
+      assert.deepEqual(facts, stored.get(id)?.facts ?? noFacts, slug);
+    return companies;
+  },
   counts: async (ctx) =>
     Object.values((await countActors(ctx, { ...everyActor, q: 'grenoble' })).facets).map(
       (values) => new Set(values),

@@ -26,9 +26,9 @@ import { addressQuestionsPath } from '../contacts/paths.rules.ts';
 import { countingPath } from '../core/counting.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
+import { countDoubts } from '../counting/doubts.queries.ts';
 import { doubtsPath } from '../counting/list.page.tsx';
 import { countingWords } from '../counting/messages.ts';
-import { countDoubts } from '../counting/queries.ts';
 import { findingsPath } from '../discovery/finding.rules.ts';
 import { searchWords } from '../discovery/messages.ts';
 import { downloadWords } from '../download/messages.ts';
@@ -44,7 +44,7 @@ import { inboxTasks } from '../inbox/origins.page.ts';
 import { introductionWords } from '../introductions/messages.ts';
 import { queuePath as introductionsPath } from '../introductions/rules.ts';
 import { introductionFigures, introductionTasks } from '../introductions/workspace.component.ts';
-import { countMatchStates } from '../matching/queue.queries.ts';
+import { countMatchesToReview } from '../matching/queue.queries.ts';
 import { membersPath } from '../memberships/rules.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { companySettingsWords } from '../own-page/settings.messages.ts';
@@ -203,7 +203,7 @@ export const workspace: SourceWithCards = {
       await Promise.all([
         draftImports(ctx, ctx.territory.id),
         countStale(ctx, civilDay(ctx.now())),
-        countMatchStates(ctx),
+        countMatchesToReview(ctx),
         inboxTasks(ctx),
         introductionTasks(ctx),
         untranslatedNames(ctx),
@@ -225,7 +225,7 @@ export const workspace: SourceWithCards = {
       ...introductions,
       ...inbox.map((task) => ({ ...task, card: inboxWords.title })),
       ...queue(doubtsPath, doubts, countingWords.task),
-      ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
+      ...queue('/acteurs/rapprochements', matches, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
       }),

@@ -1,8 +1,11 @@
+import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
+import { isId } from '#kit/base/ids.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { listedRows } from '../core/listed.queries.ts';
-import { type Reader, territoriesCached } from '../core/territory.queries.ts';
-import { teamReader } from '../core/visibility.queries.ts';
+import { keptByArguments } from '../core/last-change.queries.ts';
+import { countKinds, directorySize } from '../core/listed.queries.ts';
+import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
 import { unfinishedImports } from './drafts.queries.ts';
 
 interface Listed {
@@ -11,13 +14,15 @@ interface Listed {
 }
 
 export async function countListed(ctx: Reader): Promise<Listed> {
-  const rows = await listedRows(ctx);
-  return { all: rows.length, startups: rows.filter((row) => row.kind === 'startup').length };
+  return { all: await directorySize(ctx), startups: (await countKinds(ctx)).get('startup') ?? 0 };
 }
 
 /** Team-only ones included. */
 export async function hasActors(ctx: Reader): Promise<boolean> {
-  return (await listedRows(teamReader(ctx))).length > 0;
+  if ((await directorySize(ctx)) > 0) return true;
+  const { rows } =
+    await sql`select 1 from register.actor where state = 'listed' and ${owned(ctx)} limit 1`.execute(ctx.db);
+  return rows.length > 0;
 }
 
 export const draftImports = cached({
@@ -28,6 +33,11 @@ export const draftImports = cached({
 });
 
 /** Null for an actor that is not, or no longer, in this territory's directory. */
-export async function listedName(ctx: Reader, id: string): Promise<ActorName | null> {
-  return (await listedRows(teamReader(ctx))).find((row) => row.id === id) ?? null;
-}
+export const listedName = keptByArguments(async (ctx: Reader, id: string): Promise<ActorName | null> => {
+  if (!isId(id)) return null;
+  const { rows } = await sql<ActorName>`${prepared}
+    select slug, name from register.actor where id = ${id}::uuid and state = 'listed' and ${owned(ctx)}`.execute(
+    ctx.db,
+  );
+  return rows[0] ?? null;
+});

@@ -23,8 +23,10 @@ export const leadingCompanies = memoize((measured: DirectoryMeasure, all: readon
   const facts = new Map(all.map((one) => [one.slug, one.facts]));
   const top = (sizeOf: (line: DirectoryMeasure['companies'][number]) => number): string[] =>
     measured.companies
-      .map((line) => ({ slug: line.organisation.slug, size: sizeOf(line) }))
-      .filter((one) => one.size > 0)
+      .flatMap((line) => {
+        const size = sizeOf(line);
+        return size > 0 ? { slug: line.organisation.slug, size } : [];
+      })
       .sort((a, b) => b.size - a.size)
       .slice(0, companiesShown)
       .map((one) => one.slug);

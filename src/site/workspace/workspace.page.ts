@@ -18,7 +18,7 @@ import {
 import { firstApplication, labelStarts } from '#label/public.ts';
 import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
-import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
+import { directorySize, territoryAbroad, territoryPerimeter } from '#register/public.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { auditExpiry } from '../core/legal.rules.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
@@ -167,7 +167,7 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
           (await territoryPerimeter(ctx, viewer.acting.organisationId)).length > 0 ||
             (await territoryAbroad(ctx, viewer.acting.organisationId)) !== null,
         ],
-        ['actors', '/acteurs/imports/nouveau', (await countActors(ctx, everyActor)).total > 0],
+        ['actors', '/acteurs/imports/nouveau', (await directorySize(ctx)) > 0],
         [
           'figure',
           '/chiffres/gestion/nouveau',

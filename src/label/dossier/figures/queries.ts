@@ -17,9 +17,8 @@ import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findScope } from '#people/public.ts';
 import {
-  countActors,
   countedCompaniesPath,
-  everyActor,
+  directorySize,
   findTerritory,
   measureTerritory,
   type NamedTerritory,
@@ -184,7 +183,7 @@ export async function registerCount(
   if (!counted || !territory) return null;
   const ctx = { ...reader, territory };
   if (counted === 'actors') {
-    const { total } = await countActors(ctx, everyActor);
+    const total = await directorySize(ctx);
     const path = scopedPath('territory', territory, '/acteurs');
     return total === 0 ? null : { counted, value: total, precision: 'exact', territories: [], path };
   }
