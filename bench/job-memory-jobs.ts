@@ -35,7 +35,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     ...companyJobs(pages, companies),
     ...factJobs(pages, facts),
     ...exportJobs(companies),
-    ...pageJobs(directory),
+    ...pageJobs({ ...directory, needs: ['facts-writing'] }),
     reportJob(directory),
     imageJob(directory, share),
     selectionJob(directory, companies),

@@ -1,10 +1,13 @@
 // What the memory benchmark does between its imports and their undoing: first pages, a whole selection, an image and a PDF.
+
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import sharp from 'sharp';
 import { tableWords } from '#register/table/messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
-import { browserHeaders } from '../test/harness/visitor.ts';
+import { criteriaFields, writeRules } from '../test/harness/champions-steps.ts';
+import { browserHeaders, type Visitor } from '../test/harness/visitor.ts';
 import { nameOf } from './import-file.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 
@@ -13,24 +16,80 @@ const pixelsMax = 25_000_000;
 
 const pages = {
   workspace: '/mon-espace',
+  home: '/',
   duplicates: '/territoire/a-traiter?origine=doublons',
   table: '/territoire/acteurs',
   'table-search': '/territoire/acteurs?q=salon',
   dashboard: '/acteurs/tableau',
   map: '/acteurs/carte',
+  rankings: '/champions/selections/classement',
 } as const;
 
 type Common = Pick<MeasuredJob, 'size' | 'needs'>;
 
 export function pageJobs(common: Common): MeasuredJob[] {
-  return Object.entries(pages).map(([name, path]) => ({
+  const named = Object.entries(pages).map(
+    ([name, path]): MeasuredJob => ({
+      ...common,
+      name: `page-${name}`,
+      run: async ({ lead }) => {
+        const page = await lead.navigate(path);
+        return () => assert.deepEqual([page.status, page.path], [200, path]);
+      },
+    }),
+  );
+  return [...named, championsJob(common), ...otherPageJobs(common)];
+}
+
+function championsJob(common: Common): MeasuredJob {
+  const track = {
+    ...criteriaFields('raised >= 1 M€', 'company_age <= 30'),
+    'rank-fact': 'raised',
+    places: '40',
+  };
+  return {
     ...common,
-    name: `page-${name}`,
+    name: 'page-champions',
     run: async ({ lead }) => {
-      const page = await lead.navigate(path);
-      return () => assert.deepEqual([page.status, page.path], [200, path]);
+      const { path } = await writeRules(lead, 'Bench', track);
+      return openAll(lead, [`${path}?voir=entreprises`, `${path}/simulation`, `${path}/publication`]);
     },
+  };
+}
+
+/** Addresses with a parameter whose pages read the whole directory. */
+const samplePaths = [
+  `/acteurs/${nameOf(0).toLowerCase()}`,
+  '/acteurs/tableau/effectif?perimetre=territoire',
+  '/acteurs/tableau/parcours/creees',
+  '/recherche?q=salon',
+];
+
+/** Every other page of the site map that has no parameter, so a new page is covered without being listed here. */
+function otherPageJobs(common: Common): MeasuredJob[] {
+  const siteMap = readFileSync(new URL('../test/house/site-map.txt', import.meta.url), 'utf8');
+  const paths = (siteMap.match(/(?<=^GET +)\/[^\s:.]*(?= )/gm) ?? []).filter(
+    (path) => !/^\/(en-direct|connexion|sortie)/.test(path) && !Object.values<string>(pages).includes(path),
+  );
+  const groups = Map.groupBy([...paths, ...samplePaths], (path) => {
+    if (path.startsWith('/acteurs')) return 'directory';
+    return path.startsWith('/territoire') ? 'territory' : 'rest';
+  });
+  return [...groups].map(([name, some]) => ({
+    ...common,
+    name: `page-others-${name}`,
+    run: ({ lead }) => openAll(lead, some),
   }));
+}
+
+/** A page may be another role's. None may fail, or be refused for lack of memory. */
+async function openAll(lead: Visitor, paths: readonly string[]): Promise<() => void> {
+  const failed: string[] = [];
+  for (const path of paths) {
+    const { status } = await lead.navigate(path);
+    if (status >= 500) failed.push(`${path} ${status}`);
+  }
+  return () => assert.ok(failed.length === 0, failed.join(', '));
 }
 
 const visitorPages = {

@@ -1,6 +1,6 @@
 // Peak memory of each long job in the built program, at a share of its limit.
 // Options: SHARES (0.1,1); JOBS (all, or names from job-memory-jobs.ts); HOMES (PostgreSQL, or embedded, or both);
-// HEAP, in MB, for another size of host.
+// HEAP, in MB, for another size of host. JOBS=page runs only the pages, after the two imports that they need.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
