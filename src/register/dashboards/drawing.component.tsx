@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
+import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { fitted, textWidth } from '../charts/placement.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';

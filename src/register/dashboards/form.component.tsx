@@ -1,8 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
-import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';

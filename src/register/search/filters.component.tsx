@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { memoizedMarkup } from '#kit/ui/memoized-markup.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
