@@ -55,7 +55,8 @@ export async function checkColumns(
   fields: Readonly<Record<string, string>> = {},
 ): Promise<SeenPage> {
   const form = columns.form('Aperçu');
-  return visitor.navigate(form.action, new URLSearchParams({ ...form.fields, ...fields }));
+  // Without `choicesSeen`, one page can be sent several times.
+  return visitor.navigate(form.action, new URLSearchParams({ ...form.fields, choicesSeen: '', ...fields }));
 }
 
 /** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, days come first, no row is left out for its town, and it replaces no list. */

@@ -2,12 +2,11 @@
 
 import type { VNode } from 'preact';
 import { inLang, type Said } from '../base/i18n.ts';
-import { newId, sha256 } from '../base/ids.ts';
+import { newId } from '../base/ids.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { type ActionContext, actionContextOf } from '../context/action-context.ts';
 import { formatInstant } from '../dates/instant.ts';
 import type { Tx } from '../db/database.ts';
-import { canonicalJson } from '../formats/canonical-json.ts';
 import { actScreens, type Sent } from '../forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '../forms/declare-form.tsx';
 import { codeOf, type FormRefusal } from '../forms/faults.ts';
@@ -22,6 +21,7 @@ import { reportProgress } from '../jobs/progress.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { DataTable } from '../ui/data-table.tsx';
 import { page } from '../ui/page.tsx';
+import { choicesSeen, undoesOtherChoices } from './choices-seen.ts';
 import { applyDraft, type Draft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
 import { forgetChoices } from './memory.ts';
@@ -70,13 +70,6 @@ interface Step<Event> {
   readonly event: string;
   readonly once: string | null;
   work?(tx: Tx): ImportResult<ImportChange & { readonly events?: readonly Event[] }>;
-}
-
-/** The hash of the stored choices when the form was drawn. A program need not send it. */
-const basedOnField = 'choicesSeen';
-
-function choicesHash(choices: StoredImport<unknown>['choices']): string {
-  return sha256(canonicalJson(JSON.parse(JSON.stringify(choices)))).slice(0, 16);
 }
 
 class StoredImportPages<Place, Source, Item, Event> {
@@ -242,11 +235,9 @@ class StoredImportPages<Place, Source, Item, Event> {
     const spec = this.#spec;
     const draft = this.#draft(open);
     const planned = await withPlan(spec, visit, draft, await readDraft(spec, visit, draft, sent));
-    const stored = choicesHash(open.stored.choices);
+    const stored = open.stored.choices;
     const undoesOthers =
-      sent !== undefined &&
-      !['', stored].includes(sent.text(basedOnField)) &&
-      choicesHash(answeredChoices(planned.review)) !== stored;
+      sent !== undefined && undoesOtherChoices(sent, stored, answeredChoices(planned.review));
     if (sent && planned.plan && !refusals && !undoesOthers) {
       const choices = answeredChoices(planned.review);
       // If it is no longer a draft, its page says what became of it.
@@ -258,7 +249,7 @@ class StoredImportPages<Place, Source, Item, Event> {
       fileName: open.stored.file_name,
       path: `${this.#path(open)}/${step}`,
       columnsOnly: step === 'colonnes',
-      hidden: { [basedOnField]: stored },
+      hidden: choicesSeen(stored),
       sent,
       refusals: refusals ?? (undoesOthers ? ['CHOICES_CHANGED'] : []),
       after: <this.abandonment.Form visit={visit} thing={open} />,

@@ -1,12 +1,13 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
+import { choicesSeen, undoesOtherChoices } from '#kit/imports/choices-seen.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
-import { choiceWords } from '#kit/imports/messages.ts';
+import { choiceWords, importRefusals } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { asksChangesField, isFromProgram } from '#kit/imports/questions.ts';
 import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
@@ -36,6 +37,7 @@ import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
+import { withoutGain } from './headline/rules.ts';
 import { acquisitionNotes, askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
@@ -58,13 +60,21 @@ interface Draft {
   readonly one: ImportNow;
   readonly actors: ImportTarget;
   readonly earlier: readonly EarlierChoices[];
+  /** Null before its first preview. */
+  readonly made: Choices | null;
 }
 
 async function ownDraft(visit: Visit): Promise<Draft> {
   const asked = await ownImport(visit);
   const one = (await takeImportTurn(visit, asked)) ? await ownImport(visit) : asked;
   reportProgress(visit.ctx, 'reading');
-  return { one, actors: await actorsTargetOf(visit.ctx), earlier: await earlierChoices(visit.ctx, one) };
+  const made = await draftChoices(visit.ctx.db, one);
+  return {
+    one,
+    made: made && withoutGain(made),
+    actors: await actorsTargetOf(visit.ctx),
+    earlier: await earlierChoices(visit.ctx, one),
+  };
 }
 
 /** What the file holds: what a file with the same headings held, else what its headings suggest. */
@@ -184,10 +194,9 @@ function unseenFaults({ questions }: Review): ChoiceFault[] {
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */
 export const showColumns: Screen = async (visit) => {
   const draft = await ownDraft(visit);
-  const { one, actors, earlier } = draft;
+  const { one, actors, earlier, made } = draft;
   if (!mayImport(one.state, 'judge')) return redirect(visit, `${importsPath}/${one.id}`);
   const query = visit.url.searchParams;
-  const made = await draftChoices(visit.ctx.db, one);
   const named = query.get('contenu') ?? made?.target;
   const target =
     [actors, factsTarget].find(({ name }) => name === named) ?? (await likeliestTarget(visit, draft));
@@ -258,20 +267,16 @@ export const postColumns: Screen = async (visit) => {
   const skipsValues = form.text('contenu') === '';
   const review = await reviewOf(visit, one, { target, sheet, choices }, { form, earlier, skipsValues });
   const faults = [...faultsOf(review), ...unseenFaults(review)];
-  if (faults.length === 0) {
-    const preview = target === factsTarget ? previewFacts : judgeImport;
-    redirectProgramsTo(visit, `${importsPath}/${one.id}`);
-    const done = await preview(
-      visit.ctx,
-      visit.viewer,
-      one.id,
-      await finalColumns(await withLeftOver(review, answeredChoices(review)), review.rows),
-      review.rows,
-    );
-    if (done.ok) return redirect(visit, `${importsPath}/${one.id}`);
-    faults.push({ field: null, sentence: importStepsWords.NO_LONGER_A_DRAFT });
-  }
-  return draw(visit, draft, review, { faults, sent: form });
+  if (faults.length > 0) return draw(visit, draft, review, { faults, sent: form });
+  const refused = (sentence: Said): Promise<Response> =>
+    draw(visit, draft, review, { faults: [{ field: null, sentence }], sent: form });
+  const wanted = await finalColumns(await withLeftOver(review, answeredChoices(review)), review.rows);
+  if (mayImport(one.state, 'judge') && undoesOtherChoices(form, draft.made, wanted))
+    return refused(importRefusals.CHOICES_CHANGED);
+  const preview = target === factsTarget ? previewFacts : judgeImport;
+  redirectProgramsTo(visit, `${importsPath}/${one.id}`);
+  const done = await preview(visit.ctx, visit.viewer, one.id, wanted, review.rows);
+  return done.ok ? redirect(visit, `${importsPath}/${one.id}`) : refused(importStepsWords.NO_LONGER_A_DRAFT);
 };
 
 interface Shown {
@@ -283,7 +288,7 @@ interface Shown {
 
 async function draw(
   visit: Visit,
-  { one, actors }: Draft,
+  { one, actors, made }: Draft,
   view: Review,
   { faults, follows, sent }: Shown,
 ): Promise<Response> {
@@ -307,6 +312,7 @@ async function draw(
       path: visit.path,
       hidden: {
         ...progressField,
+        ...choicesSeen(made),
         [asksVisibilityField]: 'yes',
         [asksPerimeterField]: 'yes',
         [asksChangesField]: 'yes',

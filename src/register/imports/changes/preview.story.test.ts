@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { sendFacts } from '../../../../test/harness/fact-steps.ts';
-import { confirmImport, judgeList } from '../../../../test/harness/import-steps.ts';
+import {
+  beginImport,
+  checkColumns,
+  confirmImport,
+  judgeList,
+} from '../../../../test/harness/import-steps.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
 import { summaryWords } from './summary.messages.ts';
 
@@ -27,4 +32,19 @@ onPeople('a long preview shows a summary and the doubtful rows, and the rest on 
   const facts = await sendFacts(lead, ['Nom;Effectif 2025', ...headcounts].join('\n'));
   assert.equal(rowsInView(facts).length, rowsInSight);
   assert.equal(rowsInView(await lead.get(`${facts.path}?faits=1`)).length, rowsInSight + 45);
+});
+
+onPeople('an older tab replaces the stored choices only when it is sent again', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const tab = await beginImport(lead, 'Nom;Commune\nOrvalys;Brest');
+  const { choicesSeen } = tab.form('Aperçu').fields;
+  const storedKind = async () => (await lead.get(tab.path)).form('Aperçu').fields['kind'];
+  await checkColumns(lead, tab, { kind: 'sme', choicesSeen });
+  assert.equal((await checkColumns(lead, tab, { kind: 'sme', choicesSeen })).status, 200, 'the same choices');
+  const refused = await checkColumns(lead, tab, { kind: 'startup', choicesSeen });
+  assert.deepEqual([refused.status, await storedKind()], [422, 'sme']);
+  await lead.submit(refused, 'Aperçu');
+  assert.equal(await storedKind(), 'startup');
+  await checkColumns(lead, tab, { kind: 'sme', choicesSeen: '' });
+  assert.equal(await storedKind(), 'sme', 'a program need not send the field');
 });

@@ -43,6 +43,11 @@ export function withGain(choices: Choices, { companies, jobs, cents, large }: He
   };
 }
 
+export function withoutGain(choices: Choices): Choices {
+  const { [gainField]: _gain, ...answers } = choices.answers;
+  return { ...choices, answers };
+}
+
 export function storedGain(choices: Choices | null): Headline | undefined {
   const [companies, jobs, cents, large = '0'] = choices?.answers[gainField]?.split(' ') ?? [];
   return cents
