@@ -1,5 +1,5 @@
 import { withPauses } from '../base/sequence.ts';
-import { csvLine, spreadsheetText } from './csv.ts';
+import { csvLine, csvLines, spreadsheetText } from './csv.ts';
 
 type Cells = Parameters<typeof csvLine>[0];
 
@@ -14,7 +14,7 @@ export async function* csvChunks<Row>(
   { bom = true, raw = false }: { bom?: boolean; raw?: boolean } = {},
 ): AsyncGenerator<string> {
   yield bom ? spreadsheetText(csvLine(heads)) : csvLine(heads);
-  for await (const rows of paused(batches)) yield rows.map((row) => csvLine(cellsOf(row), raw)).join('');
+  for await (const rows of paused(batches)) yield csvLines(rows, cellsOf, raw);
 }
 
 /** Lets other requests be served between batches that come from memory. Those of a database or a file already do. */

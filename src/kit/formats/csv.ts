@@ -6,7 +6,7 @@ const guarded = /^'*[=+\-@\t\r]/;
 /** A cell that no spreadsheet runs as a formula. */
 export function disarmed(cell: string): string {
   // Letters come after all of these characters, and most cells start with one.
-  return cell < 'A' && guarded.test(cell) ? `'${cell}` : cell;
+  return cell.charCodeAt(0) < 0x41 && guarded.test(cell) ? `'${cell}` : cell;
 }
 
 /** The cell that was guarded, as it was. */
@@ -30,6 +30,30 @@ export function toCsv(
 /** One line of such a table, for a file written as it comes. The library writes the same, far more slowly. */
 export function csvLine(cells: readonly (string | number | null)[], raw = false): string {
   return `${cells.map((cell) => writtenCell(cell, raw)).join(',')}\r\n`;
+}
+
+/** The same for many lines. A cell that is the same as the one above it, such as a source, is checked only once. */
+export function csvLines<Row>(
+  rows: readonly Row[],
+  cellsOf: (row: Row) => readonly (string | number | null)[],
+  raw: boolean,
+): string {
+  const above: (string | number | null)[] = [];
+  const texts: string[] = [];
+  let lines = '';
+  for (const row of rows) {
+    const cells = cellsOf(row);
+    for (let at = 0; at < cells.length; at += 1) {
+      const cell = cells[at] ?? null;
+      if (cell !== above[at]) {
+        above[at] = cell;
+        texts[at] = (at === 0 ? '' : ',') + writtenCell(cell, raw);
+      }
+      lines += texts[at];
+    }
+    lines += '\r\n';
+  }
+  return lines;
 }
 
 const special = /[",\r\n]/;

@@ -64,6 +64,15 @@ export function batchColumns(those: Narrowing): RawBuilder<unknown> {
     where ${those('i.actor_id')} group by i.actor_id) as w) -> a.id::text, '[]') as inclusion`;
 }
 
+export const batchColumnNames: readonly string[] = [
+  'slug',
+  ...storedColumns,
+  'own_kind',
+  'columns',
+  'other_links',
+  'inclusion',
+];
+
 export function linkCount(those: Narrowing): RawBuilder<unknown> {
   return sql`coalesce(((select jsonb_object_agg(id, links) from (select e.id, count(*) as links from (
     select from_id as id from register.standing_relation where ${those('from_id')} and ${namesPublicActor('to_id')}

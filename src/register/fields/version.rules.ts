@@ -14,26 +14,31 @@ function hashOf(text: string, start = 0x811c9dc5 | 0): number {
   return hash;
 }
 
-const digits = '0123456789abcdefghijklmnopqrstuv';
+const digits = Buffer.from('0123456789abcdefghijklmnopqrstuv');
 
 /** Writes 30 bits of the hash as six character codes. */
-function writeHash(codes: number[], at: number, hash: number): void {
+function writeHash(codes: Uint8Array, at: number, hash: number): void {
   const bits = ((hash >>> 12) << 10) | ((hash ^ (hash >>> 10)) & 1023);
   for (let place = 0; place < 6; place += 1)
-    codes[at + place] = digits.charCodeAt((bits >>> (25 - 5 * place)) & 31);
+    codes[at + place] = digits[(bits >>> (25 - 5 * place)) & 31] ?? 0;
 }
 
 function shortHash(text: string): string {
-  const codes: number[] = [];
+  const codes = Buffer.alloc(6);
   writeHash(codes, 0, hashOf(text));
-  return String.fromCharCode(...codes);
+  return codes.toString('latin1');
 }
 
 /** Most texts have none of this, and are already as `tidy` would make them. */
 const untidy = /[^ -~¡-˿’]| {2}|^ | $/;
 
 function tidy(text: string): string {
-  return untidy.test(text) ? text.normalize('NFC').replace(/\s+/g, ' ').trim() : text;
+  return untidy.test(text)
+    ? text
+        .normalize('NFC')
+        .replace(/\s{2,}|[^\S ]/g, ' ')
+        .trim()
+    : text;
 }
 
 /** Spreadsheets change spaces and line ends, which is no edit. */
@@ -46,20 +51,42 @@ function keyHash(key: string): string {
 }
 
 /** A version with the hash of each key, and room after it for that of the cell. Every row of a file is written over it. */
-const templateOf = memoize((fields: readonly Field[]): number[] =>
-  Array.from(`v${fields.map(({ key }) => keyHash(key).padEnd(10)).join('')}`, (one) => one.charCodeAt(0)),
+const templateOf = memoize(
+  (fields: readonly Field[]): Buffer =>
+    Buffer.from(`v${fields.map(({ key }) => keyHash(key).padEnd(10)).join('')}`),
 );
+
+/** The hash of `comparable(text)`. A text that is tidy already is read only once. */
+function hashOfText(text: string, start: number): number {
+  const space = 0x20;
+  let hash = start;
+  let last = space;
+  for (let at = 0; at < text.length; at += 1) {
+    const code = text.charCodeAt(at);
+    const isPlain = (code > space && code <= 0x7e) || (code >= 0xa1 && code <= 0x2ff) || code === 0x2019;
+    if (!isPlain && (code !== space || last === space)) return hashOf(tidy(text), start);
+    hash = Math.imul(hash ^ code, 0x01000193);
+    last = code;
+  }
+  return last === space ? hashOf(tidy(text), start) : hash;
+}
+
+function hashOfCell(value: CellValue, start: number): number {
+  if (!value) return start;
+  if (typeof value === 'string') return hashOfText(value, start);
+  return value.length === 1 ? hashOfText(value[0] ?? '', start) : hashOf(comparable(value), start);
+}
 
 /** Give only the fields that the file holds: a short hash does not hide a value. */
 export function rowVersion(actor: StoredActor, fields: readonly Field[]): string {
-  const start = hashOf(`${actor.slug} `);
+  const start = hashOf(' ', hashOf(actor.slug));
   const codes = templateOf(fields);
   let at = 5;
   for (const field of fields) {
-    writeHash(codes, at, hashOf(comparable(field.read(actor)), start));
+    writeHash(codes, at, hashOfCell(field.read(actor), start));
     at += 10;
   }
-  return String.fromCharCode(...codes);
+  return codes.toString('latin1');
 }
 
 export interface RowVersion {

@@ -3,11 +3,12 @@ import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { among, rowsOf } from '#kit/db/parameters.ts';
+import { among } from '#kit/db/parameters.ts';
 import { readAhead } from '#kit/formats/csv-stream.ts';
 import { withProgress } from '#kit/jobs/export-progress.ts';
 import {
   type ActorDbRow,
+  batchColumnNames,
   batchColumns,
   linkCount,
   readActor,
@@ -18,7 +19,7 @@ import {
 } from '../actors/actor.queries.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import type { StoredActor } from '../fields/field.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { otherValues, readStored, type StoredRow } from '../fields/queries.ts';
 import { storedColumns } from '../model/actor-fields.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -55,16 +56,17 @@ export function actorBatches(
   { ranks, nameOf }: ChosenActors,
   more?: 'links',
 ): AsyncGenerator<readonly Actor[]> {
-  const read = rowReader(ctx, more);
+  const read = rowReader(ctx, { countsLinks: more === 'links' });
   return batchesOf(ctx, ranks, async (some) => (await read(some)).map((row) => readActor(row, nameOf)));
 }
 
-/** Each with its fields, from the same statement: a row's version must describe the cells beside it. */
+/** Each with these fields, from the same statement: a row's version must describe the cells beside it. */
 export function storedBatches(
   ctx: JobReader,
   { ranks, nameOf }: ChosenActors,
+  fields: readonly Field[],
 ): AsyncGenerator<readonly { actor: Actor; stored: StoredActor }[]> {
-  const read = rowReader(ctx, 'fields');
+  const read = rowReader(ctx, { keys: fields.map(({ key }) => key) });
   return batchesOf(ctx, ranks, async (some) =>
     (await read(some)).map((row) => ({
       actor: readActor(row, nameOf),
@@ -86,24 +88,48 @@ export async function relationBatches(
 }
 
 type Row = Omit<ActorDbRow, 'source' | 'siren_source'> &
-  StoredRow & { source: SourceJson; siren_source: SourceJson | null };
+  StoredRow & { place: number; source: SourceJson; siren_source: SourceJson | null };
 
 const ids = sql`array(select id from cut)`;
 const those = (column: string): RawBuilder<boolean> => sql`${sql.ref(column)} = any(${ids})`;
 
+/** The arrays are null when there is no row. */
+type ByColumn = Readonly<Record<string, readonly unknown[] | null>>;
+
+function rowsInOrder(byColumn: ByColumn): Row[] {
+  const blank = Object.fromEntries(
+    [...Object.keys(byColumn), 'source', 'siren_source'].map((name) => [name, null]),
+  );
+  const rows = (byColumn['place'] ?? []).map((): Record<string, unknown> => ({ ...blank }));
+  for (const [name, values] of Object.entries(byColumn))
+    values?.forEach((value, at) => {
+      const row = rows[at];
+      if (row && value !== null) row[name] = value;
+    });
+  return (rows as unknown as Row[]).sort((a, b) => a.place - b.place);
+}
+
+interface Wanted {
+  readonly countsLinks?: boolean;
+  /** The fields that `readStored` must find. */
+  readonly keys?: readonly string[];
+}
+
 /** Reads the batches of one file. Many actors cite few sources, so the last ones read are kept. */
-function rowReader(ctx: Reader, more?: 'links' | 'fields'): (ranks: readonly number[]) => Promise<Row[]> {
+function rowReader(ctx: Reader, { countsLinks, keys }: Wanted): (ranks: readonly number[]) => Promise<Row[]> {
+  const columns = sql`${batchColumns(those)}, ${countsLinks ? linkCount(those) : sql`0`} as relation_count, place
+    ${keys ? sql`, a.id, a.rank, ${otherValues(ids, keys)} as others` : sql``}`;
+  const names = [...batchColumnNames, 'relation_count', 'place', ...(keys ? ['id', 'rank', 'others'] : [])];
+  const arrays = sql.raw(names.map((name) => `json_agg(one.${name}) as ${name}`).join(', '));
   let known = new Map<string, SourceJson>();
   return async (ranks) => {
-    // One JSON value is parsed much faster than thirty columns for each row.
-    const { rows: answer } = await sql<{ actors: Row[] }>`${prepared}
+    // One JSON array for each column is written and parsed much faster than rows.
+    const { rows: answer } = await sql<ByColumn>`${prepared}
       with cut as materialized (select id, rank, slug, territory_id, ${sql.raw(storedColumns.join(', '))}, place
         from unnest(string_to_array((select ${ranks.join()}::text), ',')::int[]) with ordinality as asked (rank, place)
         join register.actor using (rank))
-      select ${rowsOf(sql`select ${batchColumns(those)}, ${more === 'links' ? linkCount(those) : sql`0`} as relation_count,
-        null as source, null as siren_source ${more === 'fields' ? sql`, a.id, a.rank, ${otherValues(ids)} as others` : sql``}
-      from cut as a order by place`)} as actors`.execute(ctx.db);
-    const rows = answer[0]?.actors ?? [];
+      select ${arrays} from (select ${columns} from cut as a) as one`.execute(ctx.db);
+    const rows = rowsInOrder(answer[0] ?? {});
     const cited = new Set(rows.map((row) => row.source_id));
     for (const row of rows) if (row.siren_source_id !== null) cited.add(row.siren_source_id);
     const sources = [...cited].every((id) => known.has(id)) ? known : await readSources(ctx, [...cited]);

@@ -86,7 +86,7 @@ export const showActorsCsv: Screen = async (visit) => {
     columns.map((one) => one.name).toSpliced(versionAt, 0, 'row_version'),
     territoryUrl(visit),
   ];
-  const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => {
+  const chunks = csvChunks(heads, storedBatches(ctx, chosen, fields), ({ actor, stored }) => {
     const cells = teamCells(columns, actor, url);
     cells.splice(versionAt, 0, rowVersion(stored, fields));
     return cells;
