@@ -1,13 +1,17 @@
 // The one way to find an organisation from what a file or a form says about it.
 import { sql } from 'kysely';
-import { cachedByActor, thoseActors } from '../core/cache.queries.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
+import { isInTransaction } from '#journal/public.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { batchActors, cachedByActor, thoseActors } from '../core/cache.queries.ts';
+import { type ChangeMark, changeMark, changesSince } from '../core/changes.queries.ts';
+import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
 import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { knownActors, leavingTables, type NamedActor, readActorIndex } from './lookup.queries.ts';
-import type { ActorClues, ActorIndex, ContactOwners, FoundActor } from './name-index.rules.ts';
+import { type ActorClues, ActorIndex, type ContactOwners, type FoundActor } from './name-index.rules.ts';
 
-/** Shared by all readers, so never call its `add` or `learn`. */
-export const actorIndex = cachedByActor({
+const sharedIndex = cachedByActor({
   reloadOn: leavingTables,
   load: (ctx): Promise<ActorIndex> => readActorIndex(ctx),
   update: async (index, changed, ctx) => {
@@ -15,6 +19,56 @@ export const actorIndex = cachedByActor({
     return index;
   },
 });
+
+interface LastRead {
+  /** Weak, so that the cache can free it. */
+  readonly index: WeakRef<ActorIndex>;
+  readonly mark: ChangeMark;
+}
+
+/** By territory: how a transaction, which cannot ask the cache, finds the shared index. */
+const lastReads = memoize((_program: Ctx['live']) => new Map<string, LastRead>());
+
+/**
+ * Every actor of the territory. It is shared: to add to it, make it the base of a new `ActorIndex`. A transaction that passes its
+ * whole `ctx` reads only the actors that changed since the last call outside one.
+ */
+export async function actorIndex(ctx: Reader): Promise<ActorIndex> {
+  const reads = ctx.live && lastReads(ctx.live);
+  if (isInTransaction(ctx)) return withChanges(ctx, reads?.get(cacheKey(ctx)));
+  const mark = await changeMark(ctx);
+  const index = await sharedIndex(ctx);
+  if (mark) reads?.set(cacheKey(ctx), { index: new WeakRef(index), mark });
+  return index;
+}
+
+async function withChanges(ctx: Reader, last: LastRead | undefined): Promise<ActorIndex> {
+  const shared = last?.index.deref();
+  const changes = last && shared && (await changesSince(ctx.db, last.mark));
+  if (!changes || changes.actors.size > batchActors || leavingTables.some((one) => changes.tables.has(one)))
+    return readActorIndex(ctx);
+  const index = new ActorIndex([], shared);
+  const ids = [...changes.actors.keys()];
+  if (ids.length > 0) index.replace(ids, await knownActors(ctx, thoseActors(ids)));
+  return index;
+}
+
+const indexInTransaction = new WeakMap<ReadDb, ActorIndex>();
+
+/** The same in a transaction that holds the values' lock. In a batch, only the actors that it wrote are read again. */
+export async function actorIndexUnderLock(ctx: Reader): Promise<ActorIndex> {
+  const known = indexInTransaction.get(ctx.db);
+  if (known) {
+    const written = sql<{
+      id: string;
+    }>`select id from register.actor where changed_in = pg_current_xact_id()`;
+    const ids = (await written.execute(ctx.db)).rows.map((row) => row.id);
+    known.replace(ids, await knownActors(ctx, thoseActors(ids)));
+  }
+  const index = known ?? (await actorIndex(ctx));
+  indexInTransaction.set(ctx.db, index);
+  return index;
+}
 
 /** Of these addresses in lower case, or of all. */
 export async function contactOwners(ctx: Reader, emails?: readonly string[]): Promise<ContactOwners> {

@@ -6,9 +6,9 @@ import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { idArray } from '#kit/db/parameters.ts';
+import { idArray, rowsOf } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { type Those, thoseActors, thoseInBatches } from '../core/cache.queries.ts';
+import { type Those, thoseInBatches } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
@@ -198,7 +198,7 @@ export const leavingTables = ['correction_answer', 'correction_undone'];
 /**
  * Everybody the register knows, withdrawn ones too, with what each is recognised by; who was merged is another address and other
  * names of who stands for it. Lists go on writing a name that an actor denies, so it still tells who is meant; a SIREN that it denies is
- * somebody else's. To look actors up, `readActorIndex` takes much less memory.
+ * somebody else's. To look actors up, `actorIndex` takes much less memory.
  */
 export async function knownActors(ctx: Reader, those?: Those): Promise<KnownActor[]> {
   if (those) return readKnownActors(ctx, those);
@@ -216,7 +216,7 @@ export async function readActorIndex(ctx: Reader): Promise<ActorIndex> {
 }
 
 async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]> {
-  const { rows } = await sql<Row>`
+  const query = sql<Row>`
     select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code, a.country,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       case when a.website is null then '{}' else coalesce(v.websites, '{}') end as websites,
@@ -231,10 +231,10 @@ async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]>
         and ${those('actor_id')} group by actor_id
     ) as v on v.actor_id = a.id
     left join (select distinct actor_id from register.actor_left) as gone on gone.actor_id = a.id
-    where a.state <> 'merged' and ${owned(ctx, 'a')} and ${those('a.id')} order by a.slug collate "C"`.execute(
-    ctx.db,
-  );
-  return rows.map((row) => ({
+    where a.state <> 'merged' and ${owned(ctx, 'a')} and ${those('a.id')} order by a.slug collate "C"`;
+  // JSON is parsed much faster than four arrays for each row.
+  const { rows } = await sql<{ actors: Row[] }>`select ${rowsOf(query)} as actors`.execute(ctx.db);
+  return (rows[0]?.actors ?? []).map((row) => ({
     id: row.id,
     slug: row.slug,
     state: row.state,
@@ -246,23 +246,6 @@ async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]>
     communeCode: row.commune_code,
     country: row.country,
   }));
-}
-
-const indexInTransaction = new WeakMap<ReadDb, ActorIndex>();
-
-/** The same in a transaction that holds the values' lock. In a batch, only the actors that it wrote are read again. */
-export async function actorIndexUnderLock(ctx: Reader): Promise<ActorIndex> {
-  const known = indexInTransaction.get(ctx.db);
-  if (known) {
-    const written = sql<{
-      id: string;
-    }>`select id from register.actor where changed_in = pg_current_xact_id()`;
-    const ids = (await written.execute(ctx.db)).rows.map((row) => row.id);
-    known.replace(ids, await readKnownActors(ctx, thoseActors(ids)));
-  }
-  const index = known ?? (await readActorIndex(ctx));
-  indexInTransaction.set(ctx.db, index);
-  return index;
 }
 
 /** Actor slugs are unique in the whole instance, because other modules name actors by slug. */

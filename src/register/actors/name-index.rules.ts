@@ -125,13 +125,16 @@ const named = (actors: readonly KnownActor[]) => actors.slice(0, 5).map((one) =>
  */
 export class ActorIndex {
   readonly #actors = new PackedList<KnownActor>();
-  readonly #byId = new NumbersByKey();
-  readonly #bySlug = new NumbersByKey();
-  readonly #byKey = new NumbersByKey();
+  readonly #positions = { id: new NumbersByKey(), slug: new NumbersByKey(), key: new NumbersByKey() };
+  readonly #base: ActorIndex | undefined;
+  /** The ids of the base's actors that were replaced here, and their keys. Only the lengths of the lists are used. */
+  readonly #replaced = { id: new NumbersByKey(), key: new NumbersByKey() };
   /** A row is often stored just after it was compared, and mostly says what its actor does: its identity is then read once. */
   #last: KeyedRecord | undefined;
 
-  constructor(actors: readonly KnownActor[]) {
+  /** It answers as if the actors of `base` had been added first, by slug. They are not copied, and `base` is never changed. */
+  constructor(actors: readonly KnownActor[], base?: ActorIndex) {
+    this.#base = base;
     for (const actor of actors) this.add(actor);
   }
 
@@ -146,10 +149,7 @@ export class ActorIndex {
 
   /** Puts `fresh` in the place of the actors with these ids. */
   replace(ids: Iterable<string>, fresh: readonly KnownActor[]): void {
-    for (const position of [...ids].flatMap((id) => this.#byId.get(id))) {
-      const actor = this.#actors.at(position);
-      if (actor) this.#eachKey(actor, (index, key) => index.remove(key, position));
-    }
+    for (const id of ids) this.#remove(id);
     this.addCopies(fresh);
   }
 
@@ -168,13 +168,27 @@ export class ActorIndex {
     if (count > clueCount(actor) && count <= learntMax) this.replace([actor.id], [learnt]);
   }
 
-  slugs(): ReadonlySet<string> {
-    const slugs = new Set<string>();
+  withId(id: string): KnownActor | undefined {
+    return this.#all('id', id).at(-1);
+  }
+
+  /** Its own slug, or that of a profile merged into it. */
+  withSlug(slug: string): KnownActor | undefined {
+    return this.#all('slug', slug).at(-1);
+  }
+
+  /** Every actor, in no particular order. */
+  *[Symbol.iterator](): Generator<KnownActor> {
+    for (const actor of this.#base ?? []) if (!this.#isReplaced(actor.id)) yield actor;
     for (let position = 0; position < this.#actors.length; position += 1) {
       const actor = this.#actors.at(position);
-      if (actor && this.#byId.get(actor.id).includes(position))
-        for (const slug of [actor.slug, ...actor.aliases]) slugs.add(slug);
+      if (actor && this.#positions.id.get(actor.id).includes(position)) yield actor;
     }
+  }
+
+  slugs(): ReadonlySet<string> {
+    const slugs = new Set<string>();
+    for (const actor of this) for (const slug of [actor.slug, ...actor.aliases]) slugs.add(slug);
     return slugs;
   }
 
@@ -194,10 +208,21 @@ export class ActorIndex {
     return position;
   }
 
+  #remove(id: string): void {
+    for (const position of this.#positions.id.get(id)) {
+      const actor = this.#actors.at(position);
+      if (actor) this.#eachKey(actor, (index, key) => index.remove(key, position));
+    }
+    const inBase = this.#base?.withId(id);
+    if (!inBase || this.#isReplaced(id)) return;
+    this.#replaced.id.add(id, 0);
+    for (const key of this.#read(inBase).keys) this.#replaced.key.add(key, 0);
+  }
+
   #eachKey(actor: KnownActor, visit: (index: NumbersByKey, key: string) => void): void {
-    visit(this.#byId, actor.id);
-    for (const slug of [actor.slug, ...actor.aliases]) visit(this.#bySlug, slug);
-    for (const key of this.#read(actor).keys) visit(this.#byKey, key);
+    visit(this.#positions.id, actor.id);
+    for (const slug of [actor.slug, ...actor.aliases]) visit(this.#positions.slug, slug);
+    for (const key of this.#read(actor).keys) visit(this.#positions.key, key);
   }
 
   #read(record: IdentityRecord): KeyedRecord {
@@ -209,26 +234,40 @@ export class ActorIndex {
 
   #isShared(address: string): boolean {
     const key = `site ${address}`;
-    const count = this.#byKey.count(key);
+    const count = this.#count(key);
     if (count <= siteNamesMax || count > comparedMax) return count > siteNamesMax;
-    return new Set(this.#all(this.#byKey, key).map(({ name }) => nameKey(name))).size > siteNamesMax;
+    return new Set(this.#all('key', key).map(({ name }) => nameKey(name))).size > siteNamesMax;
   }
 
   #namesakes(name: string): KnownActor[] {
-    return this.#all(this.#byKey, `name ${nameKey(name)}`);
+    return this.#all('key', `name ${nameKey(name)}`);
   }
 
   #bearers(siren: string | null): KnownActor[] {
-    return this.#all(this.#byKey, `siren ${siren}`);
+    return this.#all('key', `siren ${siren}`);
   }
 
-  #all(index: NumbersByKey, key: string): KnownActor[] {
-    return index.get(key).map((position) => present(this.#actors.shared(position), 'a key names an actor'));
+  #all(by: 'id' | 'slug' | 'key', key: string): KnownActor[] {
+    const own = this.#positions[by]
+      .get(key)
+      .map((position) => present(this.#actors.shared(position), 'a key names an actor'));
+    if (!this.#base) return own;
+    const kept = this.#base.#all(by, key).filter(({ id }) => !this.#isReplaced(id));
+    return kept.sort((a, b) => (a.slug < b.slug ? -1 : 1)).concat(own);
+  }
+
+  #count(key: string): number {
+    const inBase = this.#base ? this.#base.#count(key) : 0;
+    return this.#positions.key.count(key) + (inBase === 0 ? 0 : inBase - this.#replaced.key.count(key));
+  }
+
+  #isReplaced(id: string): boolean {
+    return this.#replaced.id.count(id) > 0;
   }
 
   /** Who a link names, with those who were withdrawn when nobody listed answers. */
   named(text: string): readonly KnownActor[] {
-    const bySlug = this.#all(this.#bySlug, slugInLink(text) ?? text).at(-1);
+    const bySlug = this.withSlug(slugInLink(text) ?? text);
     if (bySlug !== undefined) return [bySlug];
     const { candidates } = this.find({ name: text });
     return candidates.length > 0 ? candidates : this.#namesakes(text);
@@ -252,7 +291,7 @@ export class ActorIndex {
     const doubts = clues.website || clues.withDoubts ? (met.doubts ?? []).map(({ actor }) => actor) : [];
     const doubtful = [...this.#bearers(sought.siren), ...this.#namesakes(sought.name)].filter(isListed);
     if (doubtful.length > 0) return among([...new Set([...doubtful, ...doubts])], false);
-    const bySlug = this.#all(this.#bySlug, sought.name).at(-1);
+    const bySlug = this.withSlug(sought.name);
     if (bySlug) return among([bySlug]);
     const { actors, by } = this.#atAddress(sought, contacts);
     if (actors.length === 0) return among(doubts, false);
@@ -269,20 +308,18 @@ export class ActorIndex {
     const at = (key: string | null): KnownActor[] =>
       key === null || this.#isShared(key)
         ? []
-        : this.#all(this.#byKey, `site ${key}`).filter(
-            (one) => isListed(one) && websiteKeys(one).includes(key),
-          );
+        : this.#all('key', `site ${key}`).filter((one) => isListed(one) && websiteKeys(one).includes(key));
     const sites = website ? at(websiteKey(website)) : [];
     if (sites.length > 0 || !email) return { by: 'website', actors: sites };
     const ids = contacts.get(email.trim().toLowerCase()) ?? [];
-    const owners = ids.flatMap((id) => this.#all(this.#byId, id).slice(-1)).filter(isListed);
+    const owners = ids.flatMap((id) => this.withId(id) ?? []).filter(isListed);
     return { by: 'email', actors: owners.length > 0 ? owners : at(websiteKey(email)) };
   }
 
   /** For a list that may create the actor. */
   recognise(sought: Sought, list: ListClues, contacts: ContactOwners): Recognised {
     if (sought.slug !== '') {
-      const actor = this.#all(this.#bySlug, sought.slug).at(-1);
+      const actor = this.withSlug(sought.slug);
       if (actor !== undefined) return known(actor);
       return { as: 'refused', remarks: [{ code: 'SLUG_UNKNOWN', field: 'slug', text: sought.slug }] };
     }
@@ -309,23 +346,22 @@ export class ActorIndex {
 
   #compare(sought: Sought, list: ListClues): Compared[] {
     const { identity, keys } = this.#read(recordOf(sought));
-    const positions = new Set<number>();
+    const actors = new Set<KnownActor>();
     for (const own of keys)
       for (const key of soughtKeys(own)) {
-        const count = this.#byKey.count(key);
+        const count = this.#count(key);
         const max = key.startsWith('part') ? partBearersMax : comparedMax;
-        if (count > 0 && count <= max) for (const one of this.#byKey.get(key)) positions.add(one);
+        if (count > 0 && count <= max) for (const one of this.#all('key', key)) actors.add(one);
       }
     const context: IdentityContext = {
       isShared: (address) => list.sites.isShared(address) || this.#isShared(address),
       sirenBearers: (siren) => {
-        const count = this.#byKey.count(`siren ${siren}`);
+        const count = this.#count(`siren ${siren}`);
         const bearers = count > comparedMax ? count : listedFirst(this.#bearers(siren)).length;
         return bearers + Number(list.sharedSirens.has(siren));
       },
     };
-    return [...positions].map((position) => {
-      const actor = present(this.#actors.shared(position), 'a key names an actor');
+    return [...actors].map((actor) => {
       const other = this.#read(actor).identity;
       const isNamesake = compareNames(identity, other) === 'equal';
       return { ...compareIdentities(identity, other, context), actor, isNamesake };

@@ -1,7 +1,7 @@
 // Which actors changed. A journal row may stand for thousands of edits, so they are found from the rows that it seals.
 
 import { type RawBuilder, sql } from 'kysely';
-import { cached, keysWrittenAfter } from '#journal/public.ts';
+import { cached, type JournalPosition, keysWrittenAfter, latestEntry } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -100,6 +100,27 @@ async function nextStep(db: ReadDb, before: RegisterChanges, since: bigint): Pro
   return Math.max(before.actors.size, ids.length / 2) > actorsMax
     ? newSeries(db)
     : { ...before, step, ...state };
+}
+
+/** A moment from which `changesSince` can list the changes. */
+export interface ChangeMark extends JournalPosition, Pick<RegisterChanges, 'transaction'> {}
+
+/** A cached value that is read next is no older. Null before the register's first write. */
+export async function changeMark(ctx: Reader): Promise<ChangeMark | null> {
+  const entry = await latestEntry(ctx, ['register']);
+  return entry && { ...entry, transaction: (await registerChanges(ctx)).transaction };
+}
+
+/** In a transaction, the actors include those that it wrote. Null if they are too many, or after a restore. */
+export async function changesSince(
+  db: ReadDb,
+  { seq, hash, transaction }: ChangeMark,
+): Promise<Pick<RegisterChanges, 'actors' | 'tables'> | null> {
+  const { rows } = await sql`select from journal.entry where seq = ${seq} and hash = ${hash}`.execute(db);
+  if (rows.length === 0) return null;
+  const before = { ...(await newSeries(db)), transaction };
+  const after = await nextStep(db, before, seq);
+  return after.series === before.series ? after : null;
 }
 
 /** Queries for the ids of the actors that these rows of a table concern. */

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { headHash } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
@@ -12,6 +13,8 @@ export interface Reader {
   readonly territory?: Ctx['territory'];
   /** Without a clock, a read finds no need. */
   readonly now?: Ctx['now'];
+  /** Names the running program, whose index of actors a transaction can then use. */
+  readonly live?: Ctx['live'];
   /** Set by `teamReader`. */
   readonly seesTeamOnly?: boolean;
   /** Set for a read that nobody asked for yet. A long load awaits it between two batches, so that requests go first. */
@@ -52,11 +55,13 @@ interface Addressed {
   /** The slug of the listed profile that it was merged into. */
   readonly survivor: string | null;
   readonly isTeamOnly: boolean;
+  /** The hash of the journal's last row, unless no actor has this slug. */
+  readonly head: string | undefined;
 }
 
 async function readAddressed(ctx: Reader, slug: string): Promise<Addressed> {
   const { rows } = await sql<Omit<Addressed, 'owner'> & { id: string }>`${prepared}
-    select territory_id as id, visibility = 'team' as "isTeamOnly",
+    select territory_id as id, visibility = 'team' as "isTeamOnly", ${headHash} as head,
       (select slug from register.actor where id = a.survivor_id and state = 'listed') as survivor
     from register.actor as a where slug = ${slug}`.execute(ctx.db);
   const [row] = rows;
@@ -64,6 +69,7 @@ async function readAddressed(ctx: Reader, slug: string): Promise<Addressed> {
     owner: await scopeOf(ctx, row?.id),
     survivor: row?.survivor ?? null,
     isTeamOnly: row?.isTeamOnly ?? false,
+    head: row?.head,
   };
 }
 

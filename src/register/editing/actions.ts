@@ -1,4 +1,5 @@
 import { runAction } from '#journal/action.ts';
+import { isInTransaction, journalPosition } from '#journal/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -11,8 +12,9 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { planEdit } from '../actors/edit-plan.rules.ts';
+import { actorIndexUnderLock } from '../actors/finder.queries.ts';
 import { nameKey } from '../actors/identity-names.rules.ts';
-import { actorIndexUnderLock, takenSlugs } from '../actors/lookup.queries.ts';
+import { takenSlugs } from '../actors/lookup.queries.ts';
 import {
   enterEdit,
   showValues,
@@ -58,6 +60,8 @@ type Refusal = Objection<SaveActorCode | 'ALREADY_DONE'>;
 interface GivenActor {
   /** Null to add an actor. */
   readonly slug: string | null;
+  /** The actor as the caller read it. It is read again only if the journal has a new row. */
+  readonly loaded?: EditableActor;
   /** Gets the actor as it is under the lock. */
   readonly changes: (actor: EditableActor) => ActorChanges;
   readonly source: GivenSource;
@@ -79,15 +83,28 @@ interface ReadAhead {
   readonly sourceId: (() => Promise<string | null>) | null;
 }
 
+async function readActorAhead(
+  tx: Tx,
+  ctx: Reader,
+  { slug, loaded }: GivenActor,
+): Promise<ReadAhead['actor']> {
+  const read = (db: Tx): Promise<EditableActor | null> =>
+    editableActor({ db, territory: ctx.territory }, slug);
+  // The writes of an enclosing transaction are not in the journal yet.
+  if (!loaded || isInTransaction(ctx)) return sendAhead(tx, read);
+  const position = await sendAhead(tx, (db) => journalPosition({ db }));
+  return async () => ((await position()).hash === loaded.head ? loaded : read(tx));
+}
+
 async function lockAndRead(
   tx: Tx,
-  { territory }: Reader,
-  slug: string | null,
+  ctx: Reader,
+  given: GivenActor,
   cited: GivenSource | null,
 ): Promise<ReadAhead> {
   await sendAhead(tx, holdValues);
   return {
-    actor: await sendAhead(tx, (db) => editableActor({ db, territory }, slug)),
+    actor: await readActorAhead(tx, ctx, given),
     sourceId: cited && (await sendAhead(tx, (db) => sameSource(db, sourceOf(cited)))),
   };
 }
@@ -112,7 +129,7 @@ export async function saveActor(
       subject: `register/actor/${id}`,
       data: { fields },
     }),
-    lock: (tx) => lockAndRead(tx, ctx, given.slug, citedFaults.length > 0 ? null : cited),
+    lock: (tx) => lockAndRead(tx, ctx, given, citedFaults.length > 0 ? null : cited),
     work: async (tx, read) => {
       const reader = { ...ctx, db: tx };
       const actor = found(await read.actor());

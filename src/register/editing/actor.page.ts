@@ -1,13 +1,15 @@
 import { cached } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { fieldQuestion, formValue } from '#kit/fields/form.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { abroadKeys } from '../core/country.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { cacheKey, type Reader } from '../core/territory.queries.ts';
+import { addressedActor, cacheKey, type Reader } from '../core/territory.queries.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
@@ -24,48 +26,61 @@ import {
 } from './rules.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
 
-/** Saving reads the actor again under its lock, so it need not repeat the read that drew the form. */
+/** Saving checks the actor again under its lock, so it need not repeat the read that drew the form. */
 const lastEditable = cached<Reader, [slug: string | null], EditableActor | null>({
   key: cacheKey,
   load: editableActor,
 });
 
+const loadedBefore = new WeakSet<URL>();
+
+/** The address's guard has just read the journal's last row. After a refusal, that may be out of date. */
+async function loadActor(visit: Visit): Promise<EditableActor> {
+  const slug = visit.params['slug'] ?? null;
+  const isFirst = slug !== null && !visit.ctx.pageRead && !loadedBefore.has(visit.url);
+  loadedBefore.add(visit.url);
+  const head = isFirst && (await addressedActor(visit, slug)).head;
+  const ctx = head ? { ...visit.ctx, pageRead: { isOver: false, head } } : visit.ctx;
+  return found(await lastEditable(ctx, slug));
+}
+
+const pageOf = memoize((actor: EditableActor, lang: Lang): ActPage => {
+  const w = inLang(editWords, lang);
+  const { profile } = actor;
+  const own = actor.fields.filter(isWrittenByField);
+  const ticked = own.filter((field) => field.many).map((field) => field.key);
+  const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
+  const values = {
+    ...actorFormValues(actor.shown, lang),
+    ...Object.fromEntries(own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)])),
+  };
+  return {
+    title: profile ? w.edit : w.add,
+    lead: profile ? w.editLead : w.addLead,
+    crumbs: directoryCrumbs(lang, profile),
+    questions: [...factQuestions(actor, lang), sourceQuestions(lang), ...(profile ? [] : [distinct])],
+    ...(profile ? { saved: values } : { values }),
+    hidden: {
+      ...offerUndo,
+      ...refusePlaceholders,
+      version: actor.version,
+      ...(!profile && { asksDoubts: 'yes' }),
+      ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
+    },
+    button: w.save,
+  };
+});
+
 /** /acteurs/nouveau and /acteurs/:slug/modifier: one form for all the facts of an actor. */
 export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, SavedActor>({
-  load: async ({ ctx, params }) => found(await lastEditable(ctx, params['slug'] ?? null)),
+  load: loadActor,
   checksVersion: true,
   reloads: true,
-  page: ({ lang }, actor) => {
-    const w = inLang(editWords, lang);
-    const { profile } = actor;
-    const own = actor.fields.filter(isWrittenByField);
-    const ticked = own.filter((field) => field.many).map((field) => field.key);
-    const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
-    const values = {
-      ...actorFormValues(actor.shown, lang),
-      ...Object.fromEntries(
-        own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)]),
-      ),
-    };
-    return {
-      title: profile ? w.edit : w.add,
-      lead: profile ? w.editLead : w.addLead,
-      crumbs: directoryCrumbs(lang, profile),
-      questions: [...factQuestions(actor, lang), sourceQuestions(lang), ...(profile ? [] : [distinct])],
-      ...(profile ? { saved: values } : { values }),
-      hidden: {
-        ...offerUndo,
-        ...refusePlaceholders,
-        version: actor.version,
-        ...(!profile && { asksDoubts: 'yes' }),
-        ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
-      },
-      button: w.save,
-    };
-  },
-  act: ({ ctx, viewer, lang }, { profile }, { form, once }) =>
+  page: ({ lang }, actor) => pageOf(actor, lang),
+  act: ({ ctx, viewer, lang }, loaded, { form, once }) =>
     saveActor(ctx, viewer, {
-      slug: profile?.slug ?? null,
+      slug: loaded.profile?.slug ?? null,
+      loaded,
       changes: (actor) => actorFormChanges(form, actor, lang),
       source: givenSource(form),
       once,

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { headHash } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
@@ -36,9 +37,12 @@ export interface EditableActor {
   readonly fields: readonly Field[];
   readonly perimeter: readonly string[];
   readonly stored: Pick<StoredActor, 'values'>;
+  /** The hash of the journal's last row when this was read. */
+  readonly head: string;
 }
 
 interface EditedRow extends FieldsRow {
+  readonly head: string;
   readonly stored: readonly (StoredRow & ActorName)[];
   readonly standing: readonly ValueRow[];
 }
@@ -50,7 +54,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     with asked as materialized (
       select id from register.actor where slug = (select ${slug}::text) and state = 'listed' and ${owned(ctx)})
     select ${rowsOf(sql`${selectStored(ids)} where id = any(${ids})`)} as stored, ${rowsOf(standingQuery(ids))} as standing,
-      ${fieldsColumns(ctx)}`.execute(ctx.db);
+      ${fieldsColumns(ctx)}, ${headHash} as head`.execute(ctx.db);
   const row = present(rows[0], 'a select without a table has one row');
   const actor = row.stored[0] ?? null;
   if (slug !== null && actor === null) return null;
@@ -73,6 +77,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     fields,
     perimeter,
     stored,
+    head: row.head,
     domainNames: new Map(
       own.map(({ content, domain, nameFr, nameEn }) => [
         content,

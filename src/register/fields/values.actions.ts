@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { copyInto, copyLine } from '#kit/db/bulk-copy.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type CellValue, sameValue, valueList } from '#kit/fields/field.ts';
 import { planEdit, shownFacts } from '../actors/edit-plan.rules.ts';
@@ -157,4 +158,18 @@ export async function writeOwnValues(
     tx,
   );
   await sql`select register.note_actors(${edits.map((edit) => edit.actorId)}::uuid[])`.execute(tx);
+}
+
+/** `writeOwnValues` for actors that this transaction has just created, which have no value to replace. */
+export async function addOwnValues(
+  tx: Tx,
+  edits: readonly FieldEdit[],
+  { acting, at }: FieldAuthor,
+): Promise<void> {
+  const time = at.toISOString();
+  const lines = edits
+    .filter(({ value }) => value !== null)
+    .map(({ actorId, key, value }) => copyLine([actorId, key, JSON.stringify(value), time, acting.id]));
+  if (lines.length > 0)
+    await copyInto(tx, 'register.own_value (actor_id, field, value, at, mandate_id)', lines.join(''));
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KnownActor } from '../actors/name-index.rules.ts';
+import { ActorIndex } from '../actors/name-index.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import type { ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';
 import { fieldOfHeading } from '../model/import-fields.rules.ts';
@@ -48,7 +49,7 @@ async function plan(
     })),
   ]);
   const matches = await matchRows(list, terms, {
-    actors: given.known ?? [],
+    actors: new ActorIndex(given.known ?? []),
     contactsOf: async () => new Map(),
   });
   const stored = Object.entries(given.values ?? {}).map(([id, values]) => [

@@ -131,7 +131,7 @@ export interface ActorLines {
 
 export interface Directory {
   /** Everybody that the register knows. */
-  readonly actors: Iterable<KnownActor> & { at(position: number): KnownActor | undefined };
+  readonly actors: ActorIndex;
   /** Whose contacts have these rows' addresses. */
   contactsOf(rows: readonly ReadRow[]): Promise<ContactOwners>;
 }
@@ -145,12 +145,6 @@ export interface Matches {
   readonly newCount: number;
 }
 
-async function indexOf(actors: Iterable<KnownActor>): Promise<ActorIndex> {
-  const index = new ActorIndex([]);
-  for await (const actor of withPauses(actors)) index.addCopies([actor]);
-  return index;
-}
-
 /** Finds in the register, or further up in the list, who each row is about. */
 export async function matchRows(
   list: RowList,
@@ -158,7 +152,7 @@ export async function matchRows(
   directory: Directory,
   file?: TemporaryFile,
 ): Promise<Matches> {
-  const index = await indexOf(directory.actors);
+  const index = new ActorIndex([], directory.actors);
   const visibilityOf = rowVisibility(terms.columns);
   const met = new CompactList<readonly [Met, readonly GivenLink[]]>(file);
   const [present, repeated] = [new Map<string, number>(), new Map<string, ActorLines>()];

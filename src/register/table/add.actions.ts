@@ -1,4 +1,5 @@
 // Organisations added from new rows of the table.
+
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -6,8 +7,9 @@ import { present } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { found } from '#kit/http/stop.ts';
+import { actorIndex } from '../actors/finder.queries.ts';
 import { nameKey } from '../actors/identity-names.rules.ts';
-import { readActorIndex, takenSlugs } from '../actors/lookup.queries.ts';
+import { takenSlugs } from '../actors/lookup.queries.ts';
 import { storeActors, storeValues } from '../actors/values.actions.ts';
 import { shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
@@ -31,7 +33,7 @@ export async function newRowFaults<Row extends NewRow>(
 ): Promise<[Row, string, Said][]> {
   if (rows.length === 0) return [];
   const taken = new Map<string, Said>();
-  const index = await readActorIndex(writer);
+  const index = await actorIndex(writer);
   return rows.flatMap((row): [Row, string, Said][] => {
     const [name, kind, siren] = ['name', 'kind', 'siren'].map((key) => row.values.get(key)?.toString());
     if (name === undefined) return [[row, 'name', cellFaults.NAME_REQUIRED]];

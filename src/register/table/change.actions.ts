@@ -52,7 +52,15 @@ export async function openWriter(tx: Tx, requester: Requester): Promise<Writer> 
   const { ctx } = requester;
   const acting = actingOf(requester);
   await holdValues(tx);
-  return { db: tx, territory: ctx.territory, now: () => ctx.now(), at: ctx.now(), acting, data: ctx.data };
+  return {
+    db: tx,
+    territory: ctx.territory,
+    now: () => ctx.now(),
+    at: ctx.now(),
+    acting,
+    data: ctx.data,
+    live: ctx.live,
+  };
 }
 
 export interface Saved<Detail> {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { transact } from '#kit/db/database.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
@@ -153,6 +154,13 @@ story(
     const db = world.ctx.db.withTables();
     const assertFresh = async (after: string) => {
       const fresh = db.withTables();
+      const { live } = world.ctx;
+      assert.deepEqual(
+        await transact(writer, (tx) => reads['actorIndex']({ db: tx, live })),
+        await reads['actorIndex']({ db: fresh }),
+        `a transaction's index after ${after}`,
+      );
+      await actorIndex(world.ctx);
       for (const [name, read] of Object.entries(reads))
         assert.deepEqual(await read({ db }), await read({ db: fresh }), `${name} after ${after}`);
       // A story is one transaction, in which a changed actor would otherwise count as changed at every later step.

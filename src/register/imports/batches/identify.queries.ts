@@ -1,16 +1,10 @@
 // The first half of a plan: reads every row, and finds who it is about.
-import { present } from '#kit/base/result.ts';
 import { type LazySequence, mapWithPauses, withPauses } from '#kit/base/sequence.ts';
-import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
-import { PackedList } from '#kit/cache/packed-list.ts';
-import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { legalStandings } from '#sirene/public.ts';
-import { contactOwners } from '../../actors/finder.queries.ts';
-import { knownActors } from '../../actors/lookup.queries.ts';
-import type { ContactOwners, KnownActor } from '../../actors/name-index.rules.ts';
-import { thoseInBatches } from '../../core/cache.queries.ts';
+import { actorIndex, contactOwners } from '../../actors/finder.queries.ts';
+import type { ActorIndex, ContactOwners } from '../../actors/name-index.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
@@ -69,7 +63,7 @@ export async function identifyRows(
   rows: Iterable<ChosenRow>,
 ): Promise<IdentifiedRows> {
   const { one, terms, ticked, scratch } = planned;
-  const actors = await knownBySlug(ctx);
+  const actors = await actorIndex(ctx);
   const directory: Directory = { actors, contactsOf: (some) => contactsOf(ctx, some) };
   const list = await listRows(readBatches(ctx, planned, rows, actors), scratch);
   const first = await matchRows(list, terms, directory, scratch);
@@ -106,23 +100,6 @@ function withName(met: MatchedRow, name: string | undefined): MatchedRow {
   return { ...met, row: { ...met.row, values } };
 }
 
-/** A remark names namesakes in this order. */
-async function knownBySlug(ctx: TableReader): Promise<Directory['actors']> {
-  const actors = new PackedList<KnownActor>();
-  const slugs: string[] = [];
-  for await (const batch of thoseInBatches(ctx))
-    for (const actor of await knownActors(ctx, batch)) slugs[actors.add(actor)] = actor.slug;
-  const bySlug = (a: number, b: number): number => compareTexts(slugs[a] ?? '', slugs[b] ?? '');
-  const order = await runStepsWithPauses(sortInSteps([...slugs.keys()], bySlug));
-  slugs.length = 0;
-  return {
-    at: (rank) => actors.at(order[rank] ?? -1),
-    *[Symbol.iterator]() {
-      for (const position of order) yield present(actors.at(position), 'a sorted position is in the list');
-    },
-  };
-}
-
 async function contactsOf(ctx: TableReader, rows: readonly ReadRow[]): Promise<ContactOwners> {
   const emails = rows.flatMap(({ email }) => email.trim().toLowerCase() || []);
   return emails.length > 0 ? contactOwners(ctx, emails) : new Map();
@@ -132,7 +109,7 @@ async function* readBatches(
   ctx: TableReader,
   { one, terms, advance }: PlannedImport,
   rows: Iterable<ChosenRow>,
-  actors: Iterable<KnownActor>,
+  actors: ActorIndex,
 ): AsyncGenerator<ListRow[], void, undefined> {
   const { columns, ownDomains, ownKinds, perimeter } = terms;
   const readExport: ExportReader | null = isExport(one, columns)

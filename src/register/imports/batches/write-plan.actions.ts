@@ -14,7 +14,7 @@ import { type Counting, countingKey } from '../../core/counting.rules.ts';
 import { visibilityKey } from '../../core/visibility.rules.ts';
 import { storeChangeInParts } from '../../fields/history.actions.ts';
 import type { FieldEdit } from '../../fields/queries.ts';
-import { type FieldAuthor, writeOwnValues } from '../../fields/values.actions.ts';
+import { addOwnValues, type FieldAuthor, writeOwnValues } from '../../fields/values.actions.ts';
 import { storeVisibility } from '../../fields/visibility.actions.ts';
 import { importedIndicators } from '../../figures/built-in.rules.ts';
 import { type NewFigure, storeFigures } from '../../figures/figures.actions.ts';
@@ -143,7 +143,11 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   await storeSites(tx, placed.sites, origin);
   const corrected = await supersedeInRows(tx, placed.rows, origin);
   await showValues(tx, [...new Set([...placed.touched, ...corrected])]);
-  await writeOwnValues(tx, [...ownEdits(columns, placed.rows), ...countingEdits(placed)], author);
+  const edits = [...ownEdits(columns, placed.rows), ...countingEdits(placed)];
+  const created = new Set(placed.created.map(({ id }) => id));
+  const byIsNew = Map.groupBy(edits, ({ actorId }) => created.has(actorId));
+  await addOwnValues(tx, byIsNew.get(true) ?? [], author);
+  await writeOwnValues(tx, byIsNew.get(false) ?? [], author);
   const refusals = placed.rows
     .flatMap((row) => refusalsOfActorRow(row.cells, columns))
     .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));

@@ -2,8 +2,7 @@
 
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
-import { actorIndex } from '../../actors/finder.queries.ts';
-import type { KnownActor } from '../../actors/name-index.rules.ts';
+import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
 import type { Standing } from '../../actors/values.rules.ts';
 import { sectorField, shippedField } from '../../fields/describe.rules.ts';
@@ -108,14 +107,14 @@ interface ExportedSlugs {
 async function exportedSlugs(
   rows: Iterable<ChosenRow>,
   slugOf: (row: ChosenRow) => string,
-  known: Iterable<KnownActor>,
+  known: ActorIndex,
 ): Promise<ExportedSlugs> {
   const ids = new Map<string, string>();
-  for await (const { id, slug, aliases, state } of withPauses(known))
-    if (state === 'listed') for (const one of [slug, ...aliases]) ids.set(one, id);
   const [firstLines, twins] = [new Map<string, number>(), new Map<string, number[]>()];
   for await (const row of withPauses(rows)) {
     const slug = slugOf(row);
+    const actor = known.withSlug(slug);
+    if (actor?.state === 'listed') ids.set(slug, actor.id);
     const first = firstLines.get(slug);
     if (first !== undefined)
       twins.set(slug, [...(twins.get(slug) ?? [first]), row.line].slice(0, twinsKept + 1));
@@ -128,13 +127,13 @@ export async function exportReader(
   ctx: TableReader,
   columns: readonly MappedColumn[],
   all: Iterable<ChosenRow>,
-  known: Iterable<KnownActor>,
+  known: ActorIndex,
 ): Promise<ExportReader> {
   const dated = withExportedYears(await readTableFields(ctx), columns);
   const hasLinks = linkColumns.some(({ label }) =>
     columns.some(({ heading }) => heading === label.fr || heading === label.en),
   );
-  const directory = hasLinks ? await actorIndex(ctx) : null;
+  const directory = hasLinks ? known : null;
   const fields = dated.map((field) => withLinkParser(withNewTerms(field, columns), directory));
   const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory));
   const own = filledColumns(columns, await ownColumns(ctx), fields);

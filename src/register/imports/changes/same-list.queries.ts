@@ -1,6 +1,8 @@
 // A list's earlier edition: who was renamed or moved since, and who left.
+
 import { type RawBuilder, sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
+import { idArray } from '#kit/db/parameters.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import { ActorIndex, type KnownActor } from '../../actors/name-index.rules.ts';
@@ -22,6 +24,15 @@ import { isExport } from './edits.queries.ts';
 function actorsOf(importId: string): RawBuilder<{ id: string }> {
   return sql`select coalesce(a.survivor_id, a.id) as id from register.import_row as r
     join register.actor as a on a.id = r.actor_id where r.import_id = ${importId}::uuid`;
+}
+
+/** Whether `actorsOf` that import has one of a query's actors. It starts from those, since the import may be far longer. */
+async function namesAny({ db }: Reader, importId: string, actors: RawBuilder<unknown>): Promise<boolean> {
+  const { rows } = await sql`select from (${actors}) as asked (id), lateral (
+      select import_id from register.import_row
+      where actor_id = any(array(select asked.id union all select id from register.actor where survivor_id = asked.id)) offset 0) as r
+    where r.import_id = ${importId}::uuid limit 1`.execute(db);
+  return rows.length > 0;
 }
 
 /** The versions that the team said it replaces; without any, the imports with the same source or headings and filter. The last first. */
@@ -89,10 +100,7 @@ export async function undatedClosures(ctx: Reader, importId: string): Promise<De
 /** The last earlier edition that shares an organisation with a previewed import. */
 async function previousEdition(ctx: Reader, one: ImportNow): Promise<ImportNow | null> {
   for (const earlier of await earlierEditions(ctx, one, one.judged?.columns ?? [])) {
-    const { rows } = await sql`(${actorsOf(earlier.id)} intersect ${actorsOf(one.id)}) limit 1`.execute(
-      ctx.db,
-    );
-    if (rows.length > 0) return earlier;
+    if (await namesAny(ctx, earlier.id, actorsOf(one.id))) return earlier;
   }
   return null;
 }
@@ -151,11 +159,9 @@ export async function findInEarlierEditions(
   const [repeated, renamed] = [new Map<number, string>(), new Map<number, RowRemark>()];
   const editions = await earlierEditions(ctx, one, columns);
   if (editions.length === 0) return { repeated, renamed };
-  const absent = await positionsBySlug(
-    directory,
-    newCount > 0 ? await previousActors(ctx, editions, present) : new Set(),
-  );
-  const actorOf = (slug = ''): KnownActor | undefined => directory.actors.at(absent.get(slug) ?? -1);
+  const absent = new Set(newCount > 0 ? await absentSlugs(ctx, editions, [...present.keys()]) : []);
+  const actorOf = (slug = ''): KnownActor | undefined =>
+    absent.has(slug) ? directory.actors.withSlug(slug) : undefined;
   const [previous] = replacedImports(columns).length > 0 ? editions : [];
   const alike = previous ? await renamedRows(ctx.db, previous, columns, rows, [...absent.keys()]) : [];
   const take = (sure: boolean): void => {
@@ -201,30 +207,22 @@ function isRenamedOrMoved({ website }: ReadRow, { reason, candidates }: RowRemar
   );
 }
 
-/** Where the listed actors with these ids are in the directory. */
-async function positionsBySlug(
-  { actors }: Directory,
-  ids: ReadonlySet<string>,
-): Promise<Map<string, number>> {
-  const positions = new Map<string, number>();
-  let position = 0;
-  for await (const { id, slug, state } of withPauses(ids.size > 0 ? actors : [])) {
-    if (state === 'listed' && ids.has(id)) positions.set(slug, position);
-    position += 1;
-  }
-  return positions;
-}
-
-/** The actors that this list lacks, of the last edition that shares one with it. */
-async function previousActors(
+/** The listed actors that this list lacks, in order, of the last edition that shares one with it. */
+async function absentSlugs(
   ctx: Reader,
   editions: readonly ImportNow[],
-  present: Matches['present'],
-): Promise<ReadonlySet<string>> {
-  for (const { id: importId } of editions) {
-    const { rows } = await actorsOf(importId).execute(ctx.db);
-    const lacking = rows.filter(({ id }) => !present.has(id));
-    if (lacking.length < rows.length) return new Set(lacking.map(({ id }) => id));
+  present: readonly string[],
+): Promise<string[]> {
+  const named = sql`select unnest(${idArray(present)})`;
+  for (const { id } of present.length > 0 ? editions : []) {
+    if (!(await namesAny(ctx, id, named))) continue;
+    const { rows } = await sql<{
+      slugs: string | null;
+    }>`select string_agg(slug, ' ' order by slug collate "C") as slugs
+      from register.actor where id = any(array(${actorsOf(id)} except ${named})) and state = 'listed'`.execute(
+      ctx.db,
+    );
+    return rows[0]?.slugs?.split(' ') ?? [];
   }
-  return new Set();
+  return [];
 }

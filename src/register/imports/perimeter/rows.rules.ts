@@ -1,7 +1,7 @@
 // Applies the team's answers about the perimeter to a list's rows, once it is known who each is about.
 import { type LazySequence, withPauses } from '#kit/base/sequence.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
-import type { KnownActor } from '../../actors/name-index.rules.ts';
+import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
 import type { LocalRows } from '../../model/import-fields.rules.ts';
 import type { NotLocalCode, RowRemark } from '../../model/import-row.rules.ts';
 import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
@@ -49,14 +49,6 @@ function keptRemarks(
   return creates === 'no' || hasPlace ? remarks : [...remarks, { code: 'COUNTS_BY_TOWN' }];
 }
 
-async function localActors(known: Iterable<KnownActor>, codes: readonly string[]): Promise<Set<string>> {
-  const perimeter = perimeterOf(codes);
-  const ids = new Set<string>();
-  for await (const actor of withPauses(known))
-    if (actor.state === 'listed' && townSide(actor, perimeter) === 'inside') ids.add(actor.id);
-  return ids;
-}
-
 const placeFields: readonly string[] = ['commune', 'city', 'country', 'position'];
 
 /** A national list may give another of a local company's addresses, so it moves nobody out. */
@@ -71,7 +63,7 @@ function placedOutside(met: MatchedRow, { outside }: LocalRows): MatchedRow {
 /** A row about a listed organisation is never left out. One that may be keeps its question. */
 export async function withLocalRows(
   rows: LazySequence<MatchedRow>,
-  known: Iterable<KnownActor>,
+  known: ActorIndex,
   chosen: LocalRows,
   perimeter: readonly string[],
 ): Promise<LazySequence<MatchedRow>> {
@@ -83,7 +75,9 @@ export async function withLocalRows(
         : met,
     );
   const { sides, unlisted } = await newRows(rows, known);
-  const local = await localActors(known, perimeter);
+  const places = perimeterOf(perimeter);
+  const isLocal = (actor?: KnownActor): boolean =>
+    actor?.state === 'listed' && townSide(actor, places) === 'inside';
   const isLeftOut = (actor = ''): boolean => leftOutAs(sides.get(actor), chosen) !== null;
   return rows.map((met): MatchedRow => {
     const { row, actor } = met;
@@ -98,7 +92,8 @@ export async function withLocalRows(
     for (const { toId, to } of met.links)
       if (isLeftOut(toId)) remarks.push({ code: 'LINK_UNKNOWN', text: to });
     const links = met.links.filter(({ toId }) => !isLeftOut(toId));
-    if (row.side === 'outside' && local.has(actor)) return placedOutside({ ...met, links, remarks }, chosen);
+    if (row.side === 'outside' && isLocal(known.withId(actor)))
+      return placedOutside({ ...met, links, remarks }, chosen);
     return { ...met, links, remarks: [...remarks, ...keptRemarks(met, side, chosen)] };
   });
 }
