@@ -65,8 +65,8 @@ function rowOf(rank: number): string[] {
 }
 
 /** The same companies as a CSV file, with either program's headings. Every cell is filled. */
-export function companiesFile(count: number, reader: 'Totem' | 'Directus'): string {
-  const rows = Array.from({ length: count }, (_one, rank) => rowOf(rank));
+export function companiesFile(count: number, reader: 'Totem' | 'Directus', firstRank = 0): string {
+  const rows = Array.from({ length: count }, (_one, rank) => rowOf(firstRank + rank));
   const headings = fileColumns.map(([heading, name]) => (reader === 'Totem' ? heading : name));
   // Without a byte-order mark, which Directus could take for a part of the first name.
   return toCsv(headings, rows).replace(/^\ufeff/, '');

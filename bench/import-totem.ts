@@ -11,10 +11,15 @@ import { launch, type Program } from './peer-side.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 
-/** Starts an instance without the example. `env` may name a PostgreSQL server. */
-export function startTotem(node: string, folder: string, env: Record<string, string> = {}): Promise<Program> {
+/** Starts an instance without the example. `env` may name a PostgreSQL server, and `cwd` another checkout. */
+export function startTotem(
+  node: string,
+  folder: string,
+  env: Record<string, string> = {},
+  cwd = root,
+): Promise<Program> {
   const args = ['bin/totem.mjs', 'start', '--empty', '--data', folder];
-  return launch({ node, args, cwd: root, env: { ...env, LOG_LEVEL: 'warn' }, ready: '/readyz' });
+  return launch({ node, args, cwd, env: { ...env, LOG_LEVEL: 'warn' }, ready: '/readyz' });
 }
 
 /** Milliseconds until each page of the import is read. */
@@ -35,9 +40,14 @@ export function signedIn(program: Program, cookie: string): Visitor {
 }
 
 /** Uploads the list, keeps the columns as they are suggested, and confirms the preview. */
-export async function importCompanies(program: Program, cookie: string, count: number): Promise<ImportTimes> {
+export async function importCompanies(
+  program: Program,
+  cookie: string,
+  count: number,
+  firstRank = 0,
+): Promise<ImportTimes> {
   const lead = signedIn(program, cookie);
-  const file = companiesFile(count, 'Totem');
+  const file = companiesFile(count, 'Totem', firstRank);
   const began = performance.now();
   const columns = await sendOwnFile(lead, file);
   const read = performance.now();
@@ -46,7 +56,7 @@ export async function importCompanies(program: Program, cookie: string, count: n
   const done = await confirmImport(lead, preview);
   const ended = performance.now();
   assert.ok(done.root.querySelector('form[action$="/annulation"]'), done.text.slice(0, 2_000));
-  assert.ok(done.text.includes('D-0'), 'the private columns were left out');
+  assert.ok(/D-\d/.test(done.text), 'the private columns were left out');
   return { columns: read - began, preview: previewed - read, done: ended - previewed, total: ended - began };
 }
 

@@ -106,6 +106,21 @@ export async function launch({ node, args, cwd, env, ready }: Launch): Promise<P
   };
 }
 
+/** Of all its threads, so far. Linux counts in hundredths of a second. */
+export function processorMs({ pid }: Program): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
+  return (Number(fields[11]) + Number(fields[12])) * 10;
+}
+
+/** Waits for the end of what it does unasked, such as a warm-up. */
+export async function untilIdle(program: Program): Promise<void> {
+  for (;;) {
+    const before = processorMs(program);
+    await wait(1500);
+    if (processorMs(program) - before <= 50) return;
+  }
+}
+
 function collectOutput(child: ChildProcess): () => string {
   let text = '';
   for (const stream of [child.stdout, child.stderr])

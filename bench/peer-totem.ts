@@ -32,19 +32,20 @@ export interface PreparedTotem {
   start(): Promise<Side>;
 }
 
-/** Sets up a territory's site on an empty database, through its form, and fills it. */
+/** Sets up a territory's site on an empty database, through its form, and fills it. `cwd` may name another checkout. */
 export async function prepareTotem(
   { node, folder, databaseUrl }: { node: string; folder: string; databaseUrl: string },
   count: number,
+  cwd = root,
 ): Promise<PreparedTotem> {
   const env = { DATABASE_URL: databaseUrl, LOG_LEVEL: 'warn' };
   const args = ['bin/totem.mjs', 'start', '--empty', '--data', folder];
-  const start = (): Promise<Program> => launch({ node, args, cwd: root, env, ready: '/readyz' });
+  const start = (): Promise<Program> => launch({ node, args, cwd, env, ready: '/readyz' });
   const first = await start();
   const cookie = await setUp(first);
   await first.stop();
   const create = ['bin/totem.mjs', 'token', 'create', leadEmail, '--scope', 'write', '--data', folder];
-  const token = execFileSync(node, create, { cwd: root, env, encoding: 'utf8' }).trim();
+  const token = execFileSync(node, create, { cwd, env, encoding: 'utf8' }).trim();
   const database = openDatabase(openServer(databaseUrl));
   const companies = await fill(database, count);
   await database.destroy();

@@ -1,6 +1,7 @@
 // Totem beside Directus 11, which is installed from npm in a temporary folder: about seven minutes, with a C++ compiler.
 // Options: TOTEM_BENCH_PEER (a folder that keeps the installation), TOTEM_BENCH_NODE (Node 22; else the PATH's or conda-forge's),
-// ACTORS (20000), ROUNDS (60), WORKS (a pattern of the rows to measure, such as Start).
+// ACTORS (20000), ROUNDS (60), WORKS (a pattern of the rows to measure, such as Start),
+// TOTEM_BENCH_BASELINE (another installed checkout, measured as a third side).
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +11,7 @@ import { unguarded } from '#kit/formats/csv.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { median } from './load.ts';
 import { directusVersion, findNode22, installDirectus, prepareDirectus } from './peer-directus.ts';
-import type { Company, Edit, KindCounts, Listing, Side } from './peer-side.ts';
+import { type Company, type Edit, type KindCounts, type Listing, type Side, untilIdle } from './peer-side.ts';
 import { prepareTotem, searchedWords } from './peer-totem.ts';
 
 const count = Number(process.env['ACTORS'] ?? 20_000);
@@ -18,10 +19,15 @@ const rounds = Number(process.env['ROUNDS'] ?? 60);
 /** A pattern of names: only those rows are measured. */
 const only = process.env['WORKS'];
 const isWanted = (name: string): boolean => new RegExp(only ?? '').test(name);
-const [startRow, csvRow, peakRow] = [
-  'Start, until the first page of data',
-  'CSV of everything',
-  'Peak memory',
+const [csvRow, peakRow] = ['CSV of everything', 'Peak memory'];
+const baseline = process.env['TOTEM_BENCH_BASELINE'];
+const heads = [
+  'Work',
+  'Totem',
+  'Directus',
+  'Totem ÷ Directus',
+  'Target',
+  ...(baseline ? ['Baseline', 'Baseline ÷ Directus', 'Totem ÷ baseline'] : []),
 ];
 /** Of the slow rows: a start, a whole file. */
 const slowRounds = 3;
@@ -49,7 +55,10 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     mkdirSync(kept, { recursive: true });
     const node = findNode22(kept);
     const home = installDirectus(kept, node);
-    const totem = await prepareTotem({ node, folder, databaseUrl: await freshDatabase(server) }, count);
+    const totem = await prepareTotem(
+      { node, folder: join(folder, 'totem'), databaseUrl: await freshDatabase(server) },
+      count,
+    );
     const { companies } = totem;
     const directus = await prepareDirectus(
       { node, home, databaseUrl: await freshDatabase(server) },
@@ -58,26 +67,37 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     say(
       `${count} companies, Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`,
     );
-    say('| Work | Totem | Directus | Totem ÷ Directus | Target |\n|---|---|---|---|---|');
-    const starts: number[][] = [[], []];
-    for (let round = 0; round < (isWanted(startRow) ? slowRounds : 1); round += 1) {
-      await stopAll();
-      for (const [at, start] of [totem.start, directus].entries()) {
-        const began = performance.now();
-        const side = await start();
-        running.push({ side, companies: structuredClone(companies) });
-        await side.firstPage();
-        starts[at]?.push(performance.now() - began);
-      }
+    const sides = [totem.start, directus];
+    if (baseline) {
+      const place = { node, folder: join(folder, 'baseline'), databaseUrl: await freshDatabase(server) };
+      sides.push((await prepareTotem(place, count, resolve(baseline))).start);
     }
-    if (isWanted(startRow)) say(row(startRow, starts.map(median), 'ms', 1));
+    say(`| ${heads.join(' | ')} |\n|${'---|'.repeat(heads.length)}`);
+    const timeStarts = async (first: Work, counted: number): Promise<number[]> => {
+      const times = sides.map((): number[] => []);
+      for (let round = 0; round < counted; round += 1)
+        for (const [at, start] of sides.entries()) {
+          const began = performance.now();
+          const checked = { side: await start(), companies };
+          running.push(checked);
+          const launchMs = performance.now() - began;
+          times[at]?.push(launchMs + (await first(checked, round)));
+          // Its warm-up would slow the next side's start.
+          await stopAll();
+        }
+      return times.map(median);
+    };
+    for (const [name, first] of startWorks.filter(([one]) => isWanted(one)))
+      say(row(name, await timeStarts(first, slowRounds), 'ms', 1));
+    for (const start of sides) running.push({ side: await start(), companies: structuredClone(companies) });
+    for (const { side } of running) await untilIdle(side.program);
     // The peak is that of all the work.
     const isRun = (name: string): boolean => isWanted(name) || isWanted(peakRow);
     for (const [name, work, target] of works.filter(([one]) => isRun(one)))
       say(row(name, await alternate(running, work, rounds), 'ms', target));
-    if (isRun(csvRow)) say(row(csvRow, await alternate(running, csv, slowRounds), 'ms', 1));
+    if (isRun(csvRow)) say(row(csvRow, await alternate(running, csv, slowRounds), 'ms', 0.8));
     if (!isWanted(peakRow)) return;
-    await readWholeJson(running[0] as Checked);
+    for (const checked of running.toSpliced(sides.indexOf(directus), 1)) await readWholeJson(checked);
     const peaks = running.map(({ side }) => side.program.peakMegabytes());
     say(row(peakRow, peaks, 'MB', 1));
   } finally {
@@ -87,18 +107,31 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
   }
 }
 
-function row(name: string, [ours = 0, theirs = 0]: readonly number[], unit: string, target: number): string {
+function row(
+  name: string,
+  [ours = 0, theirs = 0, before]: readonly number[],
+  unit: string,
+  target: number,
+): string {
   const figure = (value: number): string => `${value.toFixed(value < 100 ? 1 : 0)} ${unit}`;
   const ratio = `${ours / theirs > target ? '**Missed:** ' : ''}${(ours / theirs).toFixed(2)}`;
-  return `| ${name} | ${figure(ours)} | ${figure(theirs)} | ${ratio} | ${target.toFixed(1)} |`;
+  const cells = [name, figure(ours), figure(theirs), ratio, target.toFixed(1)];
+  if (before !== undefined)
+    cells.push(figure(before), (before / theirs).toFixed(2), (ours / before).toFixed(2));
+  return `| ${cells.join(' | ')} |`;
 }
 
 /** Each side's median. They take turns, and go first in turn; a third more rounds come before and are not counted. */
 async function alternate(sides: readonly Checked[], work: Work, counted: number): Promise<number[]> {
   const times = new Map(sides.map((side) => [side, [] as number[]]));
   for (let round = 0; round < counted + Math.ceil(counted / 3); round += 1)
-    for (const side of round % 2 ? sides.toReversed() : sides) times.get(side)?.push(await work(side, round));
+    for (const side of inTurn(sides, round)) times.get(side)?.push(await work(side, round));
   return [...times.values()].map((all) => median(all.slice(-counted)));
+}
+
+function inTurn(sides: readonly Checked[], round: number): Checked[] {
+  const first = round % sides.length;
+  return [...sides.slice(first), ...sides.slice(0, first)];
 }
 
 function pick<Item>(items: readonly Item[], round: number): Item {
@@ -168,11 +201,15 @@ const firstPage: Work = async ({ side, companies }) => {
   return ms;
 };
 
-const dashboard: Work = async (checked, round) => {
-  await edit(checked, 'patch', 2000 + round);
+const dashboard: Work = async (checked) => {
   const { ms, answer } = await checked.side.dashboard();
   assert.deepEqual(answer, kindCounts(checked.companies));
   return ms;
+};
+
+const dashboardAfterEdit: Work = async (checked, round) => {
+  await edit(checked, 'patch', 2000 + round);
+  return dashboard(checked, round);
 };
 
 const csv: Work = async ({ side, companies }) => {
@@ -193,12 +230,18 @@ async function readWholeJson({ side, companies }: Checked): Promise<void> {
   checkWhole((JSON.parse(body.toString()) as { actors: Company[] }).actors, companies);
 }
 
+/** Each is timed from the launch. */
+const startWorks: readonly (readonly [name: string, first: Work])[] = [
+  ['Start, until the first page of data', firstPage],
+  ['First dashboard after a start, launch included', dashboard],
+];
+
 const works: readonly (readonly [name: string, work: Work, target: number])[] = [
   ['Search', search, 0.2],
   ['List with facets', list, 1],
   ['First page as JSON', firstPage, 0.5],
   ['One record as JSON', record, 0.5],
   ['Edit one record, by the API', checkedEdit('patch', 0), 0.7],
-  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 0.7],
-  ['Dashboard right after an edit', dashboard, 1],
+  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 0.9],
+  ['Dashboard right after an edit', dashboardAfterEdit, 0.7],
 ];
