@@ -1,7 +1,7 @@
 // Which actors changed. A journal row may stand for thousands of edits, so they are found from the rows that it seals.
 
 import { type RawBuilder, sql } from 'kysely';
-import { cached, type JournalPosition, keysWrittenAfter, latestEntry } from '#journal/public.ts';
+import { cached, keysWrittenAfter, latestEntry } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -103,7 +103,10 @@ async function nextStep(db: ReadDb, before: RegisterChanges, since: bigint): Pro
 }
 
 /** A moment from which `changesSince` can list the changes. */
-export interface ChangeMark extends JournalPosition, Pick<RegisterChanges, 'transaction'> {}
+export interface ChangeMark extends Pick<RegisterChanges, 'transaction'> {
+  readonly seq: bigint;
+  readonly hash: string;
+}
 
 /** A cached value that is read next is no older. Null before the register's first write. */
 export async function changeMark(ctx: Reader): Promise<ChangeMark | null> {
