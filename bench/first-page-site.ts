@@ -42,7 +42,10 @@ export async function fillSite(checkout: string, folder: string, companies: numb
     (await lead.navigate(form.action || preview.path, form.bodyWith({}))).withStatus(200);
     // Turnovers are confidential, so this file leaves them out.
     const exported = (await program.line.get('/acteurs/faits-entreprises.csv', { cookie })).body.toString();
-    assert.ok(exported.split('\n').length > 1.4 * companies, `figures are missing: ${preview.text.slice(0, 2_000)}`);
+    assert.ok(
+      exported.split('\n').length > 1.4 * companies,
+      `figures are missing: ${preview.text.slice(0, 2_000)}`,
+    );
     return { cookie, selectionPath };
   } finally {
     await program.stop();

@@ -20,7 +20,10 @@ onPeople('short of memory, a large page is refused, and the workspace still open
       assert.ok(page.root.querySelector('header'), 'it is in the site’s frame');
       assert.equal(page.headers.get('retry-after'), '60');
     }
-    assert.equal(JSON.parse((await lead.get('/acteurs/chiffres.json?faits=oui')).withStatus(503).body).error, 'MEMORY_SHORT');
+    assert.equal(
+      JSON.parse((await lead.get('/acteurs/chiffres.json?faits=oui')).withStatus(503).body).error,
+      'MEMORY_SHORT',
+    );
     // It reads no row for each company.
     (await lead.get('/mon-espace')).withStatus(200).shows('502');
   } finally {
