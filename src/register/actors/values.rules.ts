@@ -39,7 +39,7 @@ export function shownValue<V extends FieldValue>(
   values: readonly V[],
   chosenId: string | null,
 ): Shown<V> | null {
-  const ordered = [...values].sort(byRule);
+  const ordered = values.length > 1 ? [...values].sort(byRule) : values;
   const [first] = ordered;
   if (first === undefined) return null;
   const chosen = values.find((one) => one.id === chosenId);
@@ -148,8 +148,11 @@ export function shownColumns(values: readonly FieldValue[], choices: Choices): A
   const siren = shown('siren');
   const fields = gathered('domains').map(readField);
   const told = shown('summary_fr') ?? shown('summary_en') ?? name;
-  return {
-    ...(Object.fromEntries(textColumns.map((field) => [field, text(field)])) as unknown as ActorColumns),
+  const texts = Object.fromEntries(
+    textColumns.map((field) => [field, text(field)]),
+  ) as unknown as ActorColumns;
+  // Quicker than a spread followed by other keys.
+  return Object.assign(texts, {
     other_names: gathered('other_names').filter((one) => one !== name.content),
     siren_source_id: siren?.sourceId ?? null,
     commune: commune?.name ?? null,
@@ -158,7 +161,7 @@ export function shownColumns(values: readonly FieldValue[], choices: Choices): A
     subdomains: [...new Set(fields.flatMap((one) => (one.own === null ? [] : [one.own.code])))],
     source_id: told.sourceId,
     mark: told.mark,
-  };
+  });
 }
 
 /** Do the values of this field add up rather than rival each other? */

@@ -108,7 +108,7 @@ export async function judgeImport(
     work: async (tx) => {
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
-      await storeRows(tx, id, plan.rows, advance);
+      await storeRows(tx, id, gain.rows, advance);
       const { sheet, headerLine } = choices;
       await storeJudged(tx, id, {
         ...chosen,
@@ -117,7 +117,7 @@ export async function judgeImport(
         counts: plan.counts,
         difference: plan.difference,
       });
-      await storeChoices(tx, held, withGain(choices, gain), acting.id, ctx.now());
+      await storeChoices(tx, held, withGain(choices, gain.total()), acting.id, ctx.now());
       return ok(null);
     },
   });

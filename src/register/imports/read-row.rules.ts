@@ -206,7 +206,8 @@ export function readRow(
   give('city', place.abroad?.city ?? null);
   give('country', place.abroad?.country ?? null);
   give('position', positionOf(cell, remarks));
-  give('layer', coded(readLayer(cell('layer')), cell('layer'), 'LAYER_UNKNOWN', remarks));
+  if (cell('layer') !== '')
+    give('layer', coded(readLayer(cell('layer')), cell('layer'), 'LAYER_UNKNOWN', remarks));
   const read = readDomains(cell('domains'), ownDomains);
   for (const domain of read.domains) give('domains', domain);
   if (read.unknown.length > 0)
@@ -282,6 +283,7 @@ function positionOf(cell: (field: ImportField) => string, remarks: RowRemark[]):
   const apart = [cell('latitude'), cell('longitude')] as const;
   if (apart.some((text) => text !== ''))
     return coded(readPosition(...apart), apart.join(' ; '), 'POSITION_UNREAD', remarks);
+  if (cell('position') === '') return null;
   return coded(parsePosition(cell('position')), cell('position'), 'POSITION_UNREAD', remarks);
 }
 

@@ -10,6 +10,7 @@ import type { NewCompanies } from '../facts/new-companies.queries.ts';
 import { isStored } from '../facts/outcomes.rules.ts';
 import { type FactsPlan, type FactsRegister, staysPrivate } from '../facts-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
 import { Forecast, type Headline, withJobs } from './rules.ts';
 
 async function startForecast(ctx: Reader, day: string): Promise<Forecast> {
@@ -21,18 +22,28 @@ async function startForecast(ctx: Reader, day: string): Promise<Forecast> {
   });
 }
 
+export interface ListGain {
+  /** The plan's rows, which are counted as they are read. They can be read once. */
+  readonly rows: Iterable<PlannedRow>;
+  /** Of the rows read so far. */
+  total(): Headline;
+}
+
 export async function listGain(
   ctx: Reader,
   day: string,
   { rows, repeated }: ImportPlan,
   columns: readonly MappedColumn[],
-): Promise<Headline> {
+): Promise<ListGain> {
   const forecast = await startForecast(ctx, day);
-  for await (const row of withPauses(rows)) {
-    forecast.addRow(row, columns);
-    if (row.actor && (repeated.get(row.actor)?.last ?? 0) <= row.line) forecast.settle(row.actor);
+  function* counted(): Generator<PlannedRow, void, undefined> {
+    for (const row of rows) {
+      forecast.addRow(row, columns);
+      if (row.actor && (repeated.get(row.actor)?.last ?? 0) <= row.line) forecast.settle(row.actor);
+      yield row;
+    }
   }
-  return forecast.gain();
+  return { rows: counted(), total: () => forecast.gain() };
 }
 
 export async function factsGain(
