@@ -3,6 +3,7 @@ import { cached } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { requireRoom } from '#kit/base/memory-room.ts';
 import { createCache } from '#kit/cache/cache.ts';
+import { keepAlive } from '#kit/cache/in-use.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
@@ -34,10 +35,19 @@ import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } fr
 
 type Reader = Pick<Ctx, 'db'>;
 
+const bytesPerDecision = 400;
+
+type RunActor = Pick<Company, 'slug' | 'name' | 'siren'> & { readonly url?: string };
+
+/** A copy, so that a run does not keep every company's facts in memory. */
+function runActorOf({ slug, name, siren, url }: RunActor): RunActor {
+  return url === undefined ? { slug, name, siren } : { slug, name, siren, url };
+}
+
 export interface CurrentRun extends Run {
   readonly contenders: readonly Decision[];
   /** By actor id. */
-  readonly actors: ReadonlyMap<string, Pick<Company, 'slug' | 'name' | 'siren'> & { readonly url?: string }>;
+  readonly actors: ReadonlyMap<string, RunActor>;
   /** Empty for a territory, which selects among its own companies. */
   readonly sharedSirens: readonly SharedSiren[];
 }
@@ -53,7 +63,11 @@ export const currentRun: (ctx: Reader, ruleSet: RuleSet, siteIds?: readonly stri
 
 /** A programme's selection also examines the companies of the network's other sites. */
 export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<CurrentRun> {
-  return currentRun(ctx, ruleSet, ruleSet.owner.kind === 'programme' ? await site.network?.siteIds(ctx) : []);
+  const siteIds = ruleSet.owner.kind === 'programme' ? await site.network?.siteIds(ctx) : [];
+  const run = await currentRun(ctx, ruleSet, siteIds);
+  // Its pages sort, group and list every decision.
+  requireRoom(run.decisions.length, bytesPerDecision);
+  return run;
 }
 
 /** What several runs of one owner read once. When memory is short, the caches would be dropped and loaded again for each. */
@@ -99,15 +113,19 @@ export async function computeRun(
       measures: shared(Object.assign({}, own.measures, Object.fromEntries(named))),
     };
   });
-  const actors = new Map(companies.map((one) => [one.id, one]));
+  requireRoom(companies.length);
+  const actors = new Map<string, RunActor>();
+  for (const company of companies) actors.set(company.id, runActorOf(company));
   const byHand = await readHandDecisions(ctx, id);
   const decided = measured.map((one) => {
     const hand = byHand.get(one.id);
     return hand ? { ...one, hand } : one;
   });
-  requireRoom(decided.length, 400);
+  requireRoom(decided.length, bytesPerDecision);
   const run = runSelection(withFieldLabels(content, fields), decided);
-  return { ...run, contenders: contendersOf(run), actors, sharedSirens };
+  const current = { ...run, contenders: contendersOf(run), actors, sharedSirens };
+  keepAlive(run.decisions, current);
+  return current;
 }
 
 /** Each holds every company's measures, so it must give way when memory is short. */
