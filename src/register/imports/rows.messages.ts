@@ -393,8 +393,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   ...linkRemarkWords,
   FIGURE_ADDED: { fr: 'chiffre ajouté', en: 'figure added' },
   FIGURE_BESIDE: {
-    fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire',
-    en: 'figure saved but not displayed: the current figure takes priority',
+    fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire (s’il vient d’une liste, importez ce fichier comme sa nouvelle version)',
+    en: 'figure saved but not displayed: the current figure takes priority (if it comes from a list, import this file as its new version)',
   },
   FIGURE_REMOVED: {
     fr: 'chiffre corrigé ou retiré dans Totem, la valeur de Totem est conservée',

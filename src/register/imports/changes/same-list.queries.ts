@@ -11,13 +11,14 @@ import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { sourceWords } from '../../sources/rules.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
+import { draftChoices } from '../choices.queries.ts';
 import { importedBefore } from '../identity/earlier-rows.queries.ts';
 import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
 import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 import { absentMax, renamedRows } from '../versions/renamed.queries.ts';
-import { replacedImports } from '../versions/replaced.rules.ts';
+import { noList, replacedImports, replacesField } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
 /** A query for the actors that an import names, or for those that stand for them since a merge. */
@@ -69,6 +70,7 @@ const departuresMax = 500;
 
 /** The listed organisations that the previous edition had and this one has not. One that a rejected or doubtful row may name is not counted. */
 export async function departures(ctx: Reader, one: ImportNow): Promise<Departures | null> {
+  if ((await draftChoices(ctx.db, one))?.answers[replacesField] === noList) return null;
   const previous = await previousEdition(ctx, one);
   if (previous === null) return null;
   const named = await namesOutside(ctx, one);

@@ -292,3 +292,11 @@ onPeople('a contact written with its address in one cell gets both', async (worl
   );
   await storedRow(world, 'register.contact', { name: 'Claire Roux', email: 'claire@exemple.invalid' });
 });
+
+onPeople('only a new version of a list offers to archive the organisations that it lacks', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const head = 'Nom;Type;Ville\nArdonex;PME;Meylan\n';
+  await imported(lead, `${head}Orvandis;PME;Meylan`);
+  (await preview(lead, `${head}Tarvelo;PME;Meylan`)).shows(summaryWords.left);
+  (await preview(lead, `${head}Quintalis;PME;Meylan`, { replaces: 'none' })).lacks(summaryWords.left);
+});
