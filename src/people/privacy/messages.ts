@@ -71,8 +71,8 @@ export const privacyWords = {
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
   nameKeptCases: {
-    fr: 'Le nom lui-même est conservé dans trois cas :',
-    en: 'The name itself is kept in three cases:',
+    fr: 'Le nom lui-même est conservé dans les cas suivants :',
+    en: 'The name itself is kept in these cases:',
   },
   mentions: {
     fr: 'Son nom ou son adresse figure aussi dans des enregistrements que l’effacement ne modifie pas',

@@ -1,10 +1,11 @@
 // The facts that the privacy notice and the record of processing both give.
 
-import { Fragment, type VNode } from 'preact';
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Purpose } from '#kit/context/purposes.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { ErasureNotice, RetentionNotice, retentionLines, retentionStart } from '#people/parts.tsx';
 import { findRetention, type Retention } from '#people/public.ts';
 import type { LegalSettings } from '../core/legal.rules.ts';
@@ -121,10 +122,9 @@ export async function privacyNotice(
           {w.purposesLead} {retentionStart(retention, lang)}
         </p>
         {pursuedPurposes(ctx).map((purpose) => (
-          <Fragment key={purpose}>
-            <h3>{purposeWords[purpose].title[lang]}</h3>
+          <Fold key={purpose} title={<h3>{purposeWords[purpose].title[lang]}</h3>} compact>
             <Facts facts={purposeFacts(purpose, legal, retention, lang)} />
-          </Fragment>
+          </Fold>
         ))}
       </section>
       <ErasureNotice lang={lang} areas={ctx} />

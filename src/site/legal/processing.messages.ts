@@ -90,8 +90,8 @@ export const processingWords = {
     en: 'Sign-in without passwords, by one-time link, passkey or OpenID Connect. Rights by role, organisation and period. A hash-chained log of changes. Personal links and tokens stored as hashes. Export and erasure of a person’s data.',
   },
   operatorText: {
-    fr: 'À compléter par l’exploitant : HTTPS, chiffrement des disques, lieu et chiffrement des sauvegardes, accès au serveur. Totem n’analyse pas les fichiers reçus avec un antivirus. Ses formulaires ne demandent pas de donnée sensible, hormis le groupe politique des élus ; vérifiez les questions et colonnes que vous ajoutez.',
-    en: 'For the operator to complete: HTTPS, disk encryption, the place and encryption of backups, access to the server. Totem does not scan received files for viruses. Its forms ask for no sensitive data, apart from councillors’ political groups; check the questions and columns that you add.',
+    fr: 'À compléter par l’exploitant, dans la version DOCX : HTTPS, chiffrement des disques, lieu et chiffrement des sauvegardes, accès au serveur. Totem n’analyse pas les fichiers reçus avec un antivirus. Ses formulaires ne demandent pas de donnée sensible, hormis le groupe politique des élus ; vérifiez les questions et colonnes que vous ajoutez.',
+    en: 'For the operator to complete, in the DOCX version: HTTPS, disk encryption, the place and encryption of backups, access to the server. Totem does not scan received files for viruses. Its forms ask for no sensitive data, apart from councillors’ political groups; check the questions and columns that you add.',
   },
   annex: { fr: 'Annexe : tables qui désignent une personne', en: 'Annex: tables that refer to a person' },
 } as const;

@@ -29,7 +29,9 @@ function choiceFields({ ctx, lang }: Visit, legal: LegalSettings): FormField<Cho
       recipients: translated(w.otherRecipients, { max: 500 }).named(`${purpose}Recipients`).optional(),
       period: translated(w.ownPeriod, { hint: w.ownPeriodHint, max: 500 })
         .named(`${purpose}Period`)
-        .optional(),
+        .optional()
+        // Nobody can delete the journal's entries.
+        .askedIf(purpose !== 'journal'),
     });
     const { title, aim } = purposeWords[purpose];
     return Object.entries(ask.section(title, { [purpose]: fields }, { folded: 'always', hint: aim }));

@@ -48,8 +48,8 @@ export const purposeWords: Readonly<Record<Purpose, PurposeWords>> = {
       en: 'The team that writes, and the mail provider.',
     },
     kept: {
-      fr: 'L’historique d’une équipe garde une copie de ses messages aussi longtemps que leur objet. L’empreinte d’une adresse désabonnée reste sans limite de durée.',
-      en: 'A team’s history keeps a copy of its messages as long as their subject. The hash of an unsubscribed address is kept indefinitely.',
+      fr: 'L’historique d’une équipe garde une copie de ses messages aussi longtemps que la fiche ou le dossier concerné. L’empreinte d’une adresse désabonnée reste sans limite de durée.',
+      en: 'A team’s history keeps a copy of its messages as long as the record that they are about. The hash of an unsubscribed address is kept indefinitely.',
     },
   },
   journal: {

@@ -90,12 +90,11 @@ function paragraphs(lines: readonly (string | null)[]): Said {
 }
 
 function publisherText({ organisation, address, phone, email, director }: Contacts): Said {
-  return paragraphs([
-    `${organisation}, ${address}`,
-    phone,
-    email,
-    director && `Direction de la publication : ${director}`,
-  ]);
+  const lines = [`${organisation}, ${address}`, phone, email];
+  return {
+    fr: paragraphs([...lines, director && `Direction de la publication : ${director}`]).fr,
+    en: paragraphs([...lines, director && `Publication director: ${director}`]).en,
+  };
 }
 
 /** What each page says until somebody edits it. */
