@@ -23,9 +23,9 @@ import { importStepsWords } from '../steps.messages.ts';
 
 const names = ['Alpha', 'Bravo', 'Delta'];
 
-async function leadWithCompanies(world: World): Promise<Visitor> {
+async function leadWithCompanies(world: World, others: readonly string[] = []): Promise<Visitor> {
   const lead = await world.enter('mandate/territory-lead');
-  await confirmImport(lead, await judgeList(lead, ['Nom', ...names].join('\n')));
+  await confirmImport(lead, await judgeList(lead, ['Nom', ...names, ...others].join('\n')));
   return lead;
 }
 
@@ -121,7 +121,9 @@ onPeople(
 onPeople(
   'the caches share a company’s facts, unless some are confidential; abandoning a draft deletes its rows',
   async (world) => {
-    const lead = await leadWithCompanies(world);
+    // Up to 50 companies, each cache reads its own.
+    const others = Array.from({ length: 50 }, (_, rank) => `Zeta ${rank}`);
+    const lead = await leadWithCompanies(world, others);
     await importFacts(lead, 'Nom;Effectif 2023;Confidentiel\nAlpha;40;\nBravo;50;\nBravo;51;oui\n');
     const [teamAlpha, teamBravo] = await companiesWithConfidentialFacts(world.ctx);
     const [alpha, bravo] = await companiesWithPublicFacts(world.ctx);
