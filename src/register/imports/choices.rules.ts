@@ -5,7 +5,7 @@ import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { perimeterFields } from './perimeter/questions.rules.ts';
-import { replacesField, versionsField } from './versions/replaced.rules.ts';
+import { correctedField, replacesField, versionsField } from './versions/replaced.rules.ts';
 
 /** What the address asks for; anything else is suggested. */
 export interface AskedReading {
@@ -56,7 +56,7 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
   // This file may hold prospects although the last one had none, so « all public » is not carried over.
   const answers = Object.fromEntries(
     Object.entries(followed)
-      .filter(([name]) => name !== replacesField && name !== versionsField)
+      .filter(([name]) => ![replacesField, versionsField, correctedField].includes(name))
       .filter(([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'))
       .filter(([name]) => isSameList || !perimeterFields.includes(name)),
   );

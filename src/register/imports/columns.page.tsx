@@ -52,7 +52,7 @@ import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
 import { carriedAnswers } from './versions/answers.rules.ts';
 import { askReplaced } from './versions/question.page.ts';
-import { replacesField } from './versions/replaced.rules.ts';
+import { correctedList, replacesField } from './versions/replaced.rules.ts';
 import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 
@@ -124,7 +124,7 @@ export async function reviewOf(
           asksChanges ? await townContext(ctx) : undefined,
         )
       : read;
-  const review = asksChanges ? await askReplaced(ctx, one, asked) : asked;
+  const review = asksChanges ? await askReplaced(ctx, one, asked, form) : asked;
   if (asksChanges && file.target !== factsTarget) await askWhoCounts(review);
   if (asksChanges && file.target !== factsTarget) askLinkTargets(review);
   await askVisibility(review, {
@@ -150,7 +150,8 @@ async function shownReview(
 ): Promise<Review> {
   const given = { made: file.choices, earlier };
   const review = await reviewOf(visit, one, file, given, rows);
-  const replaced = review.questions.answers()[replacesField];
+  const answers = review.questions.answers();
+  const replaced = correctedList(answers) ?? answers[replacesField];
   const last = replaced && earlier.find(({ id }) => id === replaced);
   if (!last) return review;
   const carried = carriedAnswers(last, file.choices.columns, visit.ctx.now().getTime() - last.at.getTime());

@@ -33,7 +33,7 @@ import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
-import { earlierVersions } from './versions/replaced.rules.ts';
+import { correctedField, earlierVersions } from './versions/replaced.rules.ts';
 import { withVisibility } from './visibility/questions.rules.ts';
 
 /** « Effectif » is the whole company's, even where the indicator of local jobs stands for the headcount. */
@@ -95,7 +95,10 @@ export async function judgeImport(
     choices.answers['kind'] === unknownSizeKind.code ? unknownSizeKind.parent : choices.answers['kind'];
   const defaultKind = codesOf(kinds).find((kind) => kind === answer) ?? null;
   const replaces = earlierVersions(choices.answers);
-  const marked = columns.map((column) => (column.field === 'name' ? { ...column, replaces } : column));
+  const corrects = choices.answers[correctedField]?.split(' ').filter(Boolean);
+  const marked = columns.map((column) =>
+    column.field === 'name' ? { ...column, replaces, corrects } : column,
+  );
   const chosen = { columns: marked, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
   const plan = await planOfImport(ctx, draft, chosen, rows, { advance });
   const gain = await listGain(ctx, civilDay(ctx.now()), plan, columns);

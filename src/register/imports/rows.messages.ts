@@ -393,8 +393,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   ...linkRemarkWords,
   FIGURE_ADDED: { fr: 'chiffre ajouté', en: 'figure added' },
   FIGURE_BESIDE: {
-    fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire (s’il vient d’une liste, importez ce fichier comme sa nouvelle version)',
-    en: 'figure saved but not displayed: the current figure takes priority (if it comes from a list, import this file as its new version)',
+    fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire (s’il vient d’une version antérieure de cette liste, dites-le dans « Modifier les colonnes »)',
+    en: 'figure saved but not displayed: the current figure takes priority (if it comes from an earlier version of this list, say so in “Edit the columns”)',
   },
   FIGURE_REMOVED: {
     fr: 'chiffre corrigé ou retiré dans Totem, la valeur de Totem est conservée',

@@ -480,6 +480,8 @@ export interface MappedColumn {
   readonly closedValues?: readonly string[];
   /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */
   readonly replaces?: readonly string[];
+  /** Set there too: the ids of the imports of which it replaces only figures. */
+  readonly corrects?: readonly string[];
 }
 
 /** What becomes of the new organisations that are not known to be in the perimeter. */

@@ -18,7 +18,7 @@ import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 import { absentMax, renamedRows } from '../versions/renamed.queries.ts';
-import { noList, replacedImports, replacesField } from '../versions/replaced.rules.ts';
+import { correctedList, noList, replacedImports, replacesField } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
 /** A query for the actors that an import names, or for those that stand for them since a merge. */
@@ -70,7 +70,8 @@ const departuresMax = 500;
 
 /** The listed organisations that the previous edition had and this one has not. One that a rejected or doubtful row may name is not counted. */
 export async function departures(ctx: Reader, one: ImportNow): Promise<Departures | null> {
-  if ((await draftChoices(ctx.db, one))?.answers[replacesField] === noList) return null;
+  const answers = (await draftChoices(ctx.db, one))?.answers ?? {};
+  if (answers[replacesField] === noList || correctedList(answers)) return null;
   const previous = await previousEdition(ctx, one);
   if (previous === null) return null;
   const named = await namesOutside(ctx, one);

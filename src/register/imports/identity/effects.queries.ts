@@ -1,10 +1,12 @@
 // What a doubtful row would do to the listed organisation, if the team says that they are the same.
+
 import { standingValues } from '../../actors/values.queries.ts';
 import { differenceOf, type Standing } from '../../actors/values.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import { sourceKey } from '../../model/actor-fields.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { earlierFigures, earlierValueIds } from '../versions/queries.ts';
+import { clearsBlanks } from '../versions/replaced.rules.ts';
 import { clearedFields } from '../versions/values.rules.ts';
 import { withBetterKept } from './better-values.rules.ts';
 import type { RowPair, RowPairs } from './pairs.queries.ts';
@@ -44,7 +46,7 @@ export async function withEffects({ db }: Reader, one: ImportNow, doubtful: RowP
     if (!stored) return pair;
     const filled = new Set(pair.cells.flatMap((cell, index) => (cell.trim() ? index : [])));
     const clearedFigures = columns
-      .filter(({ index }) => !filled.has(index))
+      .filter(({ index }) => clearsBlanks(columns) && !filled.has(index))
       .filter(({ figure }) =>
         figures.get(id)?.some(({ code, period }) => code === figure?.code && period === figure.year),
       )

@@ -6,7 +6,7 @@ import { among } from '#kit/db/parameters.ts';
 import { mergeBlockers } from '../../duplicates/merges.queries.ts';
 import { localJobsCode } from '../../figures/measured-figures.rules.ts';
 import { createdTargets } from '../links/queries.ts';
-import { versionsField } from '../versions/replaced.rules.ts';
+import { correctedField, versionsField } from '../versions/replaced.rules.ts';
 
 export interface LaterImport {
   readonly id: string;
@@ -116,7 +116,8 @@ export async function undoBlockers(
           then i.file_name end as "fileName"
       from (select import_id, count(distinct slug)::int as actors from (select import_id, slug from blocker
         union all
-        select id, null from register.import as later where state = 'applied' and strpos((select choices -> 'answers' ->> ${versionsField}::text
+        select id, null from register.import as later where state = 'applied' and strpos((
+          select concat(choices -> 'answers' ->> ${versionsField}::text, ' ', choices -> 'answers' ->> ${correctedField}::text)
           from register.import_choice where import_id = later.id order by rank desc limit 1), ${importId}::text) > 0
       ) as one group by 1) as b
       join register.import as i on i.id = b.import_id

@@ -14,7 +14,10 @@ export const versionWords = {
     fr: (number: string) => `Ce fichier remplace l’import n° ${number}.`,
     en: (number: string) => `This file replaces import no. ${number}.`,
   },
-  later: { fr: 'nouvelle version de cette liste', en: 'a new version of this list' },
+  later: {
+    fr: 'nouvelle version ou correction de cette liste',
+    en: 'a new version or a correction of this list',
+  },
   withdraw: {
     fr: 'Retirer les opérations qui ne figurent plus dans la liste',
     en: 'Withdraw the deals that are no longer in the list',
@@ -30,5 +33,12 @@ export function versionOption(number: string, fileName: string): Said {
   return {
     fr: `Oui, de l’import n° ${number} (${fileName})`,
     en: `Yes, of import no. ${number} (${fileName})`,
+  };
+}
+
+export function correctionOption(number: string, fileName: string): Said {
+  return {
+    fr: `Non, mais il corrige des chiffres de l’import n° ${number} (${fileName})`,
+    en: `No, but it corrects some figures of import no. ${number} (${fileName})`,
   };
 }

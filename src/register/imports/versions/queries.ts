@@ -12,7 +12,7 @@ import type { Departures } from '../changes/same-list.queries.ts';
 import { replacedOf } from '../plan-figures.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { EarlierList } from './facts.rules.ts';
-import { replacedImports } from './replaced.rules.ts';
+import { clearsBlanks, importsWithReplacedFigures, replacedImports } from './replaced.rules.ts';
 
 export async function earlierValueIds(
   db: ReadDb,
@@ -36,6 +36,7 @@ function figureRemarks(
   { figure, index, heading }: MappedColumn,
   all: readonly EarlierFigure[],
   given: Given,
+  blankClears: boolean,
 ): RowRemark[] {
   const earlier = all.filter(({ code, period }) => code === figure?.code && period === figure.year);
   const last = earlier.at(-1);
@@ -47,7 +48,8 @@ function figureRemarks(
   const cell = row.cells[index] ?? '';
   const isFilled = cell.trim() ? cleanCell(cell).text !== '' : given.stated.filled.has(index);
   const standing = [...added, ...earlier.map(contentOf)];
-  if (isFilled && !stated.some((one) => standing.some((other) => sameFigure(one, other)))) return [];
+  if ((isFilled || !blankClears) && !stated.some((one) => standing.some((other) => sameFigure(one, other))))
+    return [];
   const ids = earlier
     .filter((one) => !stated.some((other) => sameFigure(other, contentOf(one))))
     .map(({ id }) => id);
@@ -72,7 +74,7 @@ export async function earlierFigures(
   columns: readonly MappedColumn[],
   actorIds: readonly string[],
 ): Promise<EarlierFigure[]> {
-  const imports = replacedImports(columns);
+  const imports = importsWithReplacedFigures(columns);
   if (imports.length === 0 || actorIds.length === 0 || !columns.some(({ figure }) => figure)) return [];
   const { rows } = await sql<EarlierFigure>`
     select f.id, f.actor_id as actor, i.code, i.id as "indicatorId", f.period, f.number::text as number, f.amount_cents, f.words,
@@ -85,7 +87,7 @@ export async function earlierFigures(
   return rows;
 }
 
-/** Marks the figures that these rows change or leave blank. */
+/** Marks the figures that these rows change or, in a list's next version, leave blank. */
 export function withOutdatedFigures(
   planned: readonly PlannedRow[],
   columns: readonly MappedColumn[],
@@ -94,11 +96,12 @@ export function withOutdatedFigures(
 ): readonly PlannedRow[] {
   if (earlier.length === 0) return planned;
   const byActor = Map.groupBy(earlier, ({ actor }) => actor);
+  const blankClears = clearsBlanks(columns);
   return planned.map((row) => {
     const { actor, line } = row;
     if (actor === null || !list.isLastRow(actor, line)) return row;
     const remarks = columns.flatMap((column) =>
-      figureRemarks(row, column, byActor.get(actor) ?? [], list.givenTo(actor)),
+      figureRemarks(row, column, byActor.get(actor) ?? [], list.givenTo(actor), blankClears),
     );
     return remarks.length > 0 ? { ...row, remarks: [...row.remarks, ...remarks] } : row;
   });
