@@ -13,4 +13,5 @@ export const technicalWords = {
     fr: 'Composants, flux réseau, connexion, sauvegardes et limites.',
     en: 'Components, network flows, sign-in, backups and limits, in French.',
   },
+  download: { fr: 'Télécharger (PDF)', en: 'Download (PDF)' },
 } as const;

@@ -1,6 +1,12 @@
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { richParts } from '#kit/formats/rich-text.ts';
+import { download } from '#kit/http/answers.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { guideHtml } from './html.component.ts';
 import { technicalWords } from './messages.ts';
@@ -8,20 +14,58 @@ import { readGuide } from './text.queries.ts';
 
 export const technicalPath = '/site/dossier-technique';
 
+async function technicalText(ctx: Ctx): Promise<string> {
+  return (await readGuide('technical', 'fr', ctx)).replace(/^# .*/, '');
+}
+
 /** The page for a French IT department. It has no English version. */
 export const showTechnicalGuide: Screen = async (visit) => {
-  const markdown = (await readGuide('technical', 'fr', visit.ctx)).replace(/^# .*/, '');
+  const markdown = await technicalText(visit.ctx);
   return page(visit, {
     title: technicalWords.title[visit.lang],
     heading: { lead: technicalWords.about[visit.lang] },
     crumbs: [{ path: '/mon-espace', label: frameWords.workspace[visit.lang] }],
     body: (
-      <article
-        class="prose"
-        data-wide=""
-        lang="fr"
-        dangerouslySetInnerHTML={{ __html: await guideHtml(markdown, slugOf) }}
-      />
+      <>
+        <p>
+          <a class="button" href={visit.href(`${technicalPath}.pdf`)} download>
+            {technicalWords.download[visit.lang]}
+          </a>
+        </p>
+        <article
+          class="prose"
+          data-wide=""
+          lang="fr"
+          dangerouslySetInnerHTML={{ __html: await guideHtml(markdown, slugOf) }}
+        />
+      </>
     ),
   });
+};
+
+function sectionBlocks(section: string): PdfBlock[] {
+  const [heading = '', ...lines] = section.replaceAll('`', '').split('\n');
+  const blocks = richParts(lines.join('\n')).map((part): PdfBlock => {
+    if (part.kind !== 'table') return { kind: 'markdown', text: part.source };
+    const [head = [], ...rows] = part.rows.map((cells) => cells.map(({ text }) => text));
+    return { kind: 'table', caption: heading, head, rows };
+  });
+  return [{ kind: 'heading', level: 1, text: heading }, ...blocks];
+}
+
+/** The same text, to send to somebody who has no account. */
+export const downloadTechnicalGuide: Screen = async ({ ctx, site }) => {
+  const { name } = site.identity;
+  const document: PdfDocument = {
+    standard: 'ua-1',
+    lang: 'fr',
+    title: technicalWords.title.fr,
+    subtitle: site.publicUrl,
+    meta: [],
+    blocks: (await technicalText(ctx)).split(/^## /m).slice(1).flatMap(sectionBlocks),
+    footer: `${technicalWords.title.fr} · ${name}`,
+    at: ctx.now(),
+  };
+  const letterhead = { name, logo: null, above: '', address: '', contact: '', footer: '' };
+  return download(await renderPdf(document, letterhead), 'dossier-technique.pdf', mediaTypes.pdf);
 };

@@ -7,6 +7,7 @@ import { accessibilityLevels } from '#kit/http/messages.ts';
 import { retentionWords } from '#people/privacy/messages.ts';
 import { purposeFaults } from '../../../test/harness/catalogue.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { switchArea } from '../../../test/harness/site-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -184,4 +185,6 @@ onPeople('an administrator finds the technical file in the settings', async (wor
   const administrator = await world.enter('mandate/administrator');
   const page = await administrator.follow(await administrator.get('/reglages'), technicalWords.title);
   page.shows('SMTP_URL', 'npm sbom');
+  const pdf = await administrator.download(`${page.path}.pdf`);
+  if (!withoutPdftotext) assert.match(pdfText(pdf), /npm\ssbom.*SMTP_URL.*security\.txt/s);
 });

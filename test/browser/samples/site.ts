@@ -18,6 +18,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/traitements/:id': null,
   '/robots.txt': null,
   '/.well-known/security.txt': null,
+  '/site/dossier-technique.pdf': null,
   '/site/traitements.pdf': null,
   '/site/traitements.docx': null,
   '/sitemap.xml': null,
