@@ -8,6 +8,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { toSelf } from '#kit/forms/mailed.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
@@ -89,9 +90,7 @@ function Registration({ visit, thing }: { visit: Visit; thing: Invited }): VNode
           <p>
             <a href={visit.href(publicEventPath(event))}>{w.otherPerson}</a>
           </p>
-          <p class="muted">
-            {w.privacy(contactRetentionYears)} <a href={visit.href('/confidentialite')}>{w.privacyLink}</a>
-          </p>
+          {privacyNote(visit, w.privacy(contactRetentionYears))}
         </>
       ) : (
         <p>{registrationRefusals.REGISTRATION_CLOSED[visit.lang]}</p>

@@ -53,7 +53,6 @@ export const agendaWords = {
     en: (years: number) =>
       `Only the organising team sees your details. They are erased ${years} years after the event.`,
   },
-  privacyLink: { fr: 'Vos droits', en: 'Your rights' },
   sent: {
     fr: 'Votre demande est enregistrée. Vous allez recevoir un courriel qui indique si vous avez une place, avec un lien pour annuler.',
     en: 'We have received your request. You will get an e-mail telling you whether you have a place, with a link to cancel.',

@@ -7,6 +7,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { toSelf } from '#kit/forms/mailed.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { addressesOf, contactRetentionYears, hasUnconfirmedAddress } from '#people/public.ts';
@@ -117,9 +118,7 @@ export function RegistrationPanel({ visit, thing }: { visit: Visit; thing: Regis
             <p>{left === 0 ? w.fullHint : w.seatsLeft(left)}</p>
           )}
           <publicForm.Form visit={visit} thing={thing} />
-          <p class="muted">
-            {w.privacy(contactRetentionYears)} <a href={visit.href('/confidentialite')}>{w.privacyLink}</a>
-          </p>
+          {privacyNote(visit, w.privacy(contactRetentionYears))}
         </>
       ) : (
         !own && <p>{registrationRefusals.REGISTRATION_CLOSED[visit.lang]}</p>

@@ -3,6 +3,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { toOne } from '#kit/forms/mailed.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -46,9 +47,12 @@ export function outcomePath(filters: ActorFilters, outcome: 'envoi' | 'efface'):
 /** /territoire/suivre-une-recherche, with the directory's filters. */
 export const followForm: ActScreens = fieldScreens({
   load,
-  fields: ({ lang }: Visit) => ({
+  fields: (visit: Visit) => ({
     email: ask.email(followWords.email, { autocomplete: 'email' }),
-    privacy: ask.note(followWords.privacy[lang](followedSearchRetention.months)),
+    privacy: ask.note(
+      '',
+      privacyNote(visit, followWords.privacy[visit.lang](followedSearchRetention.months)),
+    ),
   }),
   page: (visit, { filters, said, notices }) => {
     const { lang, site, url } = visit;

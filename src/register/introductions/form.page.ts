@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -27,12 +28,12 @@ export const refusals = {
 export const singleForm: ActScreens = fieldScreens({
   load: async ({ ctx, params }: Visit) =>
     found((await namedCompanies(publicReader(ctx), [params['slug'] ?? '']))[0]),
-  fields: ({ lang }: Visit) => ({
+  fields: (visit: Visit) => ({
     name: nameField,
     email: emailField,
     organisation: organisationField,
     message: messageField,
-    privacy: ask.note(introductionWords.privacy[lang](undoDays)),
+    privacy: ask.note('', privacyNote(visit, introductionWords.privacy[visit.lang](undoDays))),
   }),
   page: (visit, company) => {
     const { lang, url } = visit;

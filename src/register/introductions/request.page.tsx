@@ -5,6 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -98,13 +99,16 @@ function atShow(
 export const requestForm = (findMissions: FindMissions): ActScreens =>
   fieldScreens({
     load: (visit) => load(visit, findMissions),
-    fields: ({ lang }: Visit, { offered }: Named) => ({
+    fields: (visit: Visit, { offered }: Named) => ({
       companies: companiesField(offered),
       name: nameField,
       email: emailField,
       organisation: organisationField,
       message: messageField,
-      privacy: ask.note(requestWords.privacy[lang](introductionRetention.months)),
+      privacy: ask.note(
+        '',
+        privacyNote(visit, requestWords.privacy[visit.lang](introductionRetention.months)),
+      ),
     }),
     page: (visit, named) => {
       const { lang, site, url } = visit;

@@ -4,6 +4,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -68,7 +69,7 @@ export const joiningForm: ActScreens = fieldScreens({
     rate: rates.length > 0 ? rateField(rates) : ask.fixed<Rate | null>(null),
     author: ask.text(w.author, { autocomplete: 'name' }),
     email: ask.email(w.email),
-    privacy: ask.note(w.privacy),
+    privacy: ask.note('', privacyNote(visit, w.privacy[visit.lang])),
   }),
   page: (visit, { year, rates }) => {
     const { lang, url } = visit;

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type Act, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -60,7 +61,7 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
             .map((field) => profileQuestion(field, lang)),
         },
         authorSection(lang),
-        { kind: 'note', name: 'privacy', label: w.privacy },
+        { kind: 'note', name: 'privacy', label: '', content: privacyNote(visit, w.privacy) },
       ],
       button: w.send,
     };

@@ -10,6 +10,7 @@ import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
 import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { toOne } from '#kit/forms/mailed.ts';
+import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -62,7 +63,7 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
         ...(own === null
           ? []
           : [{ kind: 'tick', name: 'known', label: w.known, hint: w.knownHint } as const]),
-        { kind: 'note', name: 'privacy', label: w.privacy },
+        { kind: 'note', name: 'privacy', label: '', content: privacyNote(visit, w.privacy) },
       ],
       button: w.ask,
     };

@@ -199,7 +199,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         { fr: 'Ce que ce site conserve', en: 'What this site keeps' },
         {
           fr: 'Les pages publiques se lisent sans compte. Le site peut compter leurs affichages par mois et par langue, sans cookie ni adresse IP. Les cookies servent uniquement à vous connecter, à confirmer l’enregistrement d’un formulaire et à retrouver votre dernière vue d’une liste de travail.\n\nPour chaque compte, le site conserve un nom, une adresse électronique et des rôles. Il conserve aussi ce qui est envoyé par ses formulaires. Chaque action est inscrite au [journal](/journal) avec son auteur et sa date.',
-          en: 'You can read public pages without an account, and your visits are not tracked. The site may count page views by month and language, without a cookie or an IP address. Cookies are used only to sign you in, to confirm that a form was saved and to remember your last view of a working list.\n\nFor each account the site keeps a name, an e-mail address and roles. It also keeps what is sent through its forms. Each action is recorded in the [audit log](/journal) with its author and date.',
+          en: 'You can read public pages without an account. The site may count page views by month and language, without a cookie or an IP address. Cookies are used only to sign you in, to confirm that a form was saved and to remember your last view of a working list.\n\nFor each account the site keeps a name, an e-mail address and roles. It also keeps what is sent through its forms. Each action is recorded in the [audit log](/journal) with its author and date.',
         },
       ),
       text(
