@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
-import { privacyNote } from '#kit/forms/privacy-note.tsx';
+import { privacyNote } from '#kit/fields/privacy-note.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';

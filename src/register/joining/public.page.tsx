@@ -4,7 +4,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { privacyNote } from '#kit/forms/privacy-note.tsx';
+import { privacyNote } from '#kit/fields/privacy-note.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';

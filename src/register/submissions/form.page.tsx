@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { privacyNote } from '#kit/fields/privacy-note.tsx';
 import { type Act, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { privacyNote } from '#kit/forms/privacy-note.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
