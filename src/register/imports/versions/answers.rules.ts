@@ -30,6 +30,7 @@ export function carriedAnswers(
   }
   carry('year-total');
   carry('accounts');
+  if (last.answers['kind']) carry('kind');
   // This file may hold prospects although the last one had none, so whether all are public is judged again.
   if (last.answers['visibility'] !== 'public') carry('visibility');
   if (last.answers[newCompaniesField] === 'team') carry(newCompaniesField);

@@ -7,6 +7,7 @@ import {
   previewed,
   undo,
 } from '../../../../test/harness/list-versions.ts';
+import { storedRow } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
 import { importStepsWords } from '../steps.messages.ts';
@@ -53,4 +54,12 @@ onPeople('a different list corrects nothing, and neither does a post without an 
   for (const field of unasked.root.querySelectorAll(`[name="${replacesField}"]`)) field.remove();
   await applied(lead, await checkColumns(lead, unasked, {}));
   assert.equal((await headline(lead))[1], 70);
+});
+
+onPeople('a list’s next version suggests the same default type', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const file = 'Nom;Ville\nAérolia;Grenoble\nBiovanta;Grenoble';
+  await applied(lead, await previewed(lead, file, 'liste.csv', { kind: 'startup' }));
+  await applied(lead, await previewed(lead, `${file}\nLumirex;Grenoble`, 'suivante.csv'));
+  await storedRow(world, 'register.actor', { slug: 'lumirex', kind: 'startup' });
 });

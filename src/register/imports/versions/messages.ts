@@ -38,7 +38,7 @@ export function versionOption(number: string, fileName: string): Said {
 
 export function correctionOption(number: string, fileName: string): Said {
   return {
-    fr: `Non, mais il corrige des chiffres de l’import n° ${number} (${fileName})`,
-    en: `No, but it corrects some figures of import no. ${number} (${fileName})`,
+    fr: `Il corrige seulement des chiffres de l’import n° ${number} (${fileName})`,
+    en: `It only corrects some figures of import no. ${number} (${fileName})`,
   };
 }
