@@ -185,6 +185,7 @@ onPeople('an administrator finds the technical file in the settings', async (wor
   const administrator = await world.enter('mandate/administrator');
   const page = await administrator.follow(await administrator.get('/reglages'), technicalWords.title);
   page.shows('SMTP_URL', 'npm sbom');
+  await save(administrator, legalPaths.contacts, contacts);
   const pdf = await administrator.download(`${page.path}.pdf`);
-  if (!withoutPdftotext) assert.match(pdfText(pdf), /npm\ssbom.*SMTP_URL.*security\.txt/s);
+  if (!withoutPdftotext) assert.match(pdfText(pdf), /accueil@armor.*npm\ssbom.*SMTP_URL.*security\.txt/s);
 });

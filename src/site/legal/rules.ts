@@ -59,10 +59,14 @@ export function mailtoOf(email: string): string {
   return `mailto:${encodeURIComponent(email).replace('%40', '@')}`;
 }
 
+export function securityContact(contacts: Contacts): string {
+  return contacts.securityEmail ?? contacts.email;
+}
+
 /** RFC 9116, which advises an expiry within a year and takes only HTTPS for web addresses. */
 export function securityText(contacts: Contacts, publicUrl: string, today: string): string {
   const lines = [
-    `Contact: ${mailtoOf(contacts.securityEmail ?? contacts.email)}`,
+    `Contact: ${mailtoOf(securityContact(contacts))}`,
     `Expires: ${addDays(today, 180)}T00:00:00Z`,
     'Preferred-Languages: fr, en',
     ...(publicUrl.startsWith('https://') ? [`Canonical: ${publicUrl}/.well-known/security.txt`] : []),
