@@ -1,8 +1,11 @@
 // The built program as the memory benchmark runs it, with its team's browser and somebody who signs in meanwhile.
+
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { signInWords } from '#people/core/messages.ts';
 import { sendTo, sendWithSession } from '../test/harness/http-visitor.ts';
 import { Visitor } from '../test/harness/visitor.ts';
@@ -21,6 +24,8 @@ export interface Browsers {
   readonly lead: Visitor;
   /** Has no account. */
   readonly stranger: Visitor;
+  /** The lead in a new session, for a form that needs a recent sign-in. */
+  signInAgain(): Promise<Visitor>;
 }
 
 export interface MeasuredJob {
@@ -73,7 +78,15 @@ function start(folder: string, databaseUrl: string | null): Promise<Program> {
   });
 }
 
+async function signInPath(folder: string, databaseUrl: string | null): Promise<string> {
+  const args = ['bin/totem.mjs', 'sign-in-link', leadEmail, '--data', folder];
+  const env = databaseUrl ? { DATABASE_URL: databaseUrl } : {};
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, env });
+  return /\/connexion\/\S+/.exec(stdout)?.[0] ?? assert.fail(stdout);
+}
+
 export class MeasuredSite {
+  readonly #signInPath: () => Promise<string>;
   readonly #start: () => Promise<Program>;
   readonly #cookie: string;
   #program: Program | null = null;
@@ -81,6 +94,7 @@ export class MeasuredSite {
   /** `cookie` is that of the lead's session. */
   constructor(folder: string, databaseUrl: string | null, cookie: string) {
     this.#start = () => start(folder, databaseUrl);
+    this.#signInPath = () => signInPath(folder, databaseUrl);
     this.#cookie = cookie;
   }
 
@@ -118,6 +132,11 @@ export class MeasuredSite {
     const browsers = {
       lead: timedVisitor(program, request, this.#cookie),
       stranger: timedVisitor(program, request),
+      signInAgain: async (): Promise<Visitor> => {
+        const visitor = timedVisitor(program, request);
+        await visitor.navigate(await this.#signInPath(), new URLSearchParams());
+        return visitor;
+      },
     };
     await job.prepare?.(browsers);
     request.ms = 0;
