@@ -93,6 +93,7 @@ export {
   publicFacts,
   publicFactsEvenWithdrawn,
   readConfidentiality,
+  selectableAmong,
   selectableCompanies,
   youngestCompanies,
 } from './company-facts/facts.queries.ts';
@@ -189,7 +190,6 @@ export {
   measuredActors,
   measureTerritory,
   slugsBasedHere,
-  standingsBySlug,
 } from './figures/measure.queries.ts';
 export {
   countsAsCompany,
@@ -202,6 +202,7 @@ export {
   type Standing,
   standingOf,
 } from './figures/measure.rules.ts';
+export { standingFinder } from './figures/standings.queries.ts';
 export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';

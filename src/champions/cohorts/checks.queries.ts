@@ -10,8 +10,8 @@ import {
   presentationGaps,
   publicFacts,
   readPresentations,
-  selectableCompanies,
-  standingsBySlug,
+  selectableAmong,
+  standingFinder,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import { type Check, missingHeadcount, oldFigures } from './checks.rules.ts';
@@ -21,19 +21,16 @@ type Found = readonly [actorId: string, check: Check];
 /** Whether each is one company, and one of this territory. */
 async function identityChecks(ctx: Ctx, companies: readonly ListedCompany[], lang: Lang): Promise<Found[]> {
   const { open, later } = (await listDuplicates(ctx)).byVerdict;
-  const places = await otherPlaces(
-    ctx,
-    companies.map((one) => one.id),
-    lang,
-  );
-  const standings = await standingsBySlug(ctx);
+  const ids = companies.map((one) => one.id);
+  const places = await otherPlaces(ctx, ids, lang);
+  const standingOf = await standingFinder(ctx, ids);
   const found: Found[] = [];
   for (const { a, b } of [...open, ...later]) {
     if (places.has(a.id)) found.push([a.id, { kind: 'duplicate', slug: b.slug, name: b.name }]);
     if (places.has(b.id)) found.push([b.id, { kind: 'duplicate', slug: a.slug, name: a.name }]);
   }
-  for (const { id, slug } of companies) {
-    const [others = [], standing] = [places.get(id), standings.get(slug)];
+  for (const id of ids) {
+    const [others = [], standing] = [places.get(id), standingOf(id)];
     for (const place of others) found.push([id, { kind: 'elsewhere', ...place }]);
     if (others.length === 0 && standing && !isBasedHere(standing)) found.push([id, { kind: 'notLocal' }]);
   }
@@ -44,7 +41,7 @@ async function cardChecks(ctx: Ctx, companies: readonly ListedCompany[], isTeam:
   const slugs = companies.map((one) => one.slug);
   const today = civilDay(ctx.now());
   const shown = await publicFacts(ctx, slugs);
-  const ranked = isTeam ? (await selectableCompanies(ctx)).filter((one) => slugs.includes(one.slug)) : [];
+  const ranked = isTeam ? await selectableAmong(ctx, slugs) : [];
   return (await readPresentations(ctx, slugs)).flatMap((one) => {
     const readings = [shown.get(one.slug), ranked.find(({ id }) => id === one.id)?.facts].filter(
       (facts) => facts !== undefined,

@@ -1,6 +1,8 @@
 // What a cohort's owner sees of it, beyond its public page.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -9,6 +11,7 @@ import { type Cohort, memberName } from '../core/cohort.rules.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { verdictCounts } from '../selection/messages.ts';
 import { resultTables, type ShownCompany } from '../selection/result.component.tsx';
+import { bytesPerDecision } from '../selection/run.rules.ts';
 import { ChangesSection } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
 import { cohortChanges, membersOf } from './queries.ts';
@@ -39,6 +42,7 @@ export function CohortState({ lang, cohort }: { lang: Lang; cohort: Cohort }): V
 export async function cohortResult(visit: Visit, cohort: Cohort): Promise<VNode> {
   const { ctx, lang } = visit;
   const run = await frozenRun(ctx, cohort);
+  requireRoom(run.decisions.length, bytesPerDecision);
   return (
     <>
       {await resultTables(visit, cohort.owner, run, (ids) => shownCompanies(visit, cohort, ids))}

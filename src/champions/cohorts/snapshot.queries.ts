@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { confidentialColumns, readConfidentiality } from '#register/public.ts';
@@ -7,20 +8,30 @@ import type { Cohort } from '../core/cohort.rules.ts';
 import { networkCompanies } from '../other-sites/queries.ts';
 import { publicRules, rulesOfCohort } from '../rule-sets/queries.ts';
 import { everyCriterion } from '../rule-sets/rule-set.rules.ts';
-import { type Admission, admissionsOf, type Run, runSelection, withVerdict } from '../selection/run.rules.ts';
+import {
+  type Admission,
+  admissionsOf,
+  bytesPerDecision,
+  type Run,
+  runSelection,
+  withVerdict,
+} from '../selection/run.rules.ts';
 import { type Trace, traceOf } from '../selection/trace.rules.ts';
 import { maskedToday, withoutConfidentialColumns } from './masking.rules.ts';
-import { cohortHash, type Frozen, type Snapshot } from './snapshot.rules.ts';
+import { cohortHash, type Frozen, parseSnapshot, snapshotBytesEach } from './snapshot.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
 async function readFrozen(ctx: Reader, cohort: Cohort): Promise<Frozen> {
+  requireRoom(cohort.examined, snapshotBytesEach);
   const stored = await sql<{ salt: string; snapshot: string }>`
     select salt, content as snapshot from champions.snapshot where cohort_id = ${cohort.id}`.execute(ctx.db);
   const members = await sql<{ id: string; track: string }>`
     select actor_id as id, track from champions.cohort_company where cohort_id = ${cohort.id} order by actor_id`.execute(
     ctx.db,
   );
+  // The text is now in memory, and the caller is about to parse it.
+  requireRoom(cohort.examined, snapshotBytesEach);
   return {
     ...present(stored.rows[0], 'a cohort has its snapshot'),
     ruleVersion: cohort.ruleVersion,
@@ -40,7 +51,8 @@ export interface Recomputation {
 /** Runs the frozen rules on the frozen facts again. Never cached. */
 export async function recompute(ctx: Reader, cohort: Cohort): Promise<Recomputation> {
   const frozen = await readFrozen(ctx, cohort);
-  const { formulaVersion, companies }: Snapshot = JSON.parse(frozen.snapshot);
+  const { formulaVersion, companies } = parseSnapshot(frozen.snapshot);
+  requireRoom(companies.length, bytesPerDecision);
   const run = runSelection(frozen.rules, companies);
   const admissions = admissionsOf(run);
   const again = [admissions, admissions.length, withVerdict(run, 'undecided').length, companies.length];
@@ -62,10 +74,11 @@ export const frozenRun: (ctx: Reader, cohort: Cohort) => Promise<Run> = cached({
   load: async (ctx, cohort): Promise<Run> => {
     const { snapshot } = await readFrozen(ctx, cohort);
     const rules = await publicRules(ctx, cohort);
-    const { companies }: Snapshot = JSON.parse(snapshot);
+    const { companies } = parseSnapshot(snapshot);
     const masked = maskedToday(companies, rules, await readConfidentiality(ctx));
     const tests = everyCriterion(rules).filter((one) => one.test);
     const columns = tests.length === 0 ? new Map<string, string[]>() : await confidentialColumns(ctx);
+    requireRoom(companies.length, bytesPerDecision);
     return runSelection(rules, withoutConfidentialColumns(masked, tests, columns));
   },
 });

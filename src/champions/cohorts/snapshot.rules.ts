@@ -1,4 +1,5 @@
 // What a cohort freezes, and the hash that binds it.
+
 import { sha256 } from '#kit/base/ids.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { formulaVersion } from '../metrics/catalogue.rules.ts';
@@ -11,6 +12,7 @@ import {
   type Run,
   withVerdict,
 } from '../selection/run.rules.ts';
+import { measureSharer } from '../selection/shared-measures.rules.ts';
 
 export interface Snapshot {
   readonly formulaVersion: number;
@@ -27,9 +29,26 @@ export interface Frozen {
   readonly admissions: readonly Admission[];
 }
 
+/** The memory that each company takes in a snapshot's text, and again once it is parsed. */
+export const snapshotBytesEach = 550;
+const companiesPerPart = 1000;
+
+/** Put together outside the heap, where `JSON.stringify` would hold the text twice. */
 export function snapshotText(run: Run): string {
-  const snapshot: Snapshot = { formulaVersion, companies: [...run.measured.values()] };
-  return JSON.stringify(snapshot);
+  const companies = [...run.measured.values()];
+  const parts = [Buffer.from(`{"formulaVersion":${formulaVersion},"companies":[`)];
+  for (let at = 0; at < companies.length; at += companiesPerPart) {
+    const items = JSON.stringify(companies.slice(at, at + companiesPerPart)).slice(1, -1);
+    parts.push(Buffer.from(at === 0 ? items : `,${items}`));
+  }
+  return Buffer.concat([...parts, Buffer.from(']}')]).toString();
+}
+
+export function parseSnapshot(text: string): Snapshot {
+  const snapshot: Snapshot = JSON.parse(text);
+  const shared = measureSharer();
+  for (const company of snapshot.companies) Object.assign(company, { measures: shared(company.measures) });
+  return snapshot;
 }
 
 export function cohortHash({ salt, ruleVersion, rules, snapshot, admissions }: Frozen): string {

@@ -3,6 +3,7 @@ import { addFigure, addSource, enterOwnIndicator, withdrawFigureIfInForce } from
 import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId, newSecret } from '#kit/base/ids.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -11,7 +12,7 @@ import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { admissionsOf, handDecisionsOf, type Run, withVerdict } from '../selection/run.rules.ts';
 import { championsIndicator, figureTexts } from './figure.rules.ts';
-import { cohortHash, type Frozen, snapshotText } from './snapshot.rules.ts';
+import { cohortHash, type Frozen, snapshotBytesEach, snapshotText } from './snapshot.rules.ts';
 
 export interface NewCohort {
   readonly cohort: Cohort;
@@ -29,6 +30,7 @@ export function freezeRun(
   slug = slugOf(title.fr),
 ): NewCohort {
   const { content: rules, version: ruleVersion, owner } = ruleSet;
+  requireRoom(run.measured.size, snapshotBytesEach);
   const frozen = {
     salt: newSecret(),
     ruleVersion,

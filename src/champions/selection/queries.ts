@@ -14,10 +14,9 @@ import {
   isActiveOn,
   membershipFields,
   placeOf,
-  type Standing,
   selectableCompanies,
   sharedSirenHolders,
-  standingsBySlug,
+  standingFinder,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
@@ -29,13 +28,18 @@ import { companiesOf } from '../rule-sets/companies.queries.ts';
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
-import { contendersOf, type HandDecision, type Measured, type Run, runSelection } from './run.rules.ts';
+import {
+  bytesPerDecision,
+  contendersOf,
+  type HandDecision,
+  type Measured,
+  type Run,
+  runSelection,
+} from './run.rules.ts';
 import { measureSharer } from './shared-measures.rules.ts';
 import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
-
-const bytesPerDecision = 400;
 
 type RunActor = Pick<Company, 'slug' | 'name' | 'siren'> & { readonly url?: string };
 
@@ -73,16 +77,35 @@ export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<Cu
 /** What several runs of one owner read once. When memory is short, the caches would be dropped and loaded again for each. */
 export interface SharedReads {
   companies?: readonly (readonly Company[])[];
-  /** By territory id. */
-  readonly standings: Map<string, ReadonlyMap<string, Standing>>;
 }
 
 export async function computeRun(
   ctx: Reader,
   { id, owner, content }: RuleSet,
   siteIds: readonly string[] = [],
-  reads: SharedReads = { standings: new Map() },
+  reads?: SharedReads,
 ): Promise<CurrentRun> {
+  const { measured, actors, sharedSirens } = await measureCompanies(ctx, { owner, content }, siteIds, reads);
+  const fields = await testableFields(ctx, owner);
+  const byHand = await readHandDecisions(ctx, id);
+  const decided = measured.map((one) => {
+    const hand = byHand.get(one.id);
+    return hand ? { ...one, hand } : one;
+  });
+  requireRoom(decided.length, bytesPerDecision);
+  const run = runSelection(withFieldLabels(content, fields), decided);
+  const current = { ...run, contenders: contendersOf(run), actors, sharedSirens };
+  keepAlive(run.decisions, current);
+  return current;
+}
+
+/** Apart from `computeRun`, so that the companies' facts can leave memory before the decisions are made. */
+async function measureCompanies(
+  ctx: Reader,
+  { owner, content }: Pick<RuleSet, 'owner' | 'content'>,
+  siteIds: readonly string[],
+  reads: SharedReads = {},
+): Promise<Pick<CurrentRun, 'actors' | 'sharedSirens'> & { readonly measured: readonly Measured[] }> {
   const others = siteIds.length > 0 ? await companiesOfSites(ctx, siteIds) : [];
   reads.companies ??= await companiesOf(ctx, owner);
   const listed = inOrder(owner, reads.companies, others);
@@ -95,8 +118,7 @@ export async function computeRun(
   );
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
-  const fields = await testableFields(ctx, owner);
-  const tested = await measureFields(ctx, owner, content, reads);
+  const tested = await measureFields(ctx, owner, content);
   const measure = await measurers.get(JSON.stringify(content), '', async () => companyMeasurer(content));
   const shared = measureSharer();
   const measured = companies.map((company, at): Measured => {
@@ -116,16 +138,7 @@ export async function computeRun(
   requireRoom(companies.length);
   const actors = new Map<string, RunActor>();
   for (const company of companies) actors.set(company.id, runActorOf(company));
-  const byHand = await readHandDecisions(ctx, id);
-  const decided = measured.map((one) => {
-    const hand = byHand.get(one.id);
-    return hand ? { ...one, hand } : one;
-  });
-  requireRoom(decided.length, bytesPerDecision);
-  const run = runSelection(withFieldLabels(content, fields), decided);
-  const current = { ...run, contenders: contendersOf(run), actors, sharedSirens };
-  keepAlive(run.decisions, current);
-  return current;
+  return { measured, actors, sharedSirens };
 }
 
 /** Each holds every company's measures, so it must give way when memory is short. */
@@ -156,7 +169,6 @@ async function measureFields(
   { db }: Reader,
   owner: Owner,
   rules: RuleSet['content'],
-  reads: SharedReads,
 ): Promise<Map<string, Measured['measures']>> {
   const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
   const measures = new Map<string, Measured['measures']>();
@@ -168,10 +180,9 @@ async function measureFields(
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
     if (needsStanding) {
-      const standings = reads.standings.get(id) ?? (await standingsBySlug({ db, territory }));
-      reads.standings.set(id, standings);
+      const standingOf = await standingFinder({ db, territory });
       for (const company of await selectableCompanies({ db, territory })) {
-        const standing = standings.get(company.slug);
+        const standing = standingOf(company.id);
         if (standing) measures.set(company.id, shared({ counts_here: countsHere(standing) }));
       }
     }

@@ -33,6 +33,9 @@ export interface Run {
   readonly secretRankings: ReadonlySet<string>;
 }
 
+/** The memory that a run takes for each company. */
+export const bytesPerDecision = 400;
+
 export function runSelection(criteria: Criteria, companies: readonly Measured[]): Run {
   return decide(
     criteria,

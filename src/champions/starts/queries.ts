@@ -50,7 +50,7 @@ export const rankingPreviews: (
   load: async (ctx, owner, today, siteIds) => {
     const years = await readDataYears(ctx, owner, today);
     const previews: RankingPreview[] = [];
-    const reads: SharedReads = { standings: new Map() };
+    const reads: SharedReads = {};
     for (const ranking of readyRankings)
       previews.push(
         await previewOf(ctx, owner, { ...ranking, asOf: today, year: years[ranking.yearOf] }, siteIds, reads),

@@ -90,6 +90,15 @@ export function selectableCompanies(ctx: Reader): Promise<readonly CompanyWithBr
   return companies(publicReader(ctx), 'team');
 }
 
+/** The same among these slugs, without reading the others. */
+export async function selectableAmong(ctx: Reader, slugs: readonly string[]): Promise<Company[]> {
+  const { rows: named } = await sql<{ id: string }>`${idsOfSlugs(slugs)}`.execute(ctx.db);
+  const ids = named.map(({ id }) => id);
+  const reader = publicReader(ctx);
+  const rows = await readCompanyRows(reader, thoseActors(ids), listedFor(reader));
+  return withFigures(rows, await readFigures(reader, 'team', ids)).sort(byName);
+}
+
 /** Those that have a public fact, as anybody may see them. */
 export function companiesWithPublicFacts(ctx: Reader): Promise<readonly Company[]> {
   return companies(ctx, 'public');

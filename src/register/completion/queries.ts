@@ -3,7 +3,7 @@ import { countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { standingValues } from '../actors/values.queries.ts';
 import { companyAddressees } from '../companies/people.queries.ts';
-import { selectableCompanies } from '../company-facts/facts.queries.ts';
+import { selectableAmong } from '../company-facts/facts.queries.ts';
 import { isAbroad } from '../core/country.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
@@ -40,7 +40,7 @@ export async function lackingHeadcount(
   slugs: readonly string[],
   today: string,
 ): Promise<Set<string>> {
-  const companies = (await selectableCompanies(ctx)).filter((one) => slugs.includes(one.slug));
+  const companies = await selectableAmong(ctx, slugs);
   const lacking = companies.filter((one) => {
     const latest = latestHeadcount(one.facts, today);
     return latest === null || isStale(latest, today);

@@ -1,4 +1,5 @@
 import { memoize } from '#kit/base/memoize.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
 import { differenceOf } from '#kit/cache/sorted-rows.ts';
@@ -16,7 +17,6 @@ import {
   isBasedHere,
   type MeasuredLine,
   measure,
-  type Standing,
   standingOf,
   type TerritoryMeasure,
 } from './measure.rules.ts';
@@ -25,6 +25,7 @@ import { type MeasuredActor, type MeasuredFigures, measuredFigures } from './mea
 type Rows = readonly ListedRow[];
 type Actors = readonly MeasuredActor[];
 
+const bytesPerActor = 250;
 const noYears: readonly YearFigures[] = [];
 const keptFigures = memoize((years: readonly YearFigures[]): MeasuredFigures => measuredFigures(years));
 
@@ -83,7 +84,9 @@ function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
     }
     return actors;
   };
-  const actors = lists.get(rows) ?? afterEdit() ?? rows.map(actorOf);
+  const known = lists.get(rows) ?? afterEdit();
+  if (!known) requireRoom(rows.length, bytesPerActor);
+  const actors = known ?? rows.map(actorOf);
   lists.set(rows, actors);
   keepAlive(actors, [rows, figures]);
   return actors;
@@ -131,16 +134,6 @@ export async function measureTerritory(
   }));
   keepAlive(measured, actors);
   return measured;
-}
-
-const standingsOf = memoize(
-  (actors: Actors, perimeter: CountedPerimeter) =>
-    new Map(actors.map((one) => [one.slug, standingOf(one, perimeter)])),
-);
-
-/** How each public organisation counts, by slug. */
-export async function standingsBySlug(ctx: Reader): Promise<ReadonlyMap<string, Standing>> {
-  return standingsOf(await measuredActors(ctx), await countedPerimeter(ctx));
 }
 
 const basedHereOf = memoize(

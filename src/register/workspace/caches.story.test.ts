@@ -14,6 +14,8 @@ import {
   companiesWithConfidentialFacts,
   companiesWithPublicFacts,
   portraitFacts,
+  selectableAmong,
+  selectableCompanies,
 } from '../company-facts/facts.queries.ts';
 import { countFactRequests } from '../company-facts/requests.queries.ts';
 import { thoseInBatches } from '../core/cache.queries.ts';
@@ -30,6 +32,9 @@ import { noFacts } from '../figure-data/count-once.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { portraitFigures } from '../figures/figures.queries.ts';
 import { usedIndicators } from '../figures/indicators.queries.ts';
+import { slugsBasedHere } from '../figures/measure.queries.ts';
+import { isBasedHere } from '../figures/measure.rules.ts';
+import { standingFinder } from '../figures/standings.queries.ts';
 import { actorLinks } from '../links/links.queries.ts';
 import { namedActors } from '../logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
@@ -68,6 +73,26 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
     const listed = (await countingRows(ctx, '2026-11-27')).filter((row) => row.doubt);
     assert.equal(await countDoubts(ctx, '2026-11-27'), listed.length, 'the task counts what its list shows');
     return listed.length;
+  },
+  standings: async (ctx) => {
+    const rows = await listedRows(ctx);
+    const ids = rows.map(({ id }) => id);
+    const standings = ids.map(await standingFinder(ctx));
+    assert.deepEqual(ids.map(await standingFinder(ctx, ids)), standings);
+    const based = rows.filter((_, at) => isBasedHere(standings[at])).map(({ slug }) => slug);
+    assert.deepEqual(new Set(based), await slugsBasedHere(ctx));
+    return standings;
+  },
+  selectableAmong: async (ctx) => {
+    const some = (await selectableCompanies(ctx)).slice(0, 5);
+    assert.deepEqual(
+      await selectableAmong(
+        ctx,
+        some.map(({ slug }) => slug),
+      ),
+      some,
+    );
+    return some;
   },
   actorsAbroad,
   linkCounts,
