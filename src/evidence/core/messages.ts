@@ -122,13 +122,14 @@ export const figurePageWords = {
     en: 'No value was found for these indicators. “Not known” does not mean zero.',
   },
   none: { fr: 'Aucun chiffre pour l’instant.', en: 'No figures yet.' },
+  noOther: { fr: 'Aucun autre chiffre pour l’instant.', en: 'No other figures yet.' },
   noneHint: {
     fr: 'Les chiffres ajoutés apparaîtront ici, avec leur périmètre, leur source et leur date.',
     en: 'Figures will appear here once added, with their scope, source and date.',
   },
   fromDirectory: {
-    fr: 'Chiffres calculés à partir de l’annuaire :',
-    en: 'Figures calculated from the directory:',
+    fr: 'Entreprises, emplois et fonds levés, calculés à partir de l’annuaire :',
+    en: 'Companies, jobs and funds raised, calculated from the directory:',
   },
   dashboard: { fr: 'tableau de bord', en: 'dashboard' },
   origins: {

@@ -21,6 +21,7 @@ export const showFigures: Screen = async (visit) => {
   const w = inLang(figurePageWords, visit.lang);
   const all = await allFigures(visit.ctx);
   const groups = groupsOf(all, visit);
+  const hasDashboard = visit.ctx.territory && isOffered(visit.ctx, { path: '/acteurs/tableau' });
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -32,7 +33,7 @@ export const showFigures: Screen = async (visit) => {
     ],
     body: (
       <>
-        {visit.ctx.territory && isOffered(visit.ctx, { path: '/acteurs/tableau' }) && (
+        {hasDashboard && (
           <p>
             {w.fromDirectory} <a href={visit.href('/acteurs/tableau')}>{w.dashboard}</a>
             {' · '}
@@ -41,7 +42,7 @@ export const showFigures: Screen = async (visit) => {
         )}
         {all.length === 0 && (
           <div class="empty">
-            <p>{w.none}</p>
+            <p>{hasDashboard ? w.noOther : w.none}</p>
             <p>{w.noneHint}</p>
           </div>
         )}
