@@ -10,7 +10,7 @@ import type { PageAnswers } from '../updates/page-answers.rules.ts';
 import { chooseFigures, chooseFounders, type FigureChoice, type FounderChoice } from './consent.actions.ts';
 import { changeOwnLogo, editOwnPage } from './edit.actions.ts';
 
-/** A part that was left as it was shown is undefined. */
+/** A part with nothing to save is undefined. */
 interface OtherParts {
   readonly logo: StoredLogo | null | undefined;
   readonly founders: FounderChoice | undefined;

@@ -44,9 +44,10 @@ function changesFounders(page: OwnPage, { isShown, founder, jobTitle, removed }:
   return isShown && (founder !== saved.founder || jobTitle !== saved.jobTitle);
 }
 
-function changesFigures(page: OwnPage, choices: readonly FigureChoice[]): boolean {
-  const saved = savedFigures(page);
-  return choices.some(({ state }, rank) => state !== null && state !== saved[rank]?.state);
+/** A preselected « Confidentiel » counts too: it may be stored on a merged profile only, and must outlast a separation. */
+function choosesFigures({ visit }: OwnPage, choices: readonly FigureChoice[]): boolean {
+  const isChosen = choices.some(({ state }) => state === 'public' || state === 'confidential');
+  return visit.company.reader.isManager && isChosen;
 }
 
 export const wholePageForm: DeclaredForm<OwnPage> = fieldForm<
@@ -106,7 +107,7 @@ export const wholePageForm: DeclaredForm<OwnPage> = fieldForm<
       {
         logo: stored.value,
         founders: changesFounders(page, founders) ? founders : undefined,
-        figures: changesFigures(page, choices) ? { choices, listed: listed.split(' ') } : undefined,
+        figures: choosesFigures(page, choices) ? { choices, listed: listed.split(' ') } : undefined,
       },
     );
   },

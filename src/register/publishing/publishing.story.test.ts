@@ -277,3 +277,17 @@ onPeople('a survey’s invitation counts only those whom it will mail', async (w
   await sendAnswer(b, { headcount: '12' });
   await counts(0);
 });
+
+onPeople('a confidential choice saved while merged outlasts the separation', async (world) => {
+  const { a, b } = await twoCompanies(world);
+  await chooseOwnFigures(b, 'headcount', 'confidential');
+  await sendAnswer(a, { turnover: '731001', headcount: '731002', confidential: [] });
+  await mergeProfiles(a.team, [a.slug, b.slug], a.name);
+  await savePitch(a, 'zqfirst');
+  await savePitch(a, 'zqsecond');
+  const chosen = await sqlOn(world, "select 1 from journal.entry where event = 'company.figures_chosen'");
+  assert.equal(chosen.length, 2, 'one entry for each company');
+  await separateProfile(a.team, b.slug);
+  await acceptAnswer(a);
+  assert.deepEqual(await published(world), ['731001', 'zqsecond']);
+});

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { ownFigureWords } from '#register/own-page/figures.messages.ts';
+import { ownPageWords } from '#register/own-page/messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { apiAs } from '../../harness/api-client.ts';
@@ -15,11 +16,11 @@ import {
   chooseSelectedFigures,
   lastChange,
   ownFigures,
+  ownPage,
   privateSource,
   proposeFigure,
   type SurveyedCompany,
   saveOwnNeeds,
-  savePitch,
   saveSelectedNeeds,
   sendAnswer,
 } from '../../harness/publishing-steps.ts';
@@ -123,7 +124,10 @@ export const moves = {
   'the company writes its pitch': {
     play: async ({ model, profile, company }) => {
       const pitch = model.newMarker('pitch', profile);
-      await savePitch(company, pitch.text);
+      const form = (await company.manager.get(ownPage)).form(ownPageWords.save);
+      await company.manager.send(form, { summary_fr: pitch.text });
+      for (const group of ['accounts', 'headcount', 'funding'] as const)
+        if (form.fields[group] === 'confidential') model.chooseGroup(profile, group, 'company', false);
       model.replace(pitch, null);
       model.edited(pitch, 'company');
     },
