@@ -41,9 +41,11 @@ test('a sitting is held, then closed', async () => {
     const { text } = Response.prototype;
     const nextForm = () => new Promise((resolve) => document.addEventListener('turbo:submit-start', resolve));
     Response.prototype.text = async function () {
+      // The desk also refreshes itself, which reads a page and resets the body's attributes.
+      if (!this.redirected) return text.call(this);
       Response.prototype.text = text;
       const body = await text.call(this);
-      document.body.dataset.reading = '';
+      document.documentElement.dataset.reading = '';
       await nextForm();
       return body;
     };
