@@ -10,6 +10,7 @@ export interface Check {
   /** From `node_modules`. */
   readonly script: string;
   readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
   readonly seconds: number;
 }
 
@@ -20,6 +21,8 @@ export const quickChecks: readonly Check[] = [
     script: 'typescript/bin/tsc',
     // One checker takes a quarter less processor time than four, which repeat each other's work.
     args: ['-p', 'tsconfig.json', '--checkers', '1'],
+    // Fewer collections by Go: a quarter less processor time, for a fifth more memory.
+    env: { GOGC: '300', GOMEMLIMIT: '2GiB' },
     // First, so that an error shows early.
     seconds: 1e6,
   },
@@ -36,11 +39,11 @@ export const otherChecks: readonly Check[] = [
   },
 ];
 
-export function checkJob({ label, script, args, seconds }: Check, report: (run: Run) => void): Job {
+export function checkJob({ label, script, args, env = {}, seconds }: Check, report: (run: Run) => void): Job {
   return {
     seconds,
     run: async () => {
-      const ended = await runNode(label, [join(root, 'node_modules', script), ...args], {});
+      const ended = await runNode(label, [join(root, 'node_modules', script), ...args], env);
       const failures = ended.code === 0 ? [] : [{ file: label, name: `exit code ${ended.code}` }];
       report({ label, seconds: ended.seconds, passed: 1 - failures.length, skipped: 0, failures });
     },

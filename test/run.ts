@@ -403,7 +403,7 @@ async function runTests(
   files: readonly string[],
   { env, ...options }: ProcessOptions,
 ): Promise<void> {
-  const isLong = kind.name === 'stories';
+  const isLong = ['stories', 'rules'].includes(kind.name);
   const { seconds, times, result } = await runTestFiles(title, files, {
     ...options,
     ...focus,

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
-import { preparedArchive } from '../../../test/harness/test-database.ts';
+import { blankArchive } from '../../../test/harness/test-database.ts';
 import { startEngine } from './pglite-engine.ts';
 import { maintain } from './pglite-maintenance.ts';
 import { pgliteSource } from './pglite-source.ts';
@@ -11,7 +11,7 @@ import { pgliteSource } from './pglite-source.ts';
 test('the embedded database on disk', async (t) => {
   const folder = join(filesFolder(), 'database');
   const { exitCode } = process;
-  const source = pgliteSource(await startEngine({ folder, template: await preparedArchive() }));
+  const source = pgliteSource(await startEngine({ folder, template: await blankArchive() }));
   const connection = await source.acquire();
   source.release(connection);
   // Emscripten sets the exit code of the process.
