@@ -76,7 +76,11 @@ function movesOn(award: Application, today: string) {
     claim: step('claim', { reply: text }),
     abandonRecovery: step('abandonRecovery'),
     repayPart: step('recover', { kind: 'repayment', amount: '100', bankReference }),
-    writeOff: step('recover', { kind: 'write_off', amount: owed }),
+    writeOff: {
+      ...step('recover', { kind: 'write_off', amount: owed }),
+      // A grant has nothing to write off until money is claimed back.
+      is: () => award.instrument !== 'grant' || debt?.stage === 'claimed',
+    },
     waive: step('waiveReport'),
   } satisfies Record<string, Move>;
 }
