@@ -34,7 +34,7 @@ export const root = fileURLToPath(new URL('../', import.meta.url));
 
 export const stories: Kind = {
   name: 'stories',
-  files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'],
+  files: ['src/**/*.story.test.ts', 'test/stories/**/*.test.ts'],
   split: true,
   quick: chosenStoryFiles,
 };
