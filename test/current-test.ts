@@ -26,3 +26,17 @@ export function takeSetUpMs(): number {
   setUpMs = 0;
   return taken;
 }
+
+/** The test under way. Null between tests, and with `--watch` or `--debug`. */
+export const running: { test: { skip(reason: string): void } | null } = { test: null };
+
+/**
+ * For one check among others: false if something is `missing` for it. The test goes on and can still fail, but is
+ * counted as skipped.
+ */
+export function canCheck(missing: string | false): boolean {
+  if (missing === false) return true;
+  if (running.test) running.test.skip(missing);
+  else process.stderr.write(`skipped a check: ${missing}\n`);
+  return false;
+}

@@ -4,6 +4,7 @@ import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { globSync } from 'tinyglobby';
 import { chosenStoryFiles } from './chosen-stories.ts';
+import { usesProgramOrFont } from './node-alone.ts';
 
 export interface Kind {
   readonly name: string;
@@ -55,6 +56,12 @@ export function labelOf({ name, label = name }: Kind): string {
   return label;
 }
 
+/** Files of other kinds, run again without programs or fonts. A path does not select it. */
+export const nodeAlone: Kind = {
+  name: 'node-alone',
+  files: ['src/**/*.test.ts', 'test/{stories,house}/*.test.ts'],
+};
+
 const kinds: readonly Kind[] = [
   serverStories,
   stories,
@@ -91,6 +98,7 @@ const kinds: readonly Kind[] = [
     queued: true,
   },
   { name: 'house', files: ['test/house/*.test.ts'], quick: true },
+  nodeAlone,
 ];
 
 /** Runs last: it judges what all the stories recorded. */
@@ -153,6 +161,7 @@ function selectNamed(args: readonly string[], cwd: string): Selection {
   const everyStory = filesOf(writeLeaks).some((file) => isNamed(writeLeaks, file));
   const files = new Map<Kind, string[]>();
   for (const kind of [...kinds, writeLeaks]) {
+    if (kind === nodeAlone && args.length > 0 && !args.includes(kind.name)) continue;
     const own = filesOf(kind).filter(
       (file) => isNamed(kind, file) || (everyStory && kind.name === 'stories'),
     );
@@ -193,5 +202,6 @@ export function filesOf(kind: Kind): string[] {
   if (all.length === 0) throw new Error(`No file of ${labelOf(kind)} matches ${kind.files.join(', ')}.`);
   return all
     .filter((file) => kind.name !== 'rules' || !file.endsWith('.story.test.ts'))
+    .filter((file) => kind !== nodeAlone || usesProgramOrFont(file))
     .filter((file) => kind !== stories || !onOneDatabase.test(file));
 }

@@ -6,6 +6,8 @@ import { loading } from './current-test.ts';
 export interface Plan {
   /** Whether the first story of each `*.story.test.ts` file is the only one to run, or the only one not to. */
   readonly first?: 'only' | 'except';
+  /** Files to which `first` does not apply. */
+  readonly whole?: readonly string[];
   /** The only stories to run, by `storyId` or by file. */
   readonly only?: readonly string[];
   /** Stories that another process runs, by `storyId`. */
@@ -28,8 +30,8 @@ export function storyId({ file, name }: Pick<Story, 'file' | 'name'>): string {
   return `${file}: ${name}`;
 }
 
-export function isPlanned({ first, only, except }: Plan, story: Story): boolean {
-  if (first && story.isFirst !== (first === 'only')) return false;
+export function isPlanned({ first, whole, only, except }: Plan, story: Story): boolean {
+  if (first && !whole?.includes(story.file) && story.isFirst !== (first === 'only')) return false;
   if (only && !only.includes(story.file) && !only.includes(storyId(story))) return false;
   return !except?.includes(storyId(story));
 }

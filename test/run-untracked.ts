@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { importSource, useWorkersIn } from '../bin/source-loader.mjs';
-import { loading, loadingMark, takeSetUpMs } from './current-test.ts';
+import { running as current, loading, loadingMark, takeSetUpMs } from './current-test.ts';
 
 const fewFiles = 3;
 const longestTestMs = 900_000;
@@ -65,9 +65,11 @@ function withoutAsyncHook(start: () => void): void {
 function timeTests(): void {
   let running: { readonly name: string; readonly started: number; readonly limit: NodeJS.Timeout } | null =
     null;
-  beforeEach(({ name }) => {
+  beforeEach((context) => {
+    const { name } = context;
     if (running || name.startsWith(loadingMark)) return;
     takeSetUpMs();
+    current.test = 'skip' in context ? context : null;
     const limit = timers.setTimeout(() => stopOnHungTest(name), longestTestMs).unref();
     running = { name, started: performance.now(), limit };
   });
@@ -77,6 +79,7 @@ function timeTests(): void {
     const spent = performance.now() - running.started - takeSetUpMs();
     seconds[runningFile] = (seconds[runningFile] ?? 0) + spent / 1000;
     running = null;
+    current.test = null;
   });
 }
 

@@ -23,6 +23,7 @@ import {
   type Kind,
   kindNames,
   labelOf,
+  nodeAlone,
   root,
   select,
   serverStories,
@@ -30,6 +31,7 @@ import {
   withoutServer,
   writeLeaks,
 } from './kinds.ts';
+import { isSkippedByHelpers, nodeAloneVariables } from './node-alone.ts';
 import { type Options, readOptions } from './options.ts';
 import { type Plan, storyId } from './plan.ts';
 import { type Job, longestFirst, processesAtOnce } from './pool.ts';
@@ -330,6 +332,10 @@ function jobsOf(
   env: Record<string, string> = {},
 ): Job[] {
   if (files.length === 0) return [];
+  if (kind === nodeAlone) {
+    const whole = files.filter((file) => !isSkippedByHelpers(file));
+    return [processJob(kind, labelOf(kind), files, { first: 'only', whole }, nodeAloneVariables(scratch))];
+  }
   if (kind.apart) return files.map((file) => processJob(kind, file, [file], plan, env));
   // Unless the plan shares out the forms, one process records the probes, so that each form is tried once.
   const canSplit = kind.split && !isQuickRun && (!usesProbes(kind) || plan.probedBy);
@@ -403,7 +409,7 @@ async function runTests(
   files: readonly string[],
   { env, ...options }: ProcessOptions,
 ): Promise<void> {
-  const isLong = ['stories', 'rules'].includes(kind.name);
+  const isLong = ['stories', 'rules', nodeAlone.name].includes(kind.name);
   const { seconds, times, result } = await runTestFiles(title, files, {
     ...options,
     ...focus,

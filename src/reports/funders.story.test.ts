@@ -5,7 +5,7 @@ import { publishEvent } from '../../test/harness/community-steps.ts';
 import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
-import { pdfText, withoutPdftotext } from '../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../test/harness/pdf-text.ts';
 import {
   askToPublish,
   draftReport,
@@ -117,7 +117,7 @@ onPeople(
     const pdf = Buffer.from(await (await reader.raw(`/en${published}/rapport.pdf`)).arrayBuffer());
     for (const sign of ['<pdfuaid:part>1', '/StructTreeRoot', '/Subtype /Image'])
       assert.ok(pdf.includes(sign), sign);
-    if (!withoutPdftotext) {
+    if (canReadPdf()) {
       const texts = report.root
         .querySelectorAll('.report-champions strong, .report-signature')
         .map((one) => one.text);

@@ -7,7 +7,7 @@ import { photoRefusals } from '#kit/fields/image.messages.ts';
 import { photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { letterheadWords } from '#people/letterhead/messages.ts';
-import { pdfText, withoutPdftotext } from '../../test/harness/pdf-text.ts';
+import { pdfText } from '../../test/harness/pdf-text.ts';
 import { askToPublish, draftReport, publishReport } from '../../test/harness/report-steps.ts';
 import { storedRow } from '../../test/harness/stored.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
@@ -150,7 +150,6 @@ onPeople(
     await lead.post(`${draft}/retrait`, { reason: 'Erreur' });
     assert.equal((await reader.raw(inside.src)).status, 404);
 
-    if (withoutPdftotext) return;
     for (const text of [...texts, 'The forum', readingWords.contact.en])
       assert.ok(pdfText(pdf).includes(text), text);
     // The cover, then one page that the contents, the highlights and the contact details share.

@@ -23,7 +23,7 @@ import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fills } from '../harness/funding-steps.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
-import { pdfText, withoutPdftotext } from '../harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../harness/pdf-text.ts';
 import { callDetails, emailOf, siretOf } from '../harness/place-steps.ts';
 import { sharedData } from '../harness/shared-data.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
@@ -151,7 +151,7 @@ async function askForMeeting(buyer: Walker): Promise<void> {
   const preview = new URL((await buyer.page.locator('[property="og:image"]').getAttribute('content')) ?? '');
   assert.equal((await buyer.page.request.get(preview.pathname)).headers()['content-type'], 'image/jpeg');
   const { bytes } = await buyer.fetches(delegationWords.booklet);
-  if (!withoutPdftotext) assert.match(pdfText(bytes), /Las Vegas.*CES.*Stand 60412/s);
+  if (canReadPdf()) assert.match(pdfText(bytes), /Las Vegas.*CES.*Stand 60412/s);
   await buyer.follows(delegationWords.meet, buyer.page.locator('.delegate').first());
   await buyer.fills({ author: 'Sam (fictitious)', email: 'sam@buyer.invalid' });
   await isAccessible(buyer);

@@ -21,7 +21,7 @@ import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fills } from '../harness/funding-steps.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
-import { pdfText, withoutPdftotext } from '../harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../harness/pdf-text.ts';
 import { callDetails, emailOf, missionPlan, nameOf, siretOf } from '../harness/place-steps.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startPeople } from './start-people.ts';
@@ -175,7 +175,7 @@ async function assertDelegation(citizen: Walker, call: string, expected: readonl
   assert.deepEqual(await named(), expected);
   const pdf = await citizen.fetches(pressWords.download.fr);
   assert.equal(pdf.type, 'application/pdf');
-  if (!withoutPdftotext) assert.deepEqual(numbersIn(pdfText(pdf.bytes)), expected);
+  if (canReadPdf()) assert.deepEqual(numbersIn(pdfText(pdf.bytes)), expected);
 }
 
 test('a territory picks 15 of 40 companies, and they appear in its mission and press kit', async () => {

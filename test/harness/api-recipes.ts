@@ -1,6 +1,7 @@
 // Runs the recipes of docs/reference/api.md as they are printed, against a server on the loopback address.
+
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import { promisify } from 'node:util';
 import { createServedApp } from '#app/app.ts';
 import { startHttpServer } from '#cli/http-server.ts';
 import { journalHead } from '#journal/public.ts';
+import { MissingProgram } from '../programs.ts';
 import { apiAs } from './api-client.ts';
 import { storedRows } from './stored.ts';
 import type { World } from './world.ts';
@@ -44,6 +46,8 @@ export async function runRecipeTwice(
   variables: Readonly<Record<string, string>> = {},
   files: Readonly<Record<string, string>> = {},
 ): Promise<string[]> {
+  const missing = ['bash', 'curl', 'jq'].find((program) => spawnSync(program, ['--version']).error);
+  if (missing) throw new MissingProgram(`${missing} is not here`);
   const script = `curl() { command curl -q --noproxy '*' "$@"; }\n${await scriptOf(title)}`;
   const { token } = await apiAs(world, 'territory-lead');
   const cwd = await mkdtemp(join(tmpdir(), 'totem-recipe-'));

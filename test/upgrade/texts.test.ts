@@ -9,7 +9,7 @@ import { canonicalJson } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { convene } from '../harness/convocation-steps.ts';
 import { filesFolder } from '../harness/files-folder.ts';
-import { pdfText, withoutPdftotext } from '../harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../harness/pdf-text.ts';
 import { signIn } from '../harness/territories.ts';
 import type { Visitor } from '../harness/visitor.ts';
 import type { World } from '../harness/world.ts';
@@ -142,7 +142,7 @@ for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc'
     assert.equal(timesIn(parse(strFromU8(docx ?? new Uint8Array())).text), plainAnswers);
     const exported = JSON.parse((await lead.get(`${deposit}?format=json`)).body);
     assert.equal(sha256(canonicalJson(exported.content)), exported.sha256);
-    if (!withoutPdftotext) {
+    if (canReadPdf()) {
       assert.ok(timesIn(pdfText(await bytesOf(lead, `${deposit}/dossier.pdf`))) > 0);
       for (const { path, release } of texts.filter(({ kind }) => kind === 'note')) {
         const times = timesIn(pdfText(await bytesOf(clerk, `${path}/convocation.pdf`)));
@@ -152,7 +152,6 @@ for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc'
 
     await assertSavedAgain(lead, clerk, texts);
     assert.partialDeepStrictEqual(await verifyAll(world.ctx), { records: { intact: true } });
-    if (withoutPdftotext) t.skip(withoutPdftotext);
   });
 
 testBackup('bd009a60-texts', 'embedded', assertAllShown);

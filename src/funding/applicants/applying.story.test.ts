@@ -15,12 +15,11 @@ import {
 } from '../../../test/harness/applying-steps.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { draftWords } from '../applications/drafts.messages.ts';
 import { applicantRefusals, applicantWords } from './messages.ts';
 
@@ -330,18 +329,13 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
 });
 
 const papers = 'the rules and the receipt are PDFs; a correction does not change the receipt';
-if (withoutPdftotext) test(papers, { skip: withoutPdftotext });
-else
-  onEmpty(papers, async (world) => {
-    await openCall(world, { 'document-1-textFr': 'Kbis' });
-    assert.match(await pdfAt(world.visitor(), `${call}/reglement.pdf`), /Moins de trois ans.*Kbis/);
-    const lea = await signUp(world, 'lea@ondine.invalid');
-    const documents = await presses(lea, await lea.get(form), draftWords.saveAndAttach.fr);
-    await presses(lea, documents, documentWords.attach.fr, {}, 'kbis.pdf');
-    const { path } = await fills(lea, form, request);
-    says(await fills(lea, `${path}/correction`, { title: 'Bouées' }), 200, 'Bouées');
-    assert.match(
-      await pdfAt(lea, `${path}/recepisse.pdf`),
-      /Capteurs marins.*200 ?000.*version 1.*kbis\.pdf/,
-    );
-  });
+onEmpty(papers, async (world) => {
+  await openCall(world, { 'document-1-textFr': 'Kbis' });
+  assert.match(await pdfAt(world.visitor(), `${call}/reglement.pdf`), /Moins de trois ans.*Kbis/);
+  const lea = await signUp(world, 'lea@ondine.invalid');
+  const documents = await presses(lea, await lea.get(form), draftWords.saveAndAttach.fr);
+  await presses(lea, documents, documentWords.attach.fr, {}, 'kbis.pdf');
+  const { path } = await fills(lea, form, request);
+  says(await fills(lea, `${path}/correction`, { title: 'Bouées' }), 200, 'Bouées');
+  assert.match(await pdfAt(lea, `${path}/recepisse.pdf`), /Capteurs marins.*200 ?000.*version 1.*kbis\.pdf/);
+});

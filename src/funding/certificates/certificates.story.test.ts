@@ -4,7 +4,7 @@ import { smallPdf } from '../../../test/browser/walk.ts';
 import { linkTo, payableLoans, press } from '../../../test/harness/bank-steps.ts';
 import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { openTasks } from '../../../test/harness/task-pages.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { documentNames } from '../agreements/documents.messages.ts';
@@ -45,7 +45,7 @@ onPeople(
     const zipPath = await follow(w.certificateZip.fr);
     const files = unzipSync(new Uint8Array(await (await manager.raw(zipPath)).arrayBuffer()));
     assert.match(Object.keys(files).join(), /^CP-\d+\.pdf,Lettre d’attribution\.pdf$/);
-    if (!withoutPdftotext)
+    if (canReadPdf())
       assert.match(
         pdfText(Object.values(files)[0] ?? new Uint8Array()),
         /Premier paiement.*15 ?000,50.*9 ?000,50.*6 ?000 €.*Signataire/,

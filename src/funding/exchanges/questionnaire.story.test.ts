@@ -8,7 +8,7 @@ import { ApiClient, apiAs } from '../../../test/harness/api-client.ts';
 import { call, form, openCall, request, signUp } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import type { Answers } from '../../../test/harness/seen-form.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -236,7 +236,7 @@ onEmpty(
     assert.partialDeepStrictEqual(await answersFor(await apiAs(world, 'bruno@cap.invalid')), [
       { key: '14', value: 13 },
     ]);
-    if (!withoutPdftotext) {
+    if (canReadPdf()) {
       const receipt = await pdfText(
         new Uint8Array(await (await lea.raw(`${path}/recepisse.pdf`)).arrayBuffer()),
       );

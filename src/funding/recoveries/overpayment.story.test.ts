@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { anotherFile, events, fills } from '../../../test/harness/funding-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -95,7 +95,7 @@ onPeople(
       Buffer.from(decision?.attachments?.[0]?.content ?? []),
       await bytesOf(holder, `/en${file}/recouvrements/decision-1-1.pdf`),
     );
-    for (const mail of withoutPdftotext ? [] : [acceptance, notice, decision]) {
+    for (const mail of canReadPdf() ? [acceptance, notice, decision] : []) {
       const pdf = Buffer.from(mail?.attachments?.[0]?.content ?? []);
       assert.match(pdfText(pdf), /place Haute.*rue Basse.*Pour .*Camille Fictive, /s);
     }

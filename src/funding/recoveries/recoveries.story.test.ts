@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { claimFields, claims } from '../../../test/harness/follow-up-steps.ts';
 import { anotherFile, fileOf, fills, says } from '../../../test/harness/funding-steps.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { taskButtons } from '../../../test/harness/task-pages.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
@@ -13,7 +13,7 @@ import { taskWords } from '../overview/workspace.messages.ts';
 async function assertMarked(who: Visitor, path: string, fileName: string, title: RegExp): Promise<void> {
   const answer = await who.raw(path);
   assert.ok(answer.headers.get('content-disposition')?.includes(fileName));
-  if (!withoutPdftotext) assert.match(pdfText(Buffer.from(await answer.arrayBuffer())), title);
+  if (canReadPdf()) assert.match(pdfText(Buffer.from(await answer.arrayBuffer())), title);
 }
 
 story('a recovery goes from its notice to receipts, a reversal and a write-off', async (world) => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { canCheck } from '../../../test/current-test.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { type Database, shareConnection, type Tx, transact } from './database.ts';
 import { takeSnapshot } from './pglite-snapshot.ts';
@@ -33,8 +34,7 @@ async function during(
 }
 
 onEmpty('others read what was committed while a shared transaction is open', async ({ parts, source }) => {
-  // A server has a connection for each.
-  if (source.kind === 'server') return;
+  if (!canCheck(source.kind === 'server' && 'a server has a connection for each')) return;
   const { database } = parts;
   await sql`create table tried (word text primary key)`.execute(database);
   await sql`insert into tried values ('changed'), ('deleted'), ('kept')`.execute(database);
@@ -104,7 +104,7 @@ onEmpty(
   'a read that fails on the snapshot leaves the transaction and the snapshot usable',
   async ({ source }) => {
     const { exec, query, querySnapshot } = await source.acquire();
-    if (!querySnapshot) return;
+    if (!querySnapshot) return void canCheck('only the embedded database reads on a snapshot');
     await exec(`create table tried (n int); insert into tried values (0); ${takeSnapshot}`);
     await query('insert into tried values (1)', []);
     const failing = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { test } from 'node:test';
-import { pdfText } from '../../../test/harness/pdf-text.ts';
+import { withoutNotoCjk } from '../../../test/harness/host-fonts.ts';
+import { canReadPdf, pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { renderHandout, withWordsLeftOut } from './handout.ts';
 import { handoutText } from './handout-text.ts';
 import { renderPdf } from './pdf.ts';
@@ -19,10 +19,11 @@ test('emoji are left out, and styled letters are plain', () => {
 test('letters that no font has are left out and reported', async () => {
   const rare = { text: 'Sold by \u{30000}\u{30001} abroad' };
   assert.deepEqual(await withWordsLeftOut([{ text: '🚀 Sensors' }, rare]), [rare]);
-  assert.match(pdfText(await renderHandout(titled(rare.text), 'legacy')), /Sold by (…|\.\.\.) abroad/);
+  const pdf = await renderHandout(titled(rare.text), 'legacy');
+  if (canReadPdf()) assert.match(pdfText(pdf), /Sold by (…|\.\.\.) abroad/);
 });
 
-const skip = !existsSync('/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc') && 'needs fonts-noto-cjk';
+const skip = withoutNotoCjk || withoutPdftotext;
 
 test('a handout takes the host’s fonts, and an act does not', { skip }, async () => {
   const document = titled('青葉 한빛');

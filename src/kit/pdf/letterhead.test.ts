@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
+import { withoutDejaVu } from '../../../test/harness/host-fonts.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { sha256 } from '../base/ids.ts';
@@ -42,7 +43,9 @@ const letter = {
   ],
 } as const;
 
-test('a document issued before letterheads keeps the bytes that the released layout gave it', async () => {
+test('a document issued before letterheads keeps the bytes that the released layout gave it', {
+  skip: withoutDejaVu,
+}, async () => {
   assert.equal(
     sha256(await renderPdf(legacy, 'legacy')),
     '61e45633d27298d6b3dfd977fd3516c12263ef8b36a4528f91013f537287f832',

@@ -9,7 +9,7 @@ import { labelCall, publishLabelCall } from '../../../test/harness/label-call-st
 import { importAnswering, officeFixture } from '../../../test/harness/office-past.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { fileEverything } from '../../../test/harness/territories.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -80,7 +80,7 @@ onEmpty(
     await publishLabelCall(office, 2, { selfSignUp: true }, { questionnaire });
     assert.equal((await lea.get(labelCall)).link(callWords.apply), `${labelCall}/inscription`);
     (await lea.get(`${labelCall}/imprimer`)).shows(label);
-    if (!withoutPdftotext) {
+    if (canReadPdf()) {
       const pdf = await (await lea.raw(`${labelCall}/edition.pdf`)).arrayBuffer();
       assert.match(await pdfText(new Uint8Array(pdf)), /Adhérents/);
     }

@@ -14,6 +14,7 @@ import { keyRingOf, withNewKey } from '#journal/checkpoints/keys.rules.ts';
 import { keyRing } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { canCheck } from '../../../test/current-test.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { bringToAdvice, decided, handOn } from '../../../test/harness/decision-steps.ts';
@@ -148,7 +149,7 @@ story(
     const act = await readAct();
     await issueCredentials(world.ctx, origin);
     assert.ok(act.equals(await readAct()));
-    if (hasPoppler) {
+    if (canCheck(withoutPoppler)) {
       assert.equal(qrCodeOf(act), `http://localhost:3000${path}`);
       const printed = spawnSync('pdftotext', ['-', '-'], { input: act, encoding: 'utf8' }).stdout;
       assert.match(printed, /totem1 \d+ [0-9a-f]{16}(\s[0-9a-f]{64}){3}/);
@@ -441,7 +442,7 @@ story(
   },
 );
 
-const hasPoppler = !spawnSync('pdftoppm', ['-v']).error;
+const withoutPoppler = spawnSync('pdftoppm', ['-v']).error ? 'pdftoppm is not installed' : false;
 
 /** The QR code on the first page that has one. */
 function qrCodeOf(pdf: Uint8Array): string | undefined {
@@ -461,7 +462,7 @@ function qrCodeOf(pdf: Uint8Array): string | undefined {
 }
 
 test('a long address stays readable as a QR code', {
-  skip: !hasPoppler && 'pdftoppm is not installed',
+  skip: withoutPoppler,
 }, async () => {
   const value = `${origin}/en/attestations/label_${'territoire-'.repeat(8)}2026`;
   const blocks = [{ kind: 'hash', label: 'Check', value, qr: true }] as const;

@@ -1,4 +1,5 @@
 // Whatever the list of organisations exports, importing it again changes nothing, even after a spreadsheet saved it.
+
 import assert from 'node:assert/strict';
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { toCsv } from '#kit/formats/csv.ts';
+import { canCheck } from '../../../test/current-test.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { countRemarks } from './changes/summary.queries.ts';
@@ -66,7 +68,8 @@ const columns: readonly (readonly [string, string, fc.Arbitrary<string>])[] = [
 async function savedByLibreOffice(
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<[string, Uint8Array<ArrayBuffer>][]> {
-  if (spawnSync('sh', ['-c', 'command -v soffice']).status !== 0) return [];
+  const isInstalled = spawnSync('sh', ['-c', 'command -v soffice']).status === 0;
+  if (!canCheck(!isInstalled && 'LibreOffice is not installed')) return [];
   const folder = mkdtempSync(join(tmpdir(), 'totem-export-again-'));
   try {
     for (const [name, bytes] of files) writeFileSync(join(folder, name), bytes);

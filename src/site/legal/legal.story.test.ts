@@ -7,7 +7,7 @@ import { accessibilityLevels } from '#kit/http/messages.ts';
 import { retentionWords } from '#people/privacy/messages.ts';
 import { purposeFaults } from '../../../test/harness/catalogue.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { switchArea } from '../../../test/harness/site-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -187,5 +187,5 @@ onPeople('an administrator finds the technical file in the settings', async (wor
   page.shows('SMTP_URL', 'npm sbom');
   await save(administrator, legalPaths.contacts, contacts);
   const pdf = await administrator.download(`${page.path}.pdf`);
-  if (!withoutPdftotext) assert.match(pdfText(pdf), /accueil@armor.*npm\ssbom.*SMTP_URL.*security\.txt/s);
+  if (canReadPdf()) assert.match(pdfText(pdf), /accueil@armor.*npm\ssbom.*SMTP_URL.*security\.txt/s);
 });

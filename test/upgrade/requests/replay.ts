@@ -1,11 +1,14 @@
 // Sends today's code what a release was recorded to accept: see ../README.md.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { canCheck } from '../../current-test.ts';
 import { filesFolder } from '../../harness/files-folder.ts';
+import { withoutDejaVu } from '../../harness/host-fonts.ts';
 import { blankArchive, openInThread } from '../../harness/test-database.ts';
 import { fixture, readSnapshot } from '../snapshot.ts';
 import { isAllowedChange } from './allowed-changes.ts';
@@ -36,7 +39,7 @@ export function testRequests(release: string, { rewords = false } = {}): void {
         if (snapshot.format === undefined) await setUpKeys(instance.world.ctx);
         breaks.push(
           ...(await lostHeadings(instance, recorded)),
-          ...(await changedDocuments(instance, recorded)),
+          ...(canCheck(withoutDejaVu) ? await changedDocuments(instance, recorded) : []),
         );
         if (rewords) breaks.push(...(await rewordedExports(instance, recorded.exports)));
         for (const form of recorded.forms) breaks.push(...(await formBreaks(instance, form)));
