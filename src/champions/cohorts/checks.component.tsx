@@ -16,6 +16,8 @@ export interface CheckedCompany {
   readonly name: string;
   /** Why it is selected. */
   reason?(): string;
+  /** Shown before its other checks. */
+  readonly warning?: string | undefined;
 }
 
 interface Line {
@@ -76,10 +78,10 @@ export async function checkTable(
   const incomplete = rows
     .filter((one) => hasOldHeadcount(one) || linesOf(one).some(({ fix }) => fix === w.complete))
     .map((one) => one.slug);
-  const cell = (company: CheckedCompany): VNode[] | string => {
+  const cell = (company: CheckedCompany): VNode | string => {
     const byFix = [...Map.groupBy(linesOf(company), (line) => line.path)];
-    if (byFix.length === 0) return w.ready;
-    return byFix.map(([path, lines]) => (
+    if (byFix.length === 0) return company.warning ?? w.ready;
+    const fixes = byFix.map(([path, lines]) => (
       <p key={path}>
         {lines.map((line) => line.text).join(' ')}{' '}
         {mayFix && (
@@ -90,6 +92,12 @@ export async function checkTable(
         )}
       </p>
     ));
+    return (
+      <>
+        {company.warning && <p>{company.warning}</p>}
+        {fixes}
+      </>
+    );
   };
   return (
     <>

@@ -5,6 +5,10 @@ export const checkWords = {
     fr: (name: string) => `Doublon probable : ${name}.`,
     en: (name: string) => `Likely duplicate: ${name}.`,
   },
+  confidential: {
+    fr: (figures: string) => `Sa place repose sur un chiffre confidentiel (${figures}).`,
+    en: (figures: string) => `Its place depends on a confidential figure (${figures}).`,
+  },
   compare: { fr: 'Comparer', en: 'Compare' },
   elsewhere: {
     fr: (place: string) => `Une source la situe ailleurs : ${place}.`,

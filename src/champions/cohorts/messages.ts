@@ -25,6 +25,12 @@ export const cohortWords = {
     en: (count: number) =>
       `Tied for the last place, and not selected: ${count}. Click a name to decide yourself.`,
   },
+  confidentialPlaces: {
+    fr: (count: number) =>
+      `Places qui reposent sur un chiffre confidentiel : ${count}. Le chiffre ne sera pas publié, mais la sélection peut en faire deviner l’ordre de grandeur. Cliquez sur un nom pour écarter l’entreprise.`,
+    en: (count: number) =>
+      `Places that depend on a confidential figure: ${count}. The figure will not be published, but readers may estimate it from the selection. Click a name to leave the company out.`,
+  },
   message: { fr: 'Votre mot dans le courriel du badge', en: 'Your words in the badge email' },
   selectedContacts: {
     fr: 'chaque entreprise retenue qui a un contact',
