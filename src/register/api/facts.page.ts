@@ -11,11 +11,13 @@ import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { enterFact, withdrawFact } from '../company-facts/facts.actions.ts';
 import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../company-facts/facts.queries.ts';
+import { correctFigure } from '../company-facts/figure-corrections.actions.ts';
 import { factFaultWords } from '../company-facts/messages.ts';
 import { readFact } from '../company-facts/read-fact.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import { withdrawFigure } from '../figures/figures.actions.ts';
 import type { GivenFigureSource } from '../figures/forms.rules.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
 import { actorFilter, actorReference, referredActor, unknownActor } from './actor-reference.page.ts';
@@ -55,10 +57,6 @@ function sourceFor(current: FactRecord | null, input: Partial<FactInput>): Given
 
 const sentences = { ...sourceFaultWords, ...factFaultWords, ...factRefusals };
 
-function inFigures({ lang }: ApiRequest): Written {
-  return refuse(...faultsFrom(['IN_FIGURES'], sentences, lang));
-}
-
 async function storedFact({ ctx }: ApiRequest, { id, actorId }: FactRecord): Promise<FactReport> {
   const facts = await readFacts({ db: ctx.db }, 'team', [actorId]);
   return found(factRows(actorId, facts.get(actorId)).find((row) => row.id === id)).report;
@@ -79,10 +77,11 @@ async function save(
   faults.push(...faultsFrom(unused, sentences, lang));
   const given = changedFact(type, current && (await storedFact(request, current)), input);
   const source = sourceFor(current, input);
+  const enter = current?.fromFigures ? correctFigure : enterFact;
   const done =
     slug === null
       ? readFact(type, given, civilDay(ctx.now()))
-      : await enterFact(ctx, viewer, {
+      : await enter(ctx, viewer, {
           slug,
           type,
           given,
@@ -153,12 +152,11 @@ export const factResource: Resource = declareResource<FactRecord, Filters, FactI
     removal: factWords.removal,
     lock: holdValues,
     create: (request, input) => save(request, null, input),
-    update: async (request, current, input) =>
-      current.fromFigures ? inFigures(request) : save(request, current, input),
+    update: save,
     remove: async (request, { id, actorId, fromFigures }) => {
-      if (fromFigures) return inFigures(request);
       const { slug } = found(await referredActor(request, actorId));
-      await withdrawFact(request.ctx, request.viewer, { slug, id });
+      if (fromFigures) await withdrawFigure(request.ctx, request.viewer, { slug, id, withCorrected: true });
+      else await withdrawFact(request.ctx, request.viewer, { slug, id });
       return ok(id);
     },
   },

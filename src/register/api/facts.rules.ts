@@ -32,7 +32,7 @@ export const factRecord = z.object({
   ...api.record,
   counted: z.boolean().describe('False when another fact reports the same thing: leave it out of totals'),
   disputed: z.boolean(),
-  fromFigures: z.boolean().describe('Entered as the figure of an indicator, and corrected there'),
+  fromFigures: z.boolean().describe('Entered as the figure of an indicator'),
   source: sourceShape,
   mark: markShape,
   readOn: z.iso.date(),

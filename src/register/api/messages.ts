@@ -87,10 +87,6 @@ export const factRefusals = {
     fr: 'Ce champ ne s’applique pas à ce type de donnée.',
     en: 'This field does not apply to this type of entry.',
   },
-  IN_FIGURES: {
-    fr: 'Ce chiffre a été saisi pour un indicateur. Corrigez-le sur la page des chiffres de l’acteur.',
-    en: 'This figure was entered for an indicator. Correct it on the organisation’s figures page.',
-  },
 } as const;
 
 export const contactWords = {

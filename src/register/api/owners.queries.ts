@@ -47,10 +47,12 @@ export async function actorOfRow(ctx: Db, id: string): Promise<OwningActor | nul
     : null;
 }
 
-/** This id, and those of the facts that corrected it one after the other. */
+/** This id, and those of the facts or figures that corrected it one after the other. */
 export async function withCorrections({ db }: Db, id: string): Promise<string[]> {
   const { rows } = await sql<{ id: string }>`with recursive chain (id) as (
-      select ${id}::uuid union select f.id from chain join register.company_fact as f on f.replaces = chain.id)
+      select ${id}::uuid union select later.id from chain, lateral (
+        select id from register.company_fact where replaces = chain.id
+        union all select id from register.actor_figure where replaces = chain.id) as later)
     select id from chain`.execute(db);
   return rows.map((row) => row.id);
 }

@@ -17,6 +17,7 @@ import { keptConfidential } from '../figure-data/figures.queries.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { FigureTables, RegisterTables } from '../model/tables.ts';
+import { withdrawFigures } from '../publishing/copies.actions.ts';
 import { hideNewFigures } from '../publishing/figures.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
@@ -177,11 +178,11 @@ function isSame(before: Before, read: ReadFigure): boolean {
   return before.indicator_id === read.indicator.id && before.period === read.period;
 }
 
-/** Withdraws a figure: it is shown and counted no more, and stays in the history; what it had corrected stands again. */
+/** Withdraws a figure: it is shown and counted no more, and stays in the history; what it had corrected stands again, unless `withCorrected`. */
 export async function withdrawFigure(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly slug: string; readonly id: string },
+  given: { readonly slug: string; readonly id: string; readonly withCorrected?: boolean },
 ): Promise<Result<null, 'ALREADY_DONE'>> {
   const acting = found(viewer.acting);
   const { slug, id } = given;
@@ -207,6 +208,7 @@ export async function withdrawFigure(
         .insertInto('register.figure_withdrawal')
         .values({ figure_id: id, at, mandate_id: acting.id, import_id: null })
         .execute();
+      if (given.withCorrected) await withdrawFigures(tx, [id], { mandateId: acting.id, at });
       return ok(null);
     },
     constraints: { figure_withdrawn_once: 'ALREADY_DONE' },

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { among, idArray } from '#kit/db/parameters.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
 import { withProgress } from '#kit/jobs/export-progress.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
@@ -236,6 +237,25 @@ export function teamFigureBatches(
   return figuresOf(ctx, actors, 'team', false);
 }
 
+/** The code of an indicator, and a year in which the team withdrew or replaced one of its figures. */
+interface ReplacedYear {
+  readonly actor: string;
+  readonly code: string;
+  readonly year: number;
+}
+
+async function replacedYears({ db }: Reader, ids: readonly string[]): Promise<Map<string, ReplacedYear[]>> {
+  const { rows } = await sql<ReplacedYear>`
+    select (select coalesce(survivor_id, id) from register.actor where id = f.actor_id) as actor,
+      (select code from register.indicator where id = f.indicator_id), left(f.period, 4)::int as year
+    from register.actor_figure as f
+    where f.actor_id = any(array(select unnest(${idArray(ids)}) union all select id from register.actor where ${among('survivor_id', ids)}))
+      and (select import_id is null from register.figure_withdrawal where figure_id = f.id) order by f.rank`.execute(
+    db,
+  );
+  return Map.groupBy(rows, ({ actor }) => actor);
+}
+
 async function* figuresOf(
   ctx: JobReader,
   actors: readonly NamedHolder[],
@@ -247,21 +267,28 @@ async function* figuresOf(
   for await (const some of withProgress(ctx, actors.length, inBatches(actors, 500))) {
     const ids = some.map((one) => one.id);
     const read = await readFigures(ctx, audience, ids);
+    const replaced = await replacedYears(ctx, withFacts ? [] : ids);
     yield some.flatMap(({ id, slug, name }) =>
-      fileFigures({ slug, name, years: read.get(id)?.years ?? [] }, indicators, withFacts),
+      fileFigures({ slug, name, years: read.get(id)?.years ?? [] }, indicators, withFacts, replaced.get(id)),
     );
   }
 }
 
+/** The table and surveys store a correction as a company fact. It keeps the row of the figure that it replaced. */
 function fileFigures(
   { slug, name, years }: Omit<ActorWithFigures, 'activeUntil'>,
   indicators: readonly TypedIndicator[],
   withFacts: boolean,
+  replaced: readonly ReplacedYear[] = [],
 ): FileFigure[] {
   const place = (one: FileFigure): number => indicators.findIndex(({ code }) => code === one.indicator.code);
   const own = years.flatMap((year) =>
     [...year.shown, ...year.competing].flatMap((one) => {
-      const entered = indicators.find(({ code }) => code === one.code);
+      const entered = indicators.find(({ code, type }) =>
+        one.code === null
+          ? type === year.type && replaced.some((was) => was.code === code && was.year === year.year)
+          : code === one.code,
+      );
       const indicator = withFacts ? indicatorOfYear(year, indicators) : entered;
       return indicator ? [{ ...one, actor: { slug, name }, indicator, shown: year.shown.includes(one) }] : [];
     }),
