@@ -10,6 +10,7 @@ import {
   openItem,
   undo,
 } from '../../../test/harness/inbox-steps.ts';
+import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import {
   clientOf,
   naf2025Codes,
@@ -27,7 +28,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
 import { inboxRefusals, originTasks } from '../inbox/messages.ts';
 import { activityName } from './activities.rules.ts';
-import { findingsPath as path } from './finding.rules.ts';
+import { companyKey, findingsPath as path } from './finding.rules.ts';
 import { advanceDiscovery } from './job.actions.ts';
 import {
   discoveryWords,
@@ -336,3 +337,20 @@ onPeople(
     assert.match((await world.visitor().get('/acteurs/algolab')).text, /5\sk€/);
   },
 );
+
+onPeople('a company that was merged into another is not proposed as a new one', async (world) => {
+  const lead = await withAlgolab(world);
+  const [merged, unknown] = ['987654324', '552100554'];
+  await confirmImport(lead, await judgeList(lead, `Nom,Type,SIREN\nCorolle,PME,${merged}\n`));
+  await mergeProfiles(lead, ['algolab', 'corolle'], 'Algolab');
+  for (const siren of [merged, unknown]) {
+    const finding = { kind: 'company', service: 'search', siren, name: `Société ${siren}` };
+    await sql`insert into register.finding (id, territory_id, key, content, read_on, state)
+      select gen_random_uuid(), territory_id, ${companyKey(siren)}, ${JSON.stringify(finding)}::jsonb, '2026-11-01', 'waiting'
+      from register.actor limit 1`.execute(world.ctx.db);
+  }
+  assert.deepEqual(
+    (await waiting(world, 'company')).map((one) => one.finding.siren),
+    [unknown],
+  );
+});

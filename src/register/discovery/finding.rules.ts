@@ -106,7 +106,7 @@ export interface Proposal extends StoredFinding {
 export interface Directory {
   /** By SIREN. */
   readonly companies: ReadonlyMap<string, ListedCompany>;
-  /** Of every profile, with those that were archived or asked to leave. */
+  /** Of every profile, with those that were merged, were archived or asked to leave. */
   readonly sirens: ReadonlySet<string>;
   /** The years with a turnover, by profile id. */
   readonly turnoverYears: ReadonlyMap<string, readonly number[]>;

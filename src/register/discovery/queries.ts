@@ -79,7 +79,7 @@ export async function readProposals(ctx: Reader): Promise<Proposal[]> {
   const known = await sql<{
     siren: string;
   }>`select siren from register.actor where ${owned(ctx)} and siren is not null
-    and (state = 'listed' or archive_reason is not null or id in (select actor_id from register.actor_left))`.execute(
+    and (state <> 'withdrawn' or archive_reason is not null or id in (select actor_id from register.actor_left))`.execute(
     ctx.db,
   );
   const withAccounts = stored

@@ -8,7 +8,13 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { enterAgain, enterFacts, showValues, withdrawValues } from '../actors/values.actions.ts';
+import {
+  enterAgain,
+  enterFacts,
+  restoreChoices,
+  showValues,
+  withdrawValues,
+} from '../actors/values.actions.ts';
 import { type EnteredValue, holdValues, standingValues } from '../actors/values.queries.ts';
 import { batchIds, type DecisionBatch, storedBatch } from '../core/decision-batch.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
@@ -346,7 +352,10 @@ async function storeUndone(
     tx,
   );
   const entered = decisions.flatMap((one) => one.value_id ?? []);
-  if (entered.length > 0) await withdrawValues(tx, entered, mandateId, at);
+  if (entered.length > 0) {
+    await restoreChoices(tx, entered, mandateId, at);
+    await withdrawValues(tx, entered, mandateId, at);
+  }
   const reopened = decisions.filter((one) => one.kind === 'reopened').map((one) => one.id);
   const { rows: gone } = await sql<{ value_id: string }>`select value_id
     from register.reference_decision_withdrawal where decision_id = any(${reopened}::uuid[])`.execute(tx);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
 import { decide, decideAll, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import {
@@ -12,6 +13,7 @@ import {
   unitColumns,
   unitRow,
 } from '../../../test/harness/stock-files.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { fingerprintOf, keptProposals } from './proposals.queries.ts';
@@ -305,4 +307,18 @@ story('two people who answer at once answer once; nothing ticked is told', async
   const none = await lead.post(path, { answer: 'accepted', once: 'une-cle-de-plus' });
   assert.equal(none.status, 422);
   assert.match(none.text, /Aucune ligne n’est cochée/);
+});
+
+story('undoing an accepted move brings back the town that the team had chosen', async (world) => {
+  const editor = await world.enter('mandate/territory-lead');
+  await saveForm(editor, '/acteurs/grenoble-alpes-metropole/modifier', { commune: 'Eybens' });
+  const { id } = await storedRow(world, 'register.actor', { siren: metro });
+  const chosen = () => storedRow(world, 'register.standing_choice', { actor_id: id, field: 'commune' });
+  const { value_id } = await chosen();
+  const shop = { siret: siretOf(metro, 1), codeCommuneEtablissement: '38421' };
+  await edition(world, { units: [{ siren: metro }], shops: [shop], on: '2026-11-01' });
+  const done = await decide(editor, await open(editor), 'amend', { show: true });
+  await storedRow(world, 'register.actor', { id, commune_code: '38421' });
+  await undo(editor, done);
+  assert.equal((await chosen())['value_id'], value_id);
 });
