@@ -357,13 +357,14 @@ export async function listAgain(tx: Tx, actorIds: readonly string[]): Promise<vo
     .execute();
 }
 
-/** Takes actors off the list; their addresses still answer. */
+/** Takes actors off the list; their addresses still answer. An archived one stays archived. */
 export async function withdrawActors(tx: Tx, actorIds: readonly string[], at: Date): Promise<void> {
   if (actorIds.length === 0) return;
   await tx
     .withTables<RegisterTables>()
     .updateTable('register.actor')
-    .set({ state: 'withdrawn', withdrawn_at: at, archive_reason: null })
+    .set({ state: 'withdrawn', withdrawn_at: at })
     .where(among('id', actorIds))
+    .where('archive_reason', 'is', null)
     .execute();
 }

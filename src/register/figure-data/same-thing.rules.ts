@@ -18,6 +18,12 @@ function announcedBy(date: string): string {
   return end;
 }
 
+/** Whether two dates may be those of one deal. */
+export function areNearDates(a: string, b: string): boolean {
+  const [first, second] = a <= b ? [a, b] : [b, a];
+  return second.startsWith(first) || (first.length > 4 && announcedBy(first) >= second);
+}
+
 /** A fact without a source is taken to come from another source than any other. */
 export interface SourcedFact extends FactContent {
   readonly source?: Parameters<typeof sourceKey>[0];
@@ -39,7 +45,7 @@ export function isSameThing(a: SourcedFact, b: SourcedFact): boolean {
 /** Sources round an amount, or convert it at different rates: the smaller is at least this share of the larger. */
 const nearPercent = 90n;
 
-function areNear(a: Cents | null, b: Cents | null): boolean {
+export function areNear(a: Cents | null, b: Cents | null): boolean {
   return a !== null && b !== null && a * 100n >= b * nearPercent && b * 100n >= a * nearPercent;
 }
 
@@ -72,7 +78,7 @@ function isSameDeal(a: SourcedFact, b: SourcedFact): boolean {
   const sameAmount =
     (a.euroCents !== null && a.euroCents === b.euroCents) ||
     (a.cents !== null && a.cents === b.cents && a.currency === b.currency);
-  if (sameAmount || areNearRounds(a, b)) return overlap || (first.length > 4 && announcedBy(first) >= second);
+  if (sameAmount || areNearRounds(a, b)) return areNearDates(first, second);
   if (!overlap || areTwoRounds(a, b)) return false;
   const oneUndisclosed = a.cents === null || b.cents === null;
   // Two funders may each give a grant or a loan on one day.

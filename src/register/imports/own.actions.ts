@@ -3,7 +3,7 @@ import { assert } from '#kit/base/result.ts';
 import { someWithPauses, withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { sameValue, valueList } from '#kit/fields/field.ts';
+import { type CellValue, sameValue, valueList } from '#kit/fields/field.ts';
 import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { createColumn, createTerm } from '../fields/create.actions.ts';
@@ -152,7 +152,12 @@ export async function undoOwn(
     { ids: [...new Set(edits.map((one) => one.actorId))] },
   );
   const now = new Map(actors.map((one) => [one.id, one.values]));
+  const merged = await sql<{ id: string; values: Record<string, CellValue> }>`
+    select a.id, jsonb_object_agg(v.field, v.value) as values from register.actor as a join register.own_value as v on v.actor_id = a.id
+    where ${among('a.id', actorIds)} and a.survivor_id is not null group by a.id`.execute(tx);
+  const ofMerged = new Map(merged.rows.map((one) => [one.id, one.values]));
   const standing = edits.filter(({ actorId, key, value }) => {
+    if (ofMerged.has(actorId)) return sameValue(ofMerged.get(actorId)?.[key] ?? null, value);
     const held = now.get(actorId)?.[key] ?? null;
     return sameValue(key === 'kind' ? valueList(held).slice(1) : held, value);
   });

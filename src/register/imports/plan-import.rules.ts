@@ -92,6 +92,8 @@ export interface ImportTerms {
   readonly sameAs?: ReadonlyMap<number, string>;
   /** The lines whose match the team refused, each with the remark that says so. */
   readonly apart?: ReadonlyMap<number, RowRemark>;
+  /** The lines that may be an organisation which was archived or left, each with the remark that sets it aside. */
+  readonly doubtful?: ReadonlyMap<number, RowRemark>;
   /** The codes of the territory's places. */
   readonly perimeter?: readonly string[];
   /** The ids of the listed organisations that are no companies, if the file's links may be found by their acronyms. */
@@ -222,7 +224,9 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
   // Without a kind, such a row is refused further on.
   const hasKind = terms.defaultKind !== null || row.values.some((one) => one.field === 'kind');
   const isNote = hasKind && row.siren === null && (isLast || isSummaryRow(row.cells));
+  const doubt = terms.doubtful?.get(row.line);
   const remarks: RowRemark[] = [
+    ...(doubt ? [doubt] : []),
     ...(isNote ? [{ code: 'NOT_AN_ACTOR' as const }] : []),
     ...(hasClosed(row, terms) ? [{ code: 'HAS_CLOSED' as const }] : []),
     ...row.remarks,
@@ -306,6 +310,7 @@ function settle(
     const left: RowRemark = {
       code: found.actor.state === 'left' ? 'LEFT_ON_REQUEST' : 'ARCHIVED',
       field: 'name',
+      slug: found.actor.slug,
     };
     return { remarks: [...remarks, left], outcome: 'alert', actor: null, creates: 'no' };
   }

@@ -242,6 +242,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'cette organisation est archivée : restaurez-la d’abord depuis « Organisations archivées »',
     en: 'this organisation is archived: restore it first from “Archived organisations”',
   },
+  MAY_BE_REMOVED: {
+    fr: 'ressemble à une organisation archivée ou qui a demandé à quitter l’annuaire',
+    en: 'resembles an organisation that is archived or asked to be removed',
+  },
   LEFT_ON_REQUEST: {
     fr: 'cette organisation a demandé à quitter l’annuaire : elle ne peut plus être importée',
     en: 'this organisation asked to be removed from the directory and cannot be imported again',

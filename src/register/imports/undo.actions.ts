@@ -29,6 +29,7 @@ import { undoOwn } from './own.actions.ts';
 import { holdImport, type ImportNow, linksOfImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
 import { undoLaterMerges } from './undo/merges.actions.ts';
+import { keepIdentities } from './undo/removed.actions.ts';
 import { discardFile } from './upload.actions.ts';
 import { restoreValues } from './versions/actions.ts';
 
@@ -125,6 +126,7 @@ export async function takeBack(
       values += count;
     }
   });
+  await step(0, created, (ids) => keepIdentities(tx, held.id, ids, by));
   const links = await withdrawLinks(tx, held.id, by.mandateId, at);
   await restoreDroppedLinks(tx, held.id, by);
   await withdrawSites(tx, held.id, by.mandateId, at);

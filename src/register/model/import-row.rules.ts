@@ -34,6 +34,7 @@ export type RowAlertCode =
   | 'NAME_IS_SENTENCE'
   | 'NAME_IS_PERSON'
   | 'NATURAL_PERSON'
+  | 'MAY_BE_REMOVED'
   | 'LEFT_ON_REQUEST'
   | 'ARCHIVED';
 
@@ -201,6 +202,7 @@ const held: readonly RowCode[] = [
   'NAME_IS_SENTENCE',
   'NAME_IS_PERSON',
   'NATURAL_PERSON',
+  'MAY_BE_REMOVED',
   'LEFT_ON_REQUEST',
   'ARCHIVED',
 ] satisfies RowAlertCode[];

@@ -8,7 +8,11 @@ import type { ActorIndex, ContactOwners } from '../../actors/name-index.rules.ts
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
-import { type EarlierFindings, findInEarlierEditions } from '../changes/same-list.queries.ts';
+import {
+  type EarlierFindings,
+  earlierEditions,
+  findInEarlierEditions,
+} from '../changes/same-list.queries.ts';
 import { nearbyNamesakes } from '../identity/nearby.rules.ts';
 import { doubtOf, isNearSpelling, lineOfActor } from '../identity/remarks.rules.ts';
 import { withLocalRows } from '../perimeter/rows.rules.ts';
@@ -22,6 +26,7 @@ import {
 } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { type ReadRow, readRow } from '../read-row.rules.ts';
+import { removedRows } from '../versions/removed.queries.ts';
 import { inRowBatches } from './limits.rules.ts';
 import { type ListRow, listRows } from './row-list.rules.ts';
 
@@ -67,17 +72,28 @@ export async function identifyRows(
   const directory: Directory = { actors, contactsOf: (some) => contactsOf(ctx, some) };
   const list = await listRows(readBatches(ctx, planned, rows, actors), scratch);
   const first = await matchRows(list, terms, directory, scratch);
-  const earlier = await findInEarlierEditions(ctx, one, terms.columns, first, directory);
+  const editions = await earlierEditions(ctx, one, terms.columns);
+  const earlier = await findInEarlierEditions(ctx, editions, terms.columns, first, directory);
   const nearby = [...(await nearbyNamesakes(first, actors, terms))].filter(
     ([line]) => !earlier.repeated.has(line),
   );
-  const renamed = new Map([...nearby, ...earlier.renamed]);
+  const listed = new Map([...nearby, ...earlier.renamed]);
+  const removed = await removedRows(ctx, { one, editions, columns: terms.columns }, first, {
+    directory,
+    isSettled: (line) => earlier.repeated.has(line) || listed.get(line)?.code === 'FOUND_AGAIN',
+  });
+  const renamed = new Map([...listed, ...removed.sure]);
   const { sameAs, apart, said, keptNames } = await settledLines(first, { ...earlier, renamed }, ticked);
   const last =
-    sameAs.size + apart.size > 0
+    sameAs.size + apart.size + removed.doubtful.size > 0
       ? await matchRows(
           list,
-          { ...terms, sameAs: new Map([...sameAs, ...(terms.sameAs ?? [])]), apart },
+          {
+            ...terms,
+            sameAs: new Map([...sameAs, ...(terms.sameAs ?? [])]),
+            apart,
+            doubtful: removed.doubtful,
+          },
           directory,
           scratch,
         )

@@ -17,7 +17,7 @@ import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
 import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
-import { absentMax, renamedRows } from '../versions/renamed.queries.ts';
+import { absentMax, renamedRows, rowsOfActors } from '../versions/renamed.queries.ts';
 import { correctedList, noList, replacedImports, replacesField } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
@@ -37,7 +37,7 @@ async function namesAny({ db }: Reader, importId: string, actors: RawBuilder<unk
 }
 
 /** The versions that the team said it replaces; without any, the imports with the same source or headings and filter. The last first. */
-async function earlierEditions(
+export async function earlierEditions(
   ctx: Reader,
   one: ImportNow,
   columns: readonly MappedColumn[],
@@ -154,19 +154,19 @@ export interface EarlierFindings {
  */
 export async function findInEarlierEditions(
   ctx: Reader,
-  one: ImportNow,
+  editions: readonly ImportNow[],
   columns: readonly MappedColumn[],
   { rows, present, newCount }: Matches,
   directory: Directory,
 ): Promise<EarlierFindings> {
   const [repeated, renamed] = [new Map<number, string>(), new Map<number, RowRemark>()];
-  const editions = await earlierEditions(ctx, one, columns);
   if (editions.length === 0) return { repeated, renamed };
   const absent = new Set(newCount > 0 ? await absentSlugs(ctx, editions, [...present.keys()]) : []);
   const actorOf = (slug = ''): KnownActor | undefined =>
     absent.has(slug) ? directory.actors.withSlug(slug) : undefined;
   const [previous] = replacedImports(columns).length > 0 ? editions : [];
-  const alike = previous ? await renamedRows(ctx.db, previous, columns, rows, [...absent.keys()]) : [];
+  const before = previous ? await rowsOfActors(ctx.db, previous, [...absent.keys()]) : [];
+  const alike = await renamedRows(before, columns, rows);
   const take = (sure: boolean): void => {
     for (const { line, slug, isSure } of alike) {
       const actor = actorOf(slug);
@@ -203,7 +203,7 @@ export async function findInEarlierEditions(
 }
 
 /** Another website is always a question, and so is a first website together with another town. */
-function isRenamedOrMoved({ website }: ReadRow, { reason, candidates }: RowRemark): boolean {
+export function isRenamedOrMoved({ website }: ReadRow, { reason, candidates }: RowRemark): boolean {
   if (candidates) return false;
   return (
     reason === 'WEBSITE_ONLY' || reason === 'OTHER_NAME' || (reason === 'OTHER_TOWN' && website === null)

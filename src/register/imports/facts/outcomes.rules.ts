@@ -201,7 +201,13 @@ async function outdatedFacts(
         ?.toReversed()
         .map((row) => [identity(row[1].content), row]),
     );
-    const held = [...allReports(stored.facts.get(id)), ...(removed.get(id) ?? [])];
+    const standing = allReports(stored.facts.get(id));
+    // Changing a fact's visibility withdraws it and stores a copy. It is still one fact.
+    const gone = new Map(removed.get(id)?.map((one) => [`${one.importId} ${identity(one)}`, one]));
+    for (const one of standing) gone.delete(`${one.importId} ${identity(one)}`);
+    const held = [...standing, ...gone.values()];
+    const company = names.get(id) ?? '';
+    const isMissing = (fact: FactContent): boolean => 'id' in fact && (file.covers?.(company, fact) ?? false);
     const outdated = held.filter(
       (one) => importIds.includes(one.importId ?? '') && !given.has(identity(one)),
     );
@@ -209,12 +215,13 @@ async function outdatedFacts(
     const paired = corrections(
       outdated,
       new Map([...given.values()].map(([at, { content }]) => [at, content])),
+      isMissing,
     );
     for (const [position, fact] of paired) found.corrected.set(position, fact);
-    const [company, taken] = [names.get(id) ?? '', new Set(paired.values())];
+    const taken = new Set(paired.values());
     for (const fact of outdated)
       if ('id' in fact && isDeal(fact) && !taken.has(fact))
-        found.dropped.push({ company, fact, isSuggested: file.covers?.(company, fact) ?? false });
+        found.dropped.push({ company, fact, isSuggested: isMissing(fact) });
   }
   return found;
 }

@@ -23,7 +23,12 @@ export function withBetterKept(
     const isRepeated = rivals.some((one) => one.content === content && one.sourceKey === sourceKey);
     if (typeof shown !== 'string' || shown === content || isRepeated) return [value];
     if (field === 'website') return websiteToStore(content, shown);
-    if (!isWorseName(content, shown) && !isOtherName(content, shown, values, stored)) return [value];
+    const { own = [], merged = [] } = Object.groupBy(stored.values, (one) =>
+      one.mergedFrom ? 'merged' : 'own',
+    );
+    // The team chose between the two names when it merged them.
+    if (!isWorseName(content, shown) && !isOtherName(content, shown, values, own))
+      return isOtherName(content, shown, values, merged) ? [] : [value];
     // The source still names the organisation, which stays listed if its first import is undone.
     const kept = { field, content: shown };
     const isKnown = [shown, ...otherNames(stored.values)].map(nameKey).includes(nameKey(content));
@@ -51,12 +56,15 @@ function isWorseName(name: string, shown: string): boolean {
 }
 
 /** A list that still has a former name does not bring it back, unless it gives the present one as former. */
-function isOtherName(name: string, shown: string, values: readonly GivenValue[], stored: Standing): boolean {
+function isOtherName(
+  name: string,
+  shown: string,
+  values: readonly GivenValue[],
+  stored: readonly FieldValue[],
+): boolean {
   const [key, shownKey] = [nameKey(name), nameKey(shown)];
   if (key === shownKey || otherNames(values).map(nameKey).includes(shownKey)) return false;
-  return otherNames(stored.values.filter((one) => !one.mergedFrom))
-    .map(nameKey)
-    .includes(key);
+  return otherNames(stored).map(nameKey).includes(key);
 }
 
 /** Another spelling of the shown address confirms it, so that it stays if its first import is undone. */

@@ -15,7 +15,7 @@ interface ImportedLink extends StandingLink {
   readonly fromId: string;
   readonly name: string;
   readonly isRemoved: boolean;
-  /** An earlier version of the list gave it, in columns that this file still has. */
+  /** An earlier version of the list gave it, in columns that this file still has. No file can name an archived target, so its link stays. */
   readonly isEarlier: boolean;
 }
 
@@ -27,7 +27,9 @@ async function importedLinks(
   const { rows } = await sql<ImportedLink>`
     select r.id, register.survivor(r.from_id) as "fromId", register.survivor(r.to_id) as "toId", r.type, r.from_date as "fromDate",
       (select name from register.actor where id = r.to_id), w.relation_id is not null as "isRemoved",
-      i.id = any(${idArray(replacedImports(columns))}) and not exists (select from jsonb_array_elements(i.columns) as c
+      i.id = any(${idArray(replacedImports(columns))})
+        and (select state from register.actor where id = register.survivor(r.to_id)) = 'listed'
+        and not exists (select from jsonb_array_elements(i.columns) as c
         where c ->> 'field' = 'link_' || r.type and c ->> 'heading' <> all(${columns.map(({ heading }) => heading)}::text[])) as "isEarlier"
     from (select * from register.relation where from_id = any(array(
       select unnest(${idArray(ids)}) union all select id from register.actor where ${among('survivor_id', ids)})) offset 0) as r

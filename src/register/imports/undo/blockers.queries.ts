@@ -33,14 +33,19 @@ export interface UndoBlockers {
 
 const actorsMax = 30;
 
-/** The profiles that were absorbed since an import, where it had added to either side. The last merge comes first. */
+/**
+ * The profiles that were absorbed since an import, and must be separated to undo it: it created either side, or it edited the absorbed
+ * one's cells, which only a profile of its own can get back. Any other merge stays. The last merge comes first.
+ */
 export async function laterMerges(db: ReadDb, importId: string): Promise<{ id: string; slug: string }[]> {
   const { rows } = await sql<{ id: string; slug: string }>`select a.id, a.slug from register.import as i
     join register.merge as m on m.at >= i.applied_at
       and not exists (select from register.merge_undo as u where u.merge_id = m.id)
     join register.actor as a on a.id = m.absorbed_id
-    where i.id = ${importId}::uuid and exists (select from register.field_value as v
-      where v.import_id = i.id and v.actor_id in (m.absorbed_id, m.survivor_id)) order by m.rank desc`.execute(
+    where i.id = ${importId}::uuid and (
+      exists (select from (select * from register.import_row where actor_id in (m.absorbed_id, m.survivor_id) offset 0) as r
+        where r.import_id = i.id and (r.outcome = 'created' or (r.actor_id = m.absorbed_id and r.remarks @> '[{"code": "CELL_EDITED"}]')))
+      or array[m.absorbed_id, m.survivor_id] && array(${createdTargets(importId)})) order by m.rank desc`.execute(
     db,
   );
   return rows;

@@ -5,7 +5,7 @@ import { placePeople } from '../../separation/actions.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import { laterMerges } from './blockers.queries.ts';
 
-/** Separates the profiles that were merged since an import. `undoBlockers` then names any merge that had to stay. */
+/** Separates the profiles of `laterMerges`. `undoBlockers` then names any merge that had to stay. */
 export async function undoLaterMerges(ctx: Ctx, writer: Writer, importId: string): Promise<JournalEvent[]> {
   const events: JournalEvent[] = [];
   for (const absorbed of await laterMerges(writer.db, importId)) {

@@ -108,32 +108,47 @@ export async function restoreValues(tx: Tx, by: Version): Promise<void> {
   );
 }
 
+/**
+ * The last fact that took the place of `f`, directly or not, or else `f` itself. `isEdited`: the team corrected or withdrew it.
+ * Making a fact confidential or public stores a copy under the same import, which is no correction.
+ */
+function lastSuccessor(importId: string): RawBuilder<{ id: string; isEdited: boolean }> {
+  return sql`(with recursive chain (id, import_id, depth) as (
+      select f.id, f.import_id, 0
+      union all select later.id, later.import_id, depth + 1 from chain,
+        lateral (select id, import_id from register.company_fact where replaces = chain.id offset 0) as later)
+    select json_build_object('id', id, 'isEdited', coalesce(
+      (select w.import_id is null and (chain.import_id = ${importId}::uuid
+          or (select state from register.company_fact_import where id = chain.import_id) is distinct from 'undone')
+        from register.company_fact_withdrawal as w where w.fact_id = chain.id),
+      import_id is distinct from ${importId}::uuid))
+    from chain order by depth desc limit 1)`;
+}
+
+interface WithdrawnFact extends FactContent {
+  readonly actorId: string;
+  readonly last: { readonly id: string; readonly isEdited: boolean };
+}
+
 /** Call it before the version's own facts are withdrawn: a fact whose correction the team has changed since does not come back. */
 export function restoreFacts(tx: Tx, by: Version): Promise<void> {
   const fact = sql`f.type, f.date, f.until, f.kind, f.cents, f.currency, f.euro_cents as "euroCents", f.number, f.country, f.city,
     f.separate, f.confidential, f.note,
     (select coalesce(json_agg(json_build_object('name', p.name, 'slug', a.slug) order by p.position), '[]')
       from register.company_fact_party as p left join register.actor as a on a.id = p.actor_id where p.fact_id = f.id) as parties,
-    exists (select from register.company_fact as later join register.company_fact_withdrawal as w on w.fact_id = later.id
-      where later.replaces = f.id and w.import_id is null) as "isEdited"`;
-  return restore<FactContent & { actorId: string; isEdited: boolean }>(
-    tx,
-    'fact',
-    by,
-    fact,
-    (rows, origin) => {
-      const facts = rows
-        .filter(({ isEdited }) => !isEdited)
-        .map(
-          (content): NewFact => ({
-            ...origin,
-            id: newId(by.at),
-            actorId: content.actorId,
-            content,
-            replaces: null,
-          }),
-        );
-      return storeFacts(tx, facts, origin);
-    },
-  );
+    ${lastSuccessor(by.importId)} as last`;
+  return restore<WithdrawnFact>(tx, 'fact', by, fact, (rows, origin) => {
+    const facts = rows
+      .filter(({ last }) => !last.isEdited)
+      .map(
+        ({ actorId, last, ...content }): NewFact => ({
+          ...origin,
+          id: newId(by.at),
+          actorId,
+          content,
+          replaces: last.id,
+        }),
+      );
+    return storeFacts(tx, facts, origin);
+  });
 }

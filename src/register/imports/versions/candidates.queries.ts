@@ -24,14 +24,19 @@ import { correctedList, earlierVersions } from './replaced.rules.ts';
 /** Each row by its keys. A row that has one of them in another file is in that file too. */
 type RowKeys = Sequence<readonly string[]>;
 
-/** A corrected fact keeps its date, or its amount and its year. */
+/** A corrected fact keeps its date, its month, or its amount and its year. */
 function factKeys({ columns, rows, year = '' }: Pick<FactsTable, 'columns' | 'rows' | 'year'>): RowKeys {
   return rows.map(({ cells }) => {
     const named = (names: RegExp): string[] => cells.filter((_, at) => names.test(columns[at]?.name ?? ''));
     const company = nameKey(named(/^company$/)[0] || named(/^(?:slug|siren|website|email)$/).join());
     const date = [year, ...named(/^(?:date|month|year)$/), columns.find(isFactColumn)?.year].join();
     const amounts = named(/^(?:value|round)$/).filter(Boolean);
-    return [`${company} ${date}`, ...amounts.map((one) => `${company} ${one} ${/\d{4}/.exec(date)}`)];
+    const months = (date.match(/\d{4}-\d{2}/) ?? []).map((month) => `${company} ${month}`);
+    return [
+      `${company} ${date}`,
+      ...months,
+      ...amounts.map((one) => `${company} ${one} ${/\d{4}/.exec(date)}`),
+    ];
   });
 }
 

@@ -1,10 +1,9 @@
 // What a list's earlier versions gave to some actors, and that still stands.
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
-import { keptConfidential } from '../../figure-data/figures.queries.ts';
-import { type ContentColumns, contentOf, sameFigure } from '../../model/figure.rules.ts';
+import { type ContentColumns, contentOf, type FigureContent, sameFigure } from '../../model/figure.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { Given, GivenTo } from '../batches/given.rules.ts';
@@ -13,6 +12,12 @@ import { replacedOf } from '../plan-figures.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { EarlierList } from './facts.rules.ts';
 import { clearsBlanks, importsWithReplacedFigures, replacedImports } from './replaced.rules.ts';
+
+/** A condition on `actor_id`: these profiles, and those merged into them. */
+function ofActors(actorIds: readonly string[]): RawBuilder<boolean> {
+  return sql`actor_id = any(array(
+    select unnest(${idArray(actorIds)}) union all select id from register.actor where ${among('survivor_id', actorIds)}))`;
+}
 
 export async function earlierValueIds(
   db: ReadDb,
@@ -23,7 +28,7 @@ export async function earlierValueIds(
   if (imports.length === 0 || actorIds.length === 0) return new Set();
   // With `offset 0` the values are found by actor, and not among all those of the imports.
   const { rows } = await sql<{ id: string }>`
-    select id from (select id, import_id from register.field_value where ${among('actor_id', actorIds)} offset 0) as theirs
+    select id from (select id, import_id from register.field_value where ${ofActors(actorIds)} offset 0) as theirs
     where import_id = any(${idArray(imports)})`.execute(db);
   return new Set(rows.map(({ id }) => id));
 }
@@ -50,12 +55,14 @@ function figureRemarks(
   const standing = [...added, ...earlier.map(contentOf)];
   if ((isFilled || !blankClears) && !stated.some((one) => standing.some((other) => sameFigure(one, other))))
     return [];
-  const ids = earlier
-    .filter((one) => !stated.some((other) => sameFigure(other, contentOf(one))))
-    .map(({ id }) => id);
-  if (ids.length === 0) return [];
+  const isAmong = (some: readonly FigureContent[], one: EarlierFigure): boolean =>
+    some.some((other) => sameFigure(other, contentOf(one)));
+  if (earlier.every((one) => isAmong(stated, one))) return [];
+  // One that the file stores again goes too, or on the same day it would be shown before the corrected one.
+  const ids = earlier.filter((one) => !isAmong(stated, one) || isAmong(added, one)).map(({ id }) => id);
   const isReported = row.remarks.some(
-    ({ code, text }) => (code === 'FIGURE_ADDED' || code === 'FIGURE_BESIDE') && text?.startsWith(heading),
+    ({ code, text }) =>
+      ['FIGURE_ADDED', 'FIGURE_BESIDE', 'FIGURE_CONFIDENTIAL'].includes(code) && text?.startsWith(heading),
   );
   const isStatedElsewhere =
     stated.length > 0 &&
@@ -68,7 +75,7 @@ function figureRemarks(
   return [{ code: 'SUPERSEDED', text: heading, replaced: replacedOf(contentOf(last)), superseded }];
 }
 
-/** Those that a next version may replace. One that was corrected by hand or is confidential stays. */
+/** Those that a next version may replace. One that was corrected by hand stays. */
 export async function earlierFigures(
   db: ReadDb,
   columns: readonly MappedColumn[],
@@ -77,11 +84,11 @@ export async function earlierFigures(
   const imports = importsWithReplacedFigures(columns);
   if (imports.length === 0 || actorIds.length === 0 || !columns.some(({ figure }) => figure)) return [];
   const { rows } = await sql<EarlierFigure>`
-    select f.id, f.actor_id as actor, i.code, i.id as "indicatorId", f.period, f.number::text as number, f.amount_cents, f.words,
-      f.unknown_reason
-    from (select * from register.actor_figure where ${among('actor_id', actorIds)} offset 0) as f
+    select f.id, (select coalesce(survivor_id, id) from register.actor where id = f.actor_id) as actor, i.code,
+      i.id as "indicatorId", f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason
+    from (select * from register.actor_figure where ${ofActors(actorIds)} offset 0) as f
     join register.indicator as i on i.id = f.indicator_id
-    where f.import_id = any(${idArray(imports)}) and not ${keptConfidential}
+    where f.import_id = any(${idArray(imports)})
       and not exists (select from register.figure_withdrawal where figure_id = f.id)
       and not exists (select from register.actor_figure where replaces = f.id) order by f.rank`.execute(db);
   return rows;

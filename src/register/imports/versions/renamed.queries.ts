@@ -24,34 +24,48 @@ function identifies({ field, heading }: MappedColumn, cell: string): boolean {
   return /^https?:\/\/\S+\/\S/.test(cell) || (isIdentifier && cell !== '');
 }
 
-export async function renamedRows(
+/** An organisation's row in an earlier version. */
+export interface EarlierRow {
+  readonly slug: string;
+  readonly siren: string | null;
+  readonly cells: readonly string[];
+  /** Of that version. */
+  readonly columns: readonly MappedColumn[];
+}
+
+export async function rowsOfActors(
   db: ReadDb,
-  previous: ImportNow,
-  columns: readonly MappedColumn[],
-  matched: Iterable<MatchedRow>,
-  absent: readonly string[],
-): Promise<RenamedRow[]> {
-  if (absent.length === 0 || absent.length > absentMax) return [];
-  const { rows } = await sql<{ slug: string; siren: string | null; cells: string[] }>`
+  { id, judged }: ImportNow,
+  slugs: readonly string[],
+): Promise<EarlierRow[]> {
+  if (slugs.length === 0 || slugs.length > absentMax) return [];
+  const { rows } = await sql<Omit<EarlierRow, 'columns'>>`
     select a.slug, a.siren, r.cells from register.actor as a, lateral (
       select cells, import_id from register.import_row
       where actor_id = any(array(select a.id union all select id from register.actor where survivor_id = a.id)) offset 0) as r
-    where a.slug = any(${absent}::text[]) and r.import_id = ${previous.id}::uuid order by a.slug`.execute(db);
-  const shared = columns.flatMap((column) => {
-    const before = previous.judged?.columns.find(({ heading }) => heading === column.heading);
-    return before && column.field !== 'name' && !isContactColumn(column)
-      ? { column, before: before.index }
-      : [];
-  });
+    where a.slug = any(${slugs}::text[]) and r.import_id = ${id}::uuid order by a.slug`.execute(db);
+  return rows.map((row) => ({ ...row, columns: judged?.columns ?? [] }));
+}
+
+export async function renamedRows(
+  rows: readonly EarlierRow[],
+  columns: readonly MappedColumn[],
+  matched: Iterable<MatchedRow>,
+): Promise<RenamedRow[]> {
+  if (rows.length === 0) return [];
+  const headings = new Set(rows.flatMap((row) => row.columns.map(({ heading }) => heading)));
+  const shared = columns.filter(
+    (column) => headings.has(column.heading) && column.field !== 'name' && !isContactColumn(column),
+  );
   const keysOf = (cells: readonly string[]): string[] => [
-    ...shared.flatMap(({ column }, at) =>
-      identifies(column, cells[at] ?? '') ? `own ${at} ${cells[at]}` : [],
-    ),
+    ...shared.flatMap((column, at) => (identifies(column, cells[at] ?? '') ? `own ${at} ${cells[at]}` : [])),
     ...(cells.filter(Boolean).length >= 3 ? [cells.join('\t')] : []),
   ];
   const earlier = Map.groupBy(
     rows.flatMap((row) => {
-      const cells = shared.map(({ before }) => row.cells[before] ?? '');
+      const cells = shared.map(
+        ({ heading }) => row.cells[row.columns.find((one) => one.heading === heading)?.index ?? -1] ?? '',
+      );
       return keysOf(cells).map((key) => ({ ...row, key, cells }));
     }),
     ({ key }) => key,
@@ -59,7 +73,7 @@ export async function renamedRows(
   // Null for a key that tells no row from the others.
   const found = new Map<string, RenamedRow | null>();
   for await (const { row, creates } of withPauses(matched)) {
-    const cells = shared.map(({ column }) => row.cells[column.index] ?? '');
+    const cells = shared.map((column) => row.cells[column.index] ?? '');
     for (const key of keysOf(cells)) {
       const [before, other] = earlier.get(key) ?? [];
       if (!before) continue;

@@ -35,12 +35,16 @@ export interface NextVersion {
   readonly earlier: ReadonlySet<string>;
 }
 
+/** A merged profile is still recognised by these, and needs them if it is separated. */
+const keptWhenMerged: readonly ActorField[] = ['other_names', 'kind', 'siren'];
+
 /** A cell that is blank or says something else corrects; a missing column or an unreadable cell does not. Names stay, as former ones. */
 function isOutdated(
-  { field, content }: FieldValue,
+  { field, content, mergedFrom }: FieldValue,
   { stated, columns }: Pick<NextVersion, 'columns'> & { readonly stated: Pick<Stated, 'values' | 'filled'> },
 ): boolean {
   const { values, filled } = stated;
+  if (mergedFrom && keptWhenMerged.includes(field)) return false;
   if (field === 'name' || values.some((one) => one.field === field && sameContent(one.content, content)))
     return false;
   const group = groupOf(field, columns);
@@ -60,7 +64,6 @@ export function clearedFields(
 ): ActorField[] {
   const goes = (one: FieldValue): boolean =>
     earlier.has(one.id) &&
-    !one.mergedFrom &&
     choices.get(one.field) !== one.id &&
     isOutdated(one, { columns, stated: { values: [], filled } });
   return [...Map.groupBy(values, ({ field }) => field)].flatMap(([field, own]) =>
@@ -74,21 +77,30 @@ function shownOf({ values, choices }: Standing, field: ActorField): ValueContent
   return shown.flatMap((one) => one?.content ?? []);
 }
 
-/** `changesOf` plans a row's values among those that stand. A value that the team chose stays, and one that it removed stays out. */
+/**
+ * `changesOf` plans a row's values among those that stand. A value that the team chose stays, and one that it removed stays out.
+ * One that the list had given to a merged profile stays that profile's, so that it does not replace the kept profile's own.
+ */
 export function correctedValues(
   stored: Standing,
   next: NextVersion,
   changesOf: (values: readonly GivenValue[], standing: Standing) => Difference[],
 ): { changes: Difference[]; remarks: RowRemark[] } {
-  const own = stored.values.filter(({ id, mergedFrom }) => next.earlier.has(id) && !mergedFrom);
+  const own = stored.values.filter(({ id }) => next.earlier.has(id));
   if (own.length === 0) return { changes: changesOf(next.values, stored), remarks: [] };
   const denied = [...deniedValues(stored.values)].filter((one) => own.includes(one));
-  const values = next.values.filter(
-    ({ field, content }) => !denied.some((one) => one.field === field && sameContent(one.content, content)),
-  );
   next.stated.values.push(...next.values);
+  const outdated = own.filter(
+    (one) => next.isLast && stored.choices.get(one.field) !== one.id && isOutdated(one, next),
+  );
+  const merged = own.filter(
+    ({ field, mergedFrom }) => mergedFrom && !outdated.some((one) => one.field === field && !one.mergedFrom),
+  );
+  const values = next.values.filter(
+    ({ field, content }) =>
+      ![...denied, ...merged].some((one) => one.field === field && sameContent(one.content, content)),
+  );
   if (!next.isLast) return { changes: changesOf(values, stored), remarks: [] };
-  const outdated = own.filter((one) => stored.choices.get(one.field) !== one.id && isOutdated(one, next));
   const rest = { ...stored, values: stored.values.filter((one) => !outdated.includes(one)) };
   const fields = [...new Set(outdated.map(({ field }) => field))];
   const changes = changesOf(values, rest).map((change): Difference => {
