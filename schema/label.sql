@@ -810,6 +810,7 @@ CREATE TABLE label.letter_invitation (
   mandate_id uuid NOT NULL,
   signatory_lists boolean,
   team_lists boolean,
+  to_contact boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (actor_slug ~ '^[a-z0-9-]{1,120}$'),
@@ -878,8 +879,12 @@ CREATE TRIGGER letter_revocation_only_added BEFORE DELETE OR UPDATE OR TRUNCATE 
 CREATE TABLE label.letter_signatory (
   letter_id uuid NOT NULL,
   name text,
+  email text,
+  erased_at timestamptz,
+  file_deleted_at timestamptz,
   PRIMARY KEY (letter_id),
-  FOREIGN KEY (letter_id) REFERENCES label.letter(id)
+  FOREIGN KEY (letter_id) REFERENCES label.letter(id),
+  CHECK (email = lower(email))
 );
 
 CREATE TABLE label.letter_structure (

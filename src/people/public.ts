@@ -93,6 +93,7 @@ export { listPasskeys } from './passkeys/queries.ts';
 export { passkeysPath } from './passkeys/rules.ts';
 export { readErasedAddresses, readErasedPeople } from './privacy/addresses.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
+export { namesListedAt } from './privacy/erased-person.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export {
   contactRetentionYears,

@@ -13,5 +13,5 @@ export const pastData: DataDeclaration = {
       erasedText: 'file',
     },
   },
-  erase: (tx, { email }) => abandonDraftsWith(tx, 'funding.past_import', email),
+  erase: (tx, { addresses }) => abandonDraftsWith(tx, 'funding.past_import', addresses),
 };

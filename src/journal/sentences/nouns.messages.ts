@@ -141,6 +141,7 @@ export const nouns: Phrases = {
   late_filing: ['un dépôt tardif', 'a late submission'],
   'legal-profile': ['le droit applicable à une assemblée', 'the law that applies to an assembly'],
   letter: ['une lettre de soutien', 'a letter of support'],
+  letter_file: ['le PDF d’une lettre de soutien retirée', 'the PDF of a withdrawn letter of support'],
   letter_listing: ['l’affichage d’un soutien', 'whether a supporter is shown'],
   letter_model: ['un modèle de lettre de soutien', 'a model letter of support'],
   letter_offer: ['une proposition de lettre de soutien', 'an offered letter of support'],

@@ -196,9 +196,35 @@ export interface AddressMove {
 }
 
 export interface ErasedPerson {
-  readonly email: string | null;
-  /** Their address and names, to look for in texts. */
+  /** Their address, then the former ones that were theirs alone. */
+  readonly addresses: readonly string[];
+  /** Former addresses of one of their records, under the same name. That record was theirs, but others there may not be. */
+  readonly likelyAddresses: readonly string[];
+  /** Every other address that one of their records had before or after. They include the likely ones. */
+  readonly doubtfulAddresses: readonly string[];
+  /** Their full names, in lower case. */
+  readonly names: readonly string[];
+  /** Their addresses and names, to look for in texts. */
   readonly terms: readonly string[];
+  /** The addresses of the other people who bear one of their names. */
+  readonly namesakes: readonly string[];
+}
+
+/** A document that an erasure removes, or may remove. */
+export interface SignedDocument {
+  readonly id: string;
+  /** Names it, and says what goes and whether it was filed. */
+  readonly description: Said;
+  /** Its signatory's, if it is known. */
+  readonly email: string | null;
+  /** False if it may be somebody else's: it then stays, unless the administrator ticks it. */
+  readonly isTheirs: boolean;
+}
+
+interface SignedDocuments<Ctx> {
+  find(ctx: Ctx, person: ErasedPerson): Promise<SignedDocument[]>;
+  /** Runs before the declared rows are erased. `ticked` holds the ids of the doubtful documents that go too. */
+  erase(tx: Tx, person: ErasedPerson, ticked: readonly string[], ctx: Ctx): Promise<void>;
 }
 
 type PersonTest = (
@@ -225,8 +251,10 @@ export interface Declaration<Ctx> {
   readonly retention?: readonly Step<Ctx>[];
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */
   readonly erase?: (tx: Tx, person: ErasedPerson, ctx: Ctx) => Promise<void>;
+  /** What a person signed. The erasure page lists each one before it goes. */
+  readonly signedDocuments?: SignedDocuments<Ctx>;
   /** Moves its rows to these people's new addresses. */
-  readonly followAddresses?: (tx: Tx, moves: readonly AddressMove[]) => Promise<void>;
+  readonly followAddresses?: (tx: Tx, moves: readonly AddressMove[], at: Date) => Promise<void>;
   /** Selects the applicant organisations that it still needed after this time, whose accounts must not expire. */
   readonly activeApplicants?: (since: Date) => RawBuilder<unknown>;
   /** SQL that selects the journal subject of each of its calls and when it ended: the rows of `call_end (subject, at)`. */

@@ -53,3 +53,23 @@ export function mentionsAny(value: RawBuilder<unknown>, terms: readonly string[]
   const pattern = `(?:^|[^[:alnum:]]|\\\\[nrt])(?:${patterns.join('|')})(?:$|[^[:alnum:]])`;
   return sql`lower((${value})::text) ~ lower(${pattern})`;
 }
+
+interface MentionedPerson {
+  readonly addresses: readonly string[];
+  readonly terms: readonly string[];
+  readonly namesakes: readonly string[];
+}
+
+/**
+ * SQL condition: this text holds one of the person's addresses, or their name and nothing that points to a namesake. A namesake's
+ * address in the text does, and so does `isNamesakes`, a condition on its row.
+ */
+export function mentionsPerson(
+  value: RawBuilder<unknown>,
+  { addresses, terms, namesakes }: MentionedPerson,
+  isNamesakes: RawBuilder<unknown> = sql`false`,
+): RawBuilder<boolean> {
+  if (namesakes.length === 0) return mentionsAny(value, terms);
+  return sql`case when ${mentionsAny(value, terms)}
+    then ${mentionsAny(value, addresses)} or (${mentionsAny(value, namesakes)} or ${isNamesakes}) is not true else false end`;
+}

@@ -100,6 +100,11 @@ export function isMisspeltName(one: string, other: string): boolean {
   return mainWords(one).every((word) => mainWords(other).some((near) => isOneLetterApart(word, near)));
 }
 
+/** The same name, a fuller one, or one with a typing mistake. An unknown name contradicts none. */
+export function isSamePerson(one: string | null, other: string | null): boolean {
+  return !one || !other || !isAnotherPerson(one, other) || isMisspeltName(one, other);
+}
+
 /** Whether two different names may be one person's, after a typing mistake or a marriage. */
 export function isSimilarName(one: string, other: string): boolean {
   return (

@@ -109,14 +109,18 @@ export async function updateImport(
 }
 
 /** Abandons the drafts whose file holds an erased person's address. */
-export async function abandonDraftsWith(tx: Tx, table: ImportTable, email: string | null): Promise<void> {
-  if (email === null) return;
+export async function abandonDraftsWith(
+  tx: Tx,
+  table: ImportTable,
+  emails: readonly string[],
+): Promise<void> {
+  if (emails.length === 0) return;
   const { rows } = await sql<{
     id: string;
   }>`select id from ${sql.table(table)} where state = 'draft' for update`.execute(tx);
   for (const { id } of rows) {
     const draft = await findImport({ db: tx }, table, id);
-    if (draft && (await sheetsHold(bytesOf(draft), [email])))
+    if (draft && (await sheetsHold(bytesOf(draft), emails)))
       await updateImport(tx, table, id, 'abandoned', {});
   }
 }

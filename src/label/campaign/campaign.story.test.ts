@@ -277,11 +277,13 @@ onPeople('erasing a signatory removes their name, their offers and their PDFs', 
     ).filter(Boolean).length;
   };
   const { id } = await storedRow(world, 'label.letter_offer');
+  const sameName = await storedRow(world, 'label.letter', { structure_name: 'Même signataire' });
   assert.ok(
     (
       await erasePerson({ ...world.ctx, requester: undefined }, nobody, {
         id: String(id),
         once: 'erase-signatory',
+        ticked: [String(sameName['id'])],
       })
     ).ok,
   );

@@ -129,14 +129,17 @@ interface NumberedFile extends Pick<DepositPiece, 'filename' | 'sha256'> {
   readonly letter?: SignedLetter;
 }
 
-/** The attached files, then the letters' PDFs, numbered as in the document and in the archive. */
-export function attachmentsOf({ content, letters }: PrintedDossier): NumberedFile[] {
+/** The attached files, then the letters' PDFs, numbered as in the document and in the archive. One erased since the filing leaves a gap. */
+export function attachmentsOf({ content, letters, deposit }: PrintedDossier): NumberedFile[] {
   const pieces = content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []));
   const signed = letters.flatMap((letter) => {
     const file = letterFile(letter);
-    return file ? { ...file, letter } : [];
+    if (file) return [{ ...file, letter }];
+    return letter.fileSha256 && deposit && letter.erasedAt && letter.erasedAt >= deposit.at ? [null] : [];
   });
-  return [...pieces, ...signed].map((file, rank) => ({ ...file, number: String(rank + 1).padStart(2, '0') }));
+  return [...pieces, ...signed].flatMap((file, rank) =>
+    file ? { ...file, number: String(rank + 1).padStart(2, '0') } : [],
+  );
 }
 
 function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {

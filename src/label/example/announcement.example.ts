@@ -43,7 +43,7 @@ export async function announceRehearsal(ctx: Ctx, lead: Viewer): Promise<number>
     const added = await record(ctx, { event: 'letter.added', subject: `label/draft/${id}` }, async (tx) => {
       const invitationId = await invitationFor(tx, lead, { ...letter, email: null, at: ctx.now() });
       await storeListing(tx, invitationId, 'signatory', true);
-      return addVersion(tx, { ...letter, invitationId }, 0);
+      return addVersion(tx, { ...letter, invitationId }, 0, null);
     });
     assert(added.ok, `example/announcement.json was refused: ${structureName}`);
   }

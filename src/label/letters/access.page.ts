@@ -2,6 +2,7 @@ import { isId } from '#kit/base/ids.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
+import { filedLetters } from '../candidatures/locks.queries.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
@@ -38,6 +39,7 @@ export interface ManagedLetter {
   readonly path: string;
   readonly letter: SignedLetter;
   readonly request: TeamLetter;
+  readonly isFiled: boolean;
 }
 
 /** The current version of the letter at this address, for its team. */
@@ -51,5 +53,6 @@ export async function managedLetter(visit: Visit): Promise<ManagedLetter> {
   const request = found(
     (await teamLetters(ctx, candidature.id)).find((one) => one.invitationId === letter.invitationId),
   );
-  return { path: `${lettersPath(candidature.slug)}/${letter.invitationId}`, letter, request };
+  const isFiled = (await filedLetters(ctx.db, candidature.id)).has(letter.id);
+  return { path: `${lettersPath(candidature.slug)}/${letter.invitationId}`, letter, request, isFiled };
 }

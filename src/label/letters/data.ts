@@ -1,13 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
-import { eraseSignatoryByName, removeErasedPdfs } from './files/erasure.actions.ts';
+import { erasedSignatories, eraseLetters } from './files/erasure.actions.ts';
+import { findSignedLetters } from './files/erasure.page.ts';
+import { deleteExpiredPdfs, hasPdf, removeUnusedPdfs } from './files/retention.actions.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { letterTopic } from './mail-topic.queries.ts';
 import { deleteUnconfirmedOffers } from './offers/actions.ts';
 import { offerWords } from './offers/messages.ts';
 import { offerLimits, offerLinkKind } from './offers/rules.ts';
-
-const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
-  join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
+import { moveLetters } from './recipient.actions.ts';
 
 export const lettersData: DataDeclaration = {
   purpose: 'labels',
@@ -20,8 +20,7 @@ export const lettersData: DataDeclaration = {
       authors: { label: 'added_by' },
       files: {
         hashes: ['file_sha256'],
-        where:
-          'file_sha256 is not null and id in (select letter_id from label.letter_signatory where name is not null)',
+        where: hasPdf,
         name: {
           fr: ['lettre de soutien', 'lettres de soutien'],
           en: ['letter of support', 'letters of support'],
@@ -43,7 +42,7 @@ export const lettersData: DataDeclaration = {
       text: 'structure_name',
       people: { recipient_email: { kind: 'outside', erase: { clear: 'recipient_email' }, exported: 'rows' } },
       authors: { label: 'person_id mandate_id' },
-      addressFrom: 'appointed',
+      addressFrom: 'copy',
       address: { email: 'recipient_email' },
       download: { none: 'Means of access' },
     },
@@ -52,28 +51,19 @@ export const lettersData: DataDeclaration = {
     'label.letter_revocation': { authors: { label: 'person_id mandate_id' } },
     'label.letter_signatory': {
       personal: 'name',
-      people: {
-        letter_id: {
-          kind: 'outside',
-          erase: { clear: 'name' },
-          exported: 'rows',
-          through: [signedLetters, 'id', 'recipient_email'],
-        },
-      },
+      people: { email: { kind: 'outside', erase: 'action', exported: 'rows' } },
       addressFrom: 'copy',
-      address: {
-        email: `(select recipient_email from ${signedLetters} as letter where id = letter_id)`,
-        name: 'name',
-        id: 'letter_id',
-      },
+      address: { email: 'email', name: 'name', id: 'letter_id' },
     },
     'label.letter_structure': { text: 'structure_key' },
   },
   links: [letterLinkKind, offerLinkKind],
-  erase: eraseSignatoryByName,
-  afterErasure: removeErasedPdfs,
+  signedDocuments: { find: findSignedLetters, erase: eraseLetters },
+  afterErasure: removeUnusedPdfs,
+  followAddresses: moveLetters,
+  obligations: [erasedSignatories],
   retention: [
     { name: 'letter-offers', run: deleteUnconfirmedOffers },
-    { name: 'letter-files', run: removeErasedPdfs },
+    { name: 'letter-files', run: deleteExpiredPdfs },
   ],
 };

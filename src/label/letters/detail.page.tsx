@@ -16,7 +16,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, supportPermissions } from '../core/permissions.ts';
 import { letterCrumbs, type ManagedLetter, managedLetter } from './access.page.ts';
 import { eraseSignatory } from './files/erasure.actions.ts';
-import { fileWords } from './files/messages.ts';
+import { erasureWords, fileWords } from './files/messages.ts';
 import { letterPdf } from './files/page.tsx';
 import { teamMayReplace } from './files/rules.ts';
 import { LetterProof, LetterSheet } from './letter.component.tsx';
@@ -58,13 +58,13 @@ export const downloadLetter: Screen = async (visit) => {
 export const signatoryErasure: DeclaredForm<ManagedLetter> = fieldForm({
   load: async (visit) => {
     const managed = await managedLetter(visit);
-    if (managed.request.email !== null) throw new Stop('NOT_FOUND');
+    if (managed.request.signatoryEmail !== null) throw new Stop('NOT_FOUND');
     return managed;
   },
-  form: ({ lang }, { path }) => ({
+  form: ({ lang }, { path, isFiled }) => ({
     path: `${path}/effacement`,
     folded: fileWords.erase[lang],
-    intro: fileWords.eraseMeans[lang],
+    intro: `${erasureWords[isFiled ? 'filed' : 'unfiled'][lang]} ${fileWords.eraseMeans[lang]}`,
     button: { label: fileWords.eraseNow[lang], kind: 'danger' },
   }),
   act: ({ ctx }, { letter }) => eraseSignatory(ctx, letter),
@@ -85,7 +85,7 @@ function TeamForms({ visit, managed }: { visit: Visit; managed: ManagedLetter })
       {!request.refusesListing && request.state === 'signed' && (
         <teamListing.Form visit={visit} thing={managed} />
       )}
-      {request.email === null && letter.signatoryName !== null && (
+      {request.signatoryEmail === null && letter.signatoryName !== null && (
         <signatoryErasure.Form visit={visit} thing={managed} />
       )}
     </>

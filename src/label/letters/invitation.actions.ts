@@ -6,8 +6,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { aboutLink, addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
@@ -19,6 +20,8 @@ import { letterTopic } from './mail-topic.queries.ts';
 import { letterMessage } from './messages.ts';
 import { withOrganisation } from './model/rules.ts';
 import { withdrawPledge } from './pledge.actions.ts';
+import { markContacts, storeRecipient } from './recipient.actions.ts';
+import { type ReminderObstacle, readRecipients } from './recipient.queries.ts';
 
 export type InviteLetterRefusal = 'FILE_CLOSED';
 
@@ -72,6 +75,7 @@ export async function inviteLetter(
           ...signature(viewer, at),
         })
         .execute();
+      await markContacts(tx, [invitationId]);
       await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
       const mail = letterMessage(input.lang, 'first', {
         carrier: held.carrier,
@@ -88,7 +92,7 @@ export async function inviteLetter(
   });
 }
 
-export type RemindLetterRefusal = 'FILE_CLOSED' | 'ALREADY_REVOKED' | 'ALREADY_SIGNED' | 'NO_ADDRESS';
+export type RemindLetterRefusal = 'FILE_CLOSED' | 'ALREADY_REVOKED' | 'ALREADY_SIGNED' | ReminderObstacle;
 
 /**
  * Writes again to somebody invited. The first secret is not kept, so the reminder carries a new link of thirty days; the
@@ -129,9 +133,11 @@ export async function remindLetter(
       if (!mayStillChange(held.state)) refusals.push('FILE_CLOSED');
       if (invitation.revokedAt !== null) refusals.push('ALREADY_REVOKED');
       if (invitation.version > 0) refusals.push('ALREADY_SIGNED');
-      const to = invitation.recipient_email;
-      if (to === null) return refuse(...refusals, 'NO_ADDRESS');
+      const recipients = await readRecipients({ db: readOnly(tx), now: ctx.now }, [invitationId]);
+      const { email: to, obstacle } = found(recipients.get(invitationId));
+      if (to === null) return refuse(...refusals, obstacle);
       if (refusals.length > 0) return refuse(...refusals);
+      await storeRecipient(tx, invitationId, to, at);
       await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
       const { lang } = invitation;
       const mail = letterMessage(lang, 'reminder', {
@@ -175,15 +181,20 @@ export async function revokeLetter(
       const invitation = await holdInvitation(tx, candidature.id, invitationId);
       if (!invitation) throw new Stop('NOT_FOUND');
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
-      const db = tx.withTables<SupportTables>();
-      await db
-        .insertInto('label.letter_revocation')
-        .values({ invitation_id: invitationId, ...signature(viewer, ctx.now()) })
-        .execute();
-      await db.deleteFrom('label.letter_structure').where('invitation_id', '=', invitationId).execute();
-      await withdrawPledge(tx, viewer, invitationId, ctx.now());
+      await storeRevocation(tx, viewer, invitationId, ctx.now());
       return ok(null);
     },
     constraints: { letter_revoked_once: 'ALREADY_REVOKED' },
   });
+}
+
+/** The candidature is locked. */
+export async function storeRevocation(tx: Tx, viewer: Viewer, invitationId: string, at: Date): Promise<void> {
+  const db = tx.withTables<SupportTables>();
+  await db
+    .insertInto('label.letter_revocation')
+    .values({ invitation_id: invitationId, ...signature(viewer, at) })
+    .execute();
+  await db.deleteFrom('label.letter_structure').where('invitation_id', '=', invitationId).execute();
+  await withdrawPledge(tx, viewer, invitationId, at);
 }

@@ -110,7 +110,7 @@ export function LetterSheet({ visit, letter, folder = visit.path }: SheetProps) 
               {fileWords.download[visit.lang]}
             </a>
           ) : (
-            fileWords.erased[visit.lang]
+            fileWords[letter.signatoryName === null ? 'erased' : 'deleted'][visit.lang]
           )}
         </p>
       )}

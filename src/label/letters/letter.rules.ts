@@ -60,6 +60,9 @@ export interface StoredLetter extends Omit<LetterContent, 'signatoryName'> {
   /** Null once the person was erased. */
   readonly signatoryName: string | null;
   readonly sha256: string;
+  readonly erasedAt?: Date;
+  /** When its PDF was deleted, some time after the letter's withdrawal. */
+  readonly fileDeletedAt?: Date;
 }
 
 /**

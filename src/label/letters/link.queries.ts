@@ -9,6 +9,7 @@ import { letterLinkKind } from './link-kind.rules.ts';
 import { readModel } from './model/queries.ts';
 import type { LetterModel } from './model/rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
+import { linksOpen } from './recipient.queries.ts';
 
 /** What an open link shows: who asks, for what, and what may be done. */
 export interface OpenLetterLink {
@@ -68,6 +69,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     )
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where(hasSecret(letterLinkKind, secret))
+    .where(linksOpen)
     .where(isNotDeleted)
     .executeTakeFirst();
   if (!row) return { door: 'unknown' };

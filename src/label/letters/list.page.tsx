@@ -35,7 +35,7 @@ import { offerWords } from './offers/messages.ts';
 import { countWaitingOffers } from './offers/queries.ts';
 import { directoryTablePath, lettersPath, offersPath } from './paths.rules.ts';
 import { type TeamLetter, visibleLetters } from './queries.ts';
-import { bulkWithdrawal, loadRequests } from './requests/forms.page.ts';
+import { bulkWithdrawal, loadRequests, type Requests } from './requests/forms.page.ts';
 import { requestRefusals, requestWords } from './requests/messages.ts';
 import { RequestProgress } from './requests/progress.page.tsx';
 import { isAwaited } from './requests/rules.ts';
@@ -162,15 +162,21 @@ export function LetterTable({
   letters,
   changes,
   names,
+  recipients,
 }: {
   visit: Visit;
   names: Names;
+  recipients: Requests['recipients'];
   /** `/candidatures/:slug/dossier/lettres` */
   path: string;
   letters: readonly TeamLetter[];
   changes: 'possible' | 'closed';
 }) {
   const w = inLang(letterWords, visit.lang);
+  const obstacleOf = ({ invitationId }: TeamLetter): string | undefined => {
+    const obstacle = visit.site.mail !== 'none' && recipients.get(invitationId)?.obstacle;
+    return obstacle ? letterRefusals[obstacle]?.[visit.lang] : undefined;
+  };
   const hasOthers = letters.some((one) => one.elsewhere.length > 0);
   return (
     <DataTable
@@ -185,7 +191,7 @@ export function LetterTable({
           cell: (letter) => (
             <>
               {letter.structureName}
-              {letter.email && <p class="muted">{letter.email}</p>}
+              <Addresses lang={visit.lang} letter={letter} />
             </>
           ),
         },
@@ -203,7 +209,7 @@ export function LetterTable({
             <time datetime={letter.since.toISOString()}>{formatDay(letter.since, visit.lang)}</time>
           ),
         },
-        { head: w.details, cell: (letter) => detailOf(visit, letter, names) },
+        { head: w.details, cell: (letter) => obstacleOf(letter) ?? detailOf(visit, letter, names) },
         hasOthers && {
           head: w.elsewhere,
           cell: (letter) =>
@@ -215,10 +221,23 @@ export function LetterTable({
         },
         {
           head: w.actions,
-          cell: (letter) => <LetterActs visit={visit} path={path} letter={letter} changes={changes} />,
+          cell: (letter) => (
+            <LetterActs {...{ visit, path, letter, changes }} mayRemind={!obstacleOf(letter)} />
+          ),
         },
       ]}
     />
+  );
+}
+
+function Addresses({ lang, letter: { email, signatoryEmail } }: { lang: Lang; letter: TeamLetter }): VNode {
+  return (
+    <>
+      {email && <p class="muted">{email}</p>}
+      {signatoryEmail && signatoryEmail !== email && (
+        <p class="muted">{fileWords.signatory[lang](signatoryEmail)}</p>
+      )}
+    </>
   );
 }
 
@@ -227,7 +246,9 @@ function LetterActs({
   path,
   letter,
   changes,
+  mayRemind,
 }: {
+  mayRemind: boolean;
   visit: Visit;
   path: string;
   letter: TeamLetter;
@@ -251,7 +272,7 @@ function LetterActs({
           {named}
         </a>
       )}
-      {waiting && visit.site.mail !== 'none' && (
+      {waiting && mayRemind && visit.site.mail !== 'none' && (
         <reminder.Form mails={null} visit={visit} thing={row} about={letter.structureName} />
       )}
       {changes === 'possible' && letter.state !== 'revoked' && (
@@ -299,7 +320,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(letterWords, lang);
   const requests = await loadRequests(visit);
-  const { candidature, letters } = requests;
+  const { candidature, letters, recipients } = requests;
   const { slug } = candidature;
   const isOpen = mayStillChange(candidature.state);
   const changes = isOpen ? 'possible' : 'closed';
@@ -337,7 +358,10 @@ export async function showLetters(visit: Visit): Promise<Response> {
         ) : (
           <>
             <RequestProgress visit={visit} requests={requests} />
-            <LetterTable {...{ visit, path, changes, names }} letters={inReadingOrder(letters, lang)} />
+            <LetterTable
+              {...{ visit, path, changes, names, recipients }}
+              letters={inReadingOrder(letters, lang)}
+            />
           </>
         )}
         {isOpen && letters.filter(isAwaited).length > 1 && (

@@ -134,6 +134,18 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
     fr: 'L’adresse a été effacée : retirez cette invitation et envoyez-en une autre.',
     en: 'The e-mail address was deleted. Withdraw this invitation and send a new one.',
   },
+  CONTACT_LEFT: {
+    fr: 'Cette personne n’est plus un contact de l’organisation. Sollicitez son nouveau contact depuis le tableau.',
+    en: 'This person is no longer a contact of the organisation. Ask its new contact from the table.',
+  },
+  ORGANISATION_CLOSED: {
+    fr: 'Cette organisation est archivée ou fermée : elle n’est pas relancée.',
+    en: 'This organisation is archived or closed, so it is not reminded.',
+  },
+  NO_MAILINGS: {
+    fr: 'Cette adresse ne reçoit pas vos envois : elle n’est pas relancée.',
+    en: 'This address gets no mailings from you, so it is not reminded.',
+  },
 };
 
 export interface LetterMail {

@@ -3,7 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { uninvitableAmong } from '#people/public.ts';
+import { isClosedLink, uninvitableAmong } from '#people/public.ts';
 import { isKnownTo, publicEyes } from '../candidatures/queries.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
@@ -15,6 +15,8 @@ import {
   letterState,
   type StoredLetter,
 } from './letter.rules.ts';
+import { letterLinkKind } from './link-kind.rules.ts';
+import { presentAddress } from './recipient.queries.ts';
 
 /** One version of a letter, whole: for the team, its signatory, and those who examine a deposited file. */
 export interface SignedLetter extends StoredLetter {
@@ -29,7 +31,7 @@ function letters(ctx: Pick<Ctx, 'db'>) {
     .selectFrom('label.letter as letter')
     .leftJoin('label.letter_signatory as signatory', 'signatory.letter_id', 'letter.id')
     .selectAll('letter')
-    .select('signatory.name as signatoryName');
+    .select(['signatory.name as signatoryName', 'signatory.erased_at', 'signatory.file_deleted_at']);
 }
 type Row = Awaited<ReturnType<ReturnType<typeof letters>['execute']>>[number];
 
@@ -97,6 +99,8 @@ function readLetter(row: Row): SignedLetter {
   return {
     ...content,
     signatoryName,
+    ...(row.erased_at && { erasedAt: row.erased_at }),
+    ...(row.file_deleted_at && { fileDeletedAt: row.file_deleted_at }),
     structureKey: row.structure_key,
     sha256: row.sha256,
     hashHolds: again === null ? 'unknown' : again === row.sha256 ? 'yes' : 'no',
@@ -175,8 +179,11 @@ export interface TeamLetter {
   readonly invitationId: string;
   readonly structureName: string;
   readonly actorSlug: string | null;
-  /** Null once erased. */
+  /** Of whoever was asked, who need not be the signatory. Null once erased. */
   readonly email: string | null;
+  readonly signatoryEmail: string | null;
+  /** Whoever was asked is erased, or is no longer the organisation's contact. */
+  readonly lacksRecipient: boolean;
   readonly state: LetterState;
   /** When it came into this state. */
   readonly since: Date;
@@ -194,12 +201,8 @@ export interface TeamLetter {
   readonly elsewhere: readonly AlsoSupported[];
 }
 
-/** Every invitation of a candidature, newest first, with where it stands now. */
-export async function teamLetters(
-  ctx: Pick<Ctx, 'db' | 'now'>,
-  candidatureId: string,
-): Promise<TeamLetter[]> {
-  const rows = await ctx.db
+function invitations(ctx: Pick<Ctx, 'db'>, candidatureId: string) {
+  return ctx.db
     .withTables<SupportTables>()
     .selectFrom('label.letter_invitation as invitation')
     .leftJoin('label.letter_opening as opening', 'opening.invitation_id', 'invitation.id')
@@ -211,8 +214,11 @@ export async function teamLetters(
           sql<boolean>`letter.version = (select max(version) from label.letter where invitation_id = invitation.id)`,
         ),
     )
+    .leftJoin('label.letter_signatory as signatory', 'signatory.letter_id', 'letter.id')
     .select((of) => [
       'invitation.id',
+      'signatory.email as signatoryEmail',
+      presentAddress.as('presentAddress'),
       'invitation.structure_name',
       'invitation.actor_slug',
       'invitation.recipient_email',
@@ -222,6 +228,7 @@ export async function teamLetters(
       of
         .selectFrom('label.letter_link as link')
         .whereRef('link.invitation_id', '=', 'invitation.id')
+        .where(sql<boolean>`not ${isClosedLink(letterLinkKind, 'link')}`)
         .select((link) => link.fn.max('link.expires_at').as('ends'))
         .as('linksEndAt'),
       of
@@ -243,6 +250,14 @@ export async function teamLetters(
     .orderBy('invitation.at', 'desc')
     .orderBy('invitation.id', 'desc')
     .execute();
+}
+
+/** Every invitation of a candidature, newest first, with where it stands now. */
+export async function teamLetters(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  candidatureId: string,
+): Promise<TeamLetter[]> {
+  const rows = await invitations(ctx, candidatureId);
   const names = rows.map((row) => structureKey(row.signedName ?? row.structure_name));
   const elsewhere = await knownLetters(ctx, candidatureId, names);
   return rows.map((row, rank) => {
@@ -252,7 +267,9 @@ export async function teamLetters(
       invitationId: row.id,
       structureName: row.signedName ?? row.structure_name,
       actorSlug: row.actor_slug,
-      email: row.recipient_email,
+      email: row.presentAddress ?? row.recipient_email,
+      signatoryEmail: row.signatoryEmail,
+      lacksRecipient: row.presentAddress === null,
       state,
       since: row.revokedAt ?? row.signedAt ?? (state === 'expired' ? linksEndAt : (row.openedAt ?? row.at)),
       linksEndAt,
@@ -274,8 +291,9 @@ export async function visibleLetters(visit: Visit, candidatureId: string): Promi
   const hidden = new Set(
     await uninvitableAmong(
       visit,
-      all.flatMap((one) => one.email ?? []),
+      all.flatMap((one) => [one.email, one.signatoryEmail].filter((email) => email !== null)),
     ),
   );
-  return all.map((one) => (hidden.has(one.email ?? '') ? { ...one, email: null } : one));
+  const shown = (email: string | null): string | null => (hidden.has(email ?? '') ? null : email);
+  return all.map((one) => ({ ...one, email: shown(one.email), signatoryEmail: shown(one.signatoryEmail) }));
 }

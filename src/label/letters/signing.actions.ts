@@ -5,7 +5,7 @@ import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { hasSecret, linkState } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
@@ -16,6 +16,8 @@ import type { LetterDraft } from './letter-form.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { storeListing } from './listing.actions.ts';
 import { recordPledge } from './pledge.actions.ts';
+import { linksOpen } from './recipient.queries.ts';
+import { ownAddress } from './signatory.queries.ts';
 
 /**
  * Remembers that a link of this invitation was followed, the first time only: the team sees « lien ouvert ». Two readers
@@ -79,7 +81,14 @@ export async function signLetter(
     work: async (tx) => {
       const { candidatureId, invitationId } = link;
       const letter = { ...input.draft, candidatureId, invitationId, lang: input.lang, signedAt: at };
-      const added = await addVersion(tx, letter, input.basedOn);
+      await holdCandidature(tx, candidatureId);
+      // An erasure or a change of contact may have closed the link meanwhile.
+      await holdInvitation(tx, candidatureId, invitationId);
+      const reader = { db: readOnly(tx), data: ctx.data };
+      const held = await linkOf(reader, secret);
+      if (!held) return refuse('LINK_GONE');
+      const email = await ownAddress(reader, held.email, letter.signatoryName);
+      const added = await addVersion(tx, letter, input.basedOn, email);
       if (added.ok) await storeListing(tx, invitationId, 'signatory', input.isListed ?? false);
       return added;
     },
@@ -97,6 +106,7 @@ export async function addVersion(
   tx: Tx,
   given: Omit<LetterContent, 'id' | 'version'>,
   basedOn: number,
+  signatoryEmail: string | null,
 ): Promise<Result<LetterSigned, SignLetterRefusal>> {
   const held = await holdCandidature(tx, given.candidatureId);
   const invitation = await holdInvitation(tx, held.id, given.invitationId);
@@ -111,12 +121,12 @@ export async function addVersion(
   if (invitation.version !== basedOn) return refuse('STALE');
   const letter: LetterContent = { ...given, id: newId(given.signedAt), version: basedOn + 1 };
   const sha256 = letterHash(letter);
-  await storeLetter(tx, { ...letter, sha256 });
+  await storeLetter(tx, { ...letter, sha256 }, signatoryEmail);
   await recordPledge(tx, letter);
   return ok({ version: letter.version, sha256 });
 }
 
-async function linkOf(ctx: Ctx, secret: string) {
+async function linkOf(ctx: Pick<Ctx, 'db'>, secret: string) {
   return ctx.db
     .withTables<SupportTables>()
     .selectFrom('label.letter_link as link')
@@ -125,8 +135,10 @@ async function linkOf(ctx: Ctx, secret: string) {
       'link.expires_at as expiresAt',
       'invitation.id as invitationId',
       'invitation.candidature_id as candidatureId',
+      'invitation.recipient_email as email',
     ])
     .where(hasSecret(letterLinkKind, secret))
+    .where(linksOpen)
     .executeTakeFirst();
 }
 
@@ -151,7 +163,7 @@ async function takePlace(tx: Tx, letter: StoredLetter): Promise<void> {
     on conflict (invitation_id, structure_key) do nothing`.execute(tx);
 }
 
-export async function storeLetter(tx: Tx, letter: StoredLetter): Promise<void> {
+export async function storeLetter(tx: Tx, letter: StoredLetter, email: string | null = null): Promise<void> {
   await takePlace(tx, letter);
   const db = tx.withTables<SupportTables>();
   await db
@@ -180,6 +192,6 @@ export async function storeLetter(tx: Tx, letter: StoredLetter): Promise<void> {
     .execute();
   await db
     .insertInto('label.letter_signatory')
-    .values({ letter_id: letter.id, name: letter.signatoryName })
+    .values({ letter_id: letter.id, name: letter.signatoryName, email })
     .execute();
 }

@@ -214,6 +214,7 @@ export type SupportTables = {
     structure_name: string;
     actor_slug: string | null;
     recipient_email: string | null;
+    to_contact?: boolean;
     lang: 'fr' | 'en';
     signatory_lists: boolean | null;
     team_lists: boolean | null;
@@ -242,7 +243,13 @@ export type SupportTables = {
     file_sha256: string | null;
     added_by: string | null;
   };
-  'label.letter_signatory': { letter_id: string; name: string | null };
+  'label.letter_signatory': {
+    letter_id: string;
+    name: string | null;
+    email: string | null;
+    erased_at: Date | null;
+    file_deleted_at: Date | null;
+  };
   'label.letter_structure': { invitation_id: string; candidature_id: string; structure_key: string };
 };
 

@@ -12,5 +12,5 @@ export const pastData: DataDeclaration = {
     },
     'label.place': { plain: 'department mark' },
   },
-  erase: (tx, { email }) => abandonDraftsWith(tx, 'label.past_import', email),
+  erase: (tx, { addresses }) => abandonDraftsWith(tx, 'label.past_import', addresses),
 };

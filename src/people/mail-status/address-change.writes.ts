@@ -44,7 +44,7 @@ export async function changeAddresses(
     tx,
   );
   const moves = changes.filter((one) => one.follows === 'everything');
-  for (const { followAddresses } of data) await followAddresses?.(tx, moves);
+  for (const { followAddresses } of data) await followAddresses?.(tx, moves, at);
 }
 
 const isInScope = sql`("territoryId" is null or organisation_id = "territoryId")`;

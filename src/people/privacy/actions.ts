@@ -13,11 +13,10 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
-import { eraseMessages } from '../outbox/writes.ts';
-import { erasedKeysOf, formerAddressesOf, replacedAddressesOf } from './addresses.queries.ts';
+import { erasedKeysOf } from './addresses.queries.ts';
+import { readErasedPerson } from './erased-person.queries.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { eraseMailAbout } from './mail.actions.ts';
-import { fullNamesOf, termsOf } from './mentions.queries.ts';
 import { privacyPermissions } from './permissions.ts';
 import { eraseReferences } from './removal.writes.ts';
 import { findSubject, groundsForName, keysOf, type Subject } from './subject.queries.ts';
@@ -48,7 +47,7 @@ export type EraseRefusal = 'OWN_ACCOUNT' | 'IN_OFFICE' | 'LAST_ADMINISTRATOR';
 export async function erasePerson(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly id: string; readonly once: string },
+  given: { readonly id: string; readonly once: string; readonly ticked?: readonly string[] },
 ): Promise<Result<readonly JournalEvent[], EraseRefusal | Repeated>> {
   const at = ctx.now();
   const done = await runAction<readonly JournalEvent[], EraseRefusal>(ctx, {
@@ -63,33 +62,39 @@ export async function erasePerson(
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
-      for (const key of subject.email === null ? [] : await erasedKeysOf(reader, subject.email))
+      for (const key of await erasedKeysOf(reader, await readErasedPerson(reader, subject)))
         await sql`insert into people.erased_address (id, digest, at)
           values (${newId(at)}, ${erasedDigest(sql`${key}::text`)}, ${at})`.execute(tx);
-      return ok(await eraseSubject(tx, ctx, subject, at));
+      return ok(await eraseSubject(tx, ctx, subject, at, given.ticked));
     },
   });
   for (const { afterErasure } of ctx.data) await afterErasure?.(ctx, at);
   return done;
 }
 
-/** The caller has checked that it may, and journals it. */
-export async function eraseSubject(tx: Tx, ctx: Ctx, subject: Subject, at: Date): Promise<JournalEvent[]> {
+/** The caller has checked that it may, and journals it. `ticked` are the doubtful signed documents that go too. */
+export async function eraseSubject(
+  tx: Tx,
+  ctx: Ctx,
+  subject: Subject,
+  at: Date,
+  ticked: readonly string[] = [],
+): Promise<JournalEvent[]> {
   const reader = { db: readOnly(tx), now: ctx.now, data: ctx.data };
   const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
-  const keys = await keysOf(reader, subject);
-  const names = await fullNamesOf(reader, subject);
-  await revokeLinksOf(tx, subject, at, declaredLinks(ctx.data));
-  await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
-  const former = await formerAddressesOf(reader, subject.email);
-  await eraseMessages(tx, sql`lower(recipient) = any(${former}::text[])`, at);
-  const replaced = await replacedAddressesOf(reader, subject.email);
+  const person = await readErasedPerson(reader, subject);
+  const keys = await keysOf(reader, subject, person.addresses);
+  const links = declaredLinks(ctx.data);
+  await revokeLinksOf(tx, { personId: subject.personId }, at, links);
+  for (const email of person.addresses) await revokeLinksOf(tx, { email }, at, links);
+  await eraseMailAbout(tx, ctx, person, at);
+  for (const { signedDocuments } of ctx.data) await signedDocuments?.erase(tx, person, ticked, ctx);
+  const replaced = person.likelyAddresses;
   await sql`delete from people.address_change where email = any(${replaced}::text[])`.execute(tx);
   await sql`delete from people.former_address where email is null and former_email = any(${replaced}::text[])`.execute(
     tx,
   );
   await eraseReferences(tx, ctx.data, keys, at);
-  const person = { email: subject.email, terms: termsOf(subject, names) };
   for (const { erase } of ctx.data) await erase?.(tx, person, ctx);
   await sql`
     update people.person set email = null, mail_lang = null, sign_in_lang = null, erased_at = ${at},

@@ -1,14 +1,15 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { knownAddresses } from '#kit/context/declared-addresses.ts';
+import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { eraseMessages } from '../outbox/writes.ts';
-import { mentionFinder, plainName } from './mentions.rules.ts';
+import { mentionFinder } from './mentions.rules.ts';
 
 interface Candidate {
   readonly id: string;
   readonly recipient: string;
+  readonly sender: string | null;
   readonly text: string;
   readonly keptText: string;
   readonly isSent: boolean;
@@ -21,26 +22,30 @@ interface Candidate {
 export async function eraseMailAbout(
   tx: Tx,
   ctx: Pick<Ctx, 'data'>,
-  { email, names }: { readonly email: string | null; readonly names: readonly string[] },
+  { addresses, names, namesakes }: ErasedPerson,
   at: Date,
 ): Promise<void> {
   const required = declaredTables(ctx.data).flatMap(({ table, requiredMail }) =>
     requiredMail ? sql`select ${sql.ref(requiredMail)} as message_id from ${sql.table(table)}` : [],
   );
   const holdsName = mentionFinder(names);
-  const holdsAddress = mentionFinder(email === null ? [] : [email]);
+  const holdsAddress = mentionFinder(addresses);
+  const holdsNamesake = mentionFinder(namesakes);
   const { rows } = await sql<Candidate>`
     select id, lower(recipient) as recipient, concat_ws(' ', subject, body, reply_to) as text, state = 'sent' as "isSent",
-      coalesce(kept_text, '') as "keptText"
+      coalesce(kept_text, '') as "keptText",
+      (select email from people.mandate join people.person on person.id = person_id where mandate.id = message.mandate_id) as sender
     from people.outbox_message as message where erased_at is null
       and not exists (select from (${sql.join(required, sql` union all `)}) as notice where notice.message_id = message.id)`.execute(
     tx,
   );
-  const named = rows.filter((one) => holdsName(one.text) || holdsName(one.keptText));
-  const namesakes = await namesakesAmong(tx, ctx, named, names);
+  // A message to a namesake, from one, or with the address of one is not about this person.
+  const named = rows
+    .filter((one) => holdsName(one.text) || holdsName(one.keptText))
+    .filter((one) => !holdsNamesake([one.recipient, one.sender, one.text, one.keptText].join(' ')));
   const mentioning = (part: 'text' | 'keptText'): Candidate[] => [
     ...rows.filter((one) => holdsAddress(one[part])),
-    ...named.filter((one) => holdsName(one[part]) && !namesakes.has(one.recipient)),
+    ...named.filter((one) => holdsName(one[part])),
   ];
   const about = mentioning('text');
   const ids = (isSent: boolean): string[] =>
@@ -49,19 +54,4 @@ export async function eraseMailAbout(
   await sql`update people.outbox_message set subject = '' where id = any(${ids(true)}::uuid[])`.execute(tx);
   const kept = mentioning('keptText').map((one) => one.id);
   await sql`update people.outbox_message set kept_text = null where id = any(${kept}::uuid[])`.execute(tx);
-}
-
-/** The recipients who bear one of these names themselves: a message that greets them is not about somebody else. */
-async function namesakesAmong(
-  tx: Tx,
-  ctx: Pick<Ctx, 'data'>,
-  messages: readonly Candidate[],
-  names: readonly string[],
-): Promise<Set<string>> {
-  if (messages.length === 0) return new Set();
-  const { rows } = await sql<{ email: string; name: string }>`
-    select email, name from ${knownAddresses(ctx)}
-    where name is not null and email = any(${messages.map((one) => one.recipient)}::text[])`.execute(tx);
-  const plainNames = names.map(plainName);
-  return new Set(rows.filter((row) => plainNames.includes(plainName(row.name))).map((row) => row.email));
 }

@@ -1,10 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { knownAddresses } from '#kit/context/declared-addresses.ts';
 import { columnsIn, type DeclaredTable, declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
 import { mentionsAny, nameOrders } from '#kit/db/mentions.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
-import { folded } from './mentions.rules.ts';
+import { readErasedPerson } from './erased-person.queries.ts';
 import { keysOf, type Subject } from './subject.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'data'>;
@@ -16,32 +15,11 @@ export interface MentionCount {
   readonly paths: readonly string[];
 }
 
-/** A single word, or an organisation's name typed in place of one's own, would find texts that are about something else. */
-export async function fullNamesOf(ctx: Reader, { email, name, personId }: Subject): Promise<string[]> {
-  const organisations = declaredTables(ctx.data).flatMap(({ table, organisationName }) =>
-    organisationName ? sql`select lower(${sql.ref(organisationName)}) as name from ${sql.table(table)}` : [],
-  );
-  const { rows } = await sql<{ name: string }>`
-    select name from (
-      select name from ${knownAddresses(ctx)} where email = ${email}
-      union select name from people.former_name where person_id = ${personId}
-      union select ${name}::text) as own
-    where name is not null and not exists (
-      select from (${sql.join(organisations, sql` union all `)}) as other where other.name = lower(own.name))`.execute(
-    ctx.db,
-  );
-  return rows.map((row) => folded(row.name)).filter((one) => one.includes(' '));
-}
-
-/** What to look for in free text. */
-export function termsOf({ name, email }: Subject, fullNames: readonly string[]): string[] {
-  return [name, email, ...fullNames].filter((one) => one !== null);
-}
-
 /** How many records will still spell out this person's name or address after their erasure, by module. */
 export async function countMentions(ctx: Reader, subject: Subject): Promise<MentionCount[]> {
-  const terms = termsOf(subject, await fullNamesOf(ctx, subject)).flatMap(nameOrders);
-  const keys = await keysOf(ctx, subject);
+  const person = await readErasedPerson(ctx, subject);
+  const terms = person.terms.flatMap(nameOrders);
+  const keys = await keysOf(ctx, subject, person.addresses);
   const searched = declaredTables(ctx.data).filter((one) => one.text || one.personal);
   const found: MentionCount[] = [];
   for (const [module, tables] of Map.groupBy(searched, ({ table }) => table.replace(/\..*/, ''))) {

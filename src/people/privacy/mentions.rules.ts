@@ -6,7 +6,7 @@ export function folded(text: string): string {
 }
 
 /** Nor do accents. */
-export function plainName(text: string): string {
+function plainName(text: string): string {
   return withoutAccents(folded(text));
 }
 

@@ -62,12 +62,29 @@ export const privacyWords = {
     fr: 'J’ai vérifié la demande et je confirme l’effacement',
     en: 'I have checked the request and confirm the erasure',
   },
+  formerAddresses: {
+    fr: 'L’effacement porte aussi sur ses anciennes adresses',
+    en: 'The erasure also covers their former addresses',
+  },
+  doubtfulAddresses: {
+    fr: 'Ces adresses sont peut-être aussi les siennes',
+    en: 'These addresses may also be theirs',
+  },
+  doubtfulAddressesHint: {
+    fr: 'Elles ont précédé ou remplacé la sienne, mais peuvent être celles d’une autre personne. Si ce sont les siennes, effacez-les séparément.',
+    en: 'They came before or after this one, but may be somebody else’s. If they are theirs, erase them separately.',
+  },
+  documents: { fr: 'Ces lettres seront effacées', en: 'These letters will be erased' },
+  doubtfulDocuments: {
+    fr: 'Ces lettres sont peut-être celles d’une autre personne, et sont conservées. Cochez seulement celles que cette personne a signées, pour les effacer aussi.',
+    en: 'These letters may be somebody else’s, and are kept. Tick only those that this person signed, to erase them too.',
+  },
   erasedTitle: { fr: 'Ce qu’un effacement supprime', en: 'What an erasure removes' },
   accountEmail: { fr: 'L’adresse électronique du compte', en: 'The account’s e-mail address' },
   keptTitle: { fr: 'Ce qu’un effacement conserve', en: 'What an erasure keeps' },
   keptLead: {
-    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés. Seule la référence d’un paiement qui nomme la personne est effacée, sauf sur un reçu déjà émis.',
-    en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain. Only a payment reference that names the person is erased, except on a receipt already issued.',
+    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Une lettre de soutien que la personne a signée perd son nom et son PDF, même dans un dossier déposé. La référence d’un paiement qui la nomme est effacée, sauf sur un reçu déjà émis. Les autres textes, fichiers et documents restent tels quels, avec les noms qu’ils contiennent.',
+    en: 'These records are kept and linked to an ID. A letter of support that the person signed loses their name and its PDF, even in a submitted application. A payment reference that names them is erased, except on a receipt already issued. Other texts, files and documents stay as they are, with any names in them.',
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
   nameKeptCases: {
@@ -104,6 +121,10 @@ export const eraseRefusals = {
   LAST_ADMINISTRATOR: {
     fr: 'C’est le dernier administrateur sans date de fin. Nommez-en d’abord un autre.',
     en: 'This is the only administrator whose role has no end date. Appoint another administrator first.',
+  },
+  DOCUMENTS_CHANGED: {
+    fr: 'La liste des lettres a changé. Relisez-la, puis confirmez de nouveau.',
+    en: 'The list of letters has changed. Read it, then confirm again.',
   },
   NOT_CONFIRMED: { fr: 'Cochez cette case pour confirmer.', en: 'Tick this box to confirm.' },
 } as const;

@@ -4,7 +4,7 @@ import { runAction } from '#journal/action.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { erasedDigest, knownAddresses } from '#kit/context/declared-addresses.ts';
-import { declaredLinks } from '#kit/context/declared-tables.ts';
+import { declaredLinks, declaredTables } from '#kit/context/declared-tables.ts';
 import type { LinkKind } from '#kit/context/link-kind.ts';
 import { changedRows, type Obligation, recordedIds, staysDeleted } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -47,22 +47,43 @@ const erasedAccounts: Obligation = {
     ),
 };
 
+/**
+ * The backup may hold an erased person's record under a former address that the erasure left alone. Each such record gets an
+ * address of its own, so that nothing else is erased with it. Answers those addresses.
+ */
+async function separateErasedRecords(tx: Tx, { data }: Ctx, digests: readonly string[]): Promise<string[]> {
+  const addresses: string[] = [];
+  for (const { table } of declaredTables(data).filter((one) => typeof one.addressFrom === 'object')) {
+    const { rows } = await sql<{
+      email: string;
+    }>`update ${sql.table(table)} set email = id || '@erased.invalid'
+      where ${erasedDigest(sql`concat_ws(' ', 'record', id, email)`)} in (select unnest(${digests}::text[]))
+      returning email`.execute(tx);
+    addresses.push(...rows.map((row) => row.email));
+  }
+  return addresses;
+}
+
 /** An erasure that the backup already holds is not repeated: the person may have come back since. */
 const erasedAddresses: Obligation = {
   name: 'people.erased_address',
   kind: 'erasures',
   rows: () => sql`select id, digest, at from people.erased_address`,
-  apply: (tx, rows, ctx) =>
-    eraseAgain(
+  async apply(tx, rows, ctx) {
+    const added = await sql<{ digest: string }>`
+      insert into people.erased_address select * from jsonb_populate_recordset(null::people.erased_address, ${rows})
+      on conflict do nothing returning digest`.execute(tx);
+    const digests = added.rows.map((row) => row.digest);
+    if (digests.length === 0) return 0;
+    const separated = await separateErasedRecords(tx, ctx, digests);
+    return eraseAgain(
       tx,
       ctx,
-      sql`with added as (
-        insert into people.erased_address select * from jsonb_populate_recordset(null::people.erased_address, ${rows})
-        on conflict do nothing returning digest)
-      select distinct on (email) id, email from ${knownAddresses(ctx)}
-      where ${erasedDigest(sql`email`)} in (select digest from added)
+      sql`select distinct on (email) id, email from ${knownAddresses(ctx)}
+      where (${erasedDigest(sql`email`)} in (select unnest(${digests}::text[])) or email = any(${separated}::text[]))
         and not exists (select from people.person where email = known.email)`,
-    ),
+    );
+  },
 };
 
 /** Rows that were added to this table after the backup are added again. */

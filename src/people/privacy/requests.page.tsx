@@ -1,11 +1,14 @@
 import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
+import type { ErasedPerson, SignedDocument } from '#kit/context/declaration-shape.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { TextField } from '#kit/forms/fields.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
@@ -13,17 +16,20 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
+import { isDemoAddress } from '../core/demo.rules.ts';
 import { peopleWords } from '../core/messages.ts';
 import { departureNotice } from '../mandates/departure-notice.component.tsx';
 import { mandatesOfPerson } from '../mandates/mandates.queries.ts';
 import { WithAddress } from '../outbox/address.component.tsx';
 import { erasePerson, exportPerson, whyNotErasable } from './actions.ts';
+import { readErasedPerson } from './erased-person.queries.ts';
 import { personalDataFile } from './export.page.tsx';
 import { moduleNames } from './kinds.messages.ts';
 import { countMentions, type MentionCount } from './mentions.queries.ts';
 import { eraseRefusals, privacyWords, retentionWords } from './messages.ts';
 import { ErasureNotice, RetentionNotice } from './notice.component.tsx';
 import { privacyPermissions } from './permissions.ts';
+import { ErasedDocuments, OtherAddresses } from './reach.component.tsx';
 import { setRetention } from './retention.actions.ts';
 import { findRetention } from './retention.queries.ts';
 import { retentionDaysMax, retentionDaysMin } from './retention.rules.ts';
@@ -171,6 +177,33 @@ function Mentions({ lang, mentions }: { lang: Lang; mentions: readonly MentionCo
   );
 }
 
+async function signedDocumentsOf({ ctx }: Visit, person: ErasedPerson): Promise<SignedDocument[]> {
+  const documents: SignedDocument[] = [];
+  for (const { signedDocuments } of ctx.data)
+    documents.push(...((await signedDocuments?.find(ctx, person)) ?? []));
+  return documents;
+}
+
+/** Changes when what goes unasked does, so that nothing goes that the page did not list. */
+function listHash(documents: readonly SignedDocument[]): string {
+  return sha256(JSON.stringify(documents.filter((one) => one.isTheirs)));
+}
+
+function documentQuestions(lang: Lang, documents: readonly SignedDocument[]): Question[] {
+  const ticks = documents
+    .filter((one) => !one.isTheirs)
+    .map(
+      ({ id, description }): Question => ({
+        kind: 'tick',
+        name: `document-${id}`,
+        label: description[lang],
+        optional: true,
+      }),
+    );
+  if (ticks.length === 0) return [];
+  return [{ kind: 'note', name: 'documents', label: privacyWords.doubtfulDocuments[lang] }, ...ticks];
+}
+
 /** /donnees-personnelles/:id/effacement */
 export const eraseForm: ActScreens = actScreens({
   refusals: eraseRefusals,
@@ -179,17 +212,28 @@ export const eraseForm: ActScreens = actScreens({
     const subject = await subjectOf(visit);
     const [obstacle] = await whyNotErasable(ctx, visit.viewer, subject);
     // The search reads every table, so it is made for the form alone, and never for a demo visitor.
-    const searches = !obstacle && visit.request.method === 'GET' && !(await isDemoVisitor(visit));
+    const isDemo = await isDemoVisitor(visit);
+    const searches = !obstacle && visit.request.method === 'GET' && !isDemo;
+    const person = await readErasedPerson(ctx, subject);
+    const isShown = (email: string | null): boolean => !isDemo || email === null || isDemoAddress(email);
+    const documents = (await signedDocumentsOf(visit, person)).filter(
+      (one) => one.isTheirs || isShown(one.email),
+    );
     const mandates = subject.personId && !obstacle ? await mandatesOfPerson(ctx, subject.personId) : [];
     return {
       subject,
       obstacle,
+      addresses: {
+        former: person.addresses.slice(1).filter(isShown),
+        doubtful: person.doubtfulAddresses.filter(isShown),
+      },
+      documents,
       departure: await departureNotice(visit, mandates),
       grounds: subject.name === null ? [] : await groundsForName(ctx, subject.personId),
       mentions: searches ? await countMentions(ctx, subject) : [],
     };
   },
-  page: ({ lang }, { subject, obstacle, departure, grounds, mentions }) => {
+  page: ({ lang }, { subject, obstacle, addresses, documents, departure, grounds, mentions }) => {
     const w = inLang(privacyWords, lang);
     return {
       kicker: [nameOf(subject, lang), subject.email].filter(Boolean).join(', '),
@@ -200,16 +244,23 @@ export const eraseForm: ActScreens = actScreens({
       before: !obstacle && (
         <>
           {departure}
+          <ErasedDocuments lang={lang} documents={documents} />
+          <OtherAddresses lang={lang} {...addresses} searchPath={base} />
           <Mentions lang={lang} mentions={mentions} />
           <ErasureNotice lang={lang} grounds={grounds} />
         </>
       ),
-      questions: [{ kind: 'tick', name: 'confirm', label: w.confirm }],
+      hidden: { seen: listHash(documents) },
+      questions: [...documentQuestions(lang, documents), { kind: 'tick', name: 'confirm', label: w.confirm }],
     };
   },
-  act: async ({ ctx, viewer }, { subject }, { form, once }) => {
+  act: async ({ ctx, viewer }, { subject, documents }, { form, once }) => {
     if (form.text('confirm') === '') return refuse({ field: 'confirm', code: 'NOT_CONFIRMED' } as const);
-    return erasePerson(ctx, viewer, { id: subject.id, once });
+    // A form sent twice finds no document left, and its key then says that it is done.
+    if (documents.some((one) => one.isTheirs) && !['', listHash(documents)].includes(form.text('seen')))
+      return refuse('DOCUMENTS_CHANGED' as const);
+    const ticked = documents.map((one) => one.id).filter((id) => form.text(`document-${id}`) !== '');
+    return erasePerson(ctx, viewer, { id: subject.id, once, ticked });
   },
   next: () => `${base}?efface`,
 });

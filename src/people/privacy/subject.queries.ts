@@ -79,15 +79,19 @@ export async function searchSubjects(ctx: Reader, typed: string, demoOnly: boole
   return [...(await withoutAccount(ctx, which, demoOnly)), ...rows];
 }
 
-/** Every value by which a column can refer to the subject. */
-export async function keysOf(ctx: Reader, { personId, email }: Subject): Promise<string[]> {
+/** Every value by which a column can refer to the subject. An erasure also gives their former addresses. */
+export async function keysOf(
+  ctx: Reader,
+  { personId, email }: Subject,
+  addresses: readonly string[] = email === null ? [] : [email],
+): Promise<string[]> {
   const held = declaredTables(ctx.data)
     .filter((one) => one.standsForPerson)
     .map(({ table }) => sql`select id from ${sql.table(table)} where person_id = ${personId}`);
   const { rows } = await sql<{ id: string }>`${sql.join(held, sql` union all `)}`.execute(ctx.db);
   return [
     ...(personId === null ? [] : [personId, `person/${personId}`]),
-    ...(email === null ? [] : [email, sha256(mailboxOf(email))]),
+    ...addresses.flatMap((address) => [address, sha256(mailboxOf(address))]),
     ...rows.map((row) => row.id),
   ];
 }

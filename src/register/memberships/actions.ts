@@ -8,7 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { mentionsAny, nameOrders } from '#kit/db/mentions.ts';
+import { mentionsPerson, nameOrders } from '#kit/db/mentions.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
@@ -23,6 +23,7 @@ import { recordAddresses, undoImportedRefusals } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
+import { namesakeProfiles } from '../core/namesakes.writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
@@ -319,7 +320,8 @@ export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
           select from register.membership where holder = m.holder and year >= ${oldestKept}) returning id`.execute(
         tx,
       );
-      if (cleared.rows.length > 0) await erasePaymentReferences(tx, { terms: [] });
+      if (cleared.rows.length > 0)
+        await erasePaymentReferences(tx, { addresses: [], terms: [], namesakes: [] });
       return ok(deleted.rows.length + cleared.rows.length);
     },
   });
@@ -327,18 +329,22 @@ export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
 
 /**
  * A bank's label names whoever paid, in any order: « VIR M MAREL HUGO ». Erases those that hold one of these names, and those of
- * individual members whose name was erased. An issued receipt keeps its text.
+ * individual members whose name was erased. An issued receipt keeps its text, and a namesake's membership its reference.
  */
-export async function erasePaymentReferences(tx: Tx, { terms }: Pick<ErasedPerson, 'terms'>): Promise<void> {
+export async function erasePaymentReferences(
+  tx: Tx,
+  person: Pick<ErasedPerson, 'addresses' | 'terms' | 'namesakes'>,
+): Promise<void> {
   const text = sql`concat_ws(' ', payment_reference, jsonb_path_query_array(earlier, 'strict $.**.reference', silent => true))`;
-  const spellings = terms.filter((term) => /[ @]/.test(term)).flatMap(nameOrders);
+  const terms = person.terms.filter((term) => /[ @]/.test(term)).flatMap(nameOrders);
+  const isNamesakes = sql`m.email = any(${person.namesakes}::text[]) or m.actor_id in (${namesakeProfiles(person)})`;
   const storedReference = String.raw`"reference": "(\\.|[^"\\])*"`;
   await sql`update register.membership as m
     set payment_reference = case when payment_reference is not null
         and exists (select from register.dues_receipt where membership_id = m.id) then ${erasedReference} end,
       earlier = regexp_replace(earlier::text, ${storedReference}, '"reference": null', 'g')::jsonb
     where (payment_reference <> ${erasedReference} or earlier::text ~ ${storedReference})
-      and (num_nonnulls(actor_id, organisation, name, email) = 0 or ${mentionsAny(text, spellings)})`.execute(
+      and (num_nonnulls(actor_id, organisation, name, email) = 0 or ${mentionsPerson(text, { ...person, terms }, isNamesakes)})`.execute(
     tx,
   );
 }

@@ -47,6 +47,6 @@ export const importsData: DataDeclaration = {
       merge: { actor_id: 'stays' },
     },
   },
-  erase: (tx, { email }, ctx) => discardUploadsWith(tx, ctx, email === null ? [] : [email]),
+  erase: (tx, { addresses }, ctx) => discardUploadsWith(tx, ctx, addresses),
   afterErasure: removeDiscardedUploads,
 };

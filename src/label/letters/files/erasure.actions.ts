@@ -1,36 +1,85 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { namedInRecords } from '#journal/public.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
-import { siteMay } from '#kit/context/site-mode.ts';
-import type { Tx } from '#kit/db/database.ts';
-import { isStored } from '#kit/files/file-store.ts';
+import { changedRows, type Obligation, recordedIds } from '#kit/context/obligations.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import type { StoredLetter } from '../letter.rules.ts';
+import { letterLinkKind } from '../link-kind.rules.ts';
+import { readSignatories } from '../signatory.queries.ts';
+import { reachedLetters, wasSentTo } from './erasure.queries.ts';
+import { removeUnusedPdfs } from './retention.actions.ts';
 
-/** Deletes the PDFs whose signatories were erased, unless another record has the same bytes. */
-export async function removeErasedPdfs(ctx: Ctx): Promise<void> {
-  const { rows } = await sql<{ hash: string }>`
-    select file_sha256 as hash from label.letter join label.letter_signatory on letter_id = id
-    where file_sha256 is not null group by file_sha256 having count(name) = 0`.execute(ctx.db);
-  const hashes: string[] = [];
-  for (const { hash } of rows) if (await isStored(ctx.files, hash)) hashes.push(hash);
-  if (hashes.length === 0 || !(await siteMay(ctx, 'delete'))) return;
-  const used = await namedInRecords(ctx, hashes, ['label.letter', 'label.letter_offer']);
-  for (const hash of hashes) if (!used.has(hash)) await ctx.files.remove(hash);
-}
-
-/** A letter that the team added, or that was imported, may lack its signatory's address. Their full name finds it. */
-export async function eraseSignatoryByName(tx: Tx, { terms }: ErasedPerson): Promise<void> {
-  await sql`update label.letter_signatory set name = null
-    where lower(name) in (select lower(term) from unnest(${terms}::text[]) as term)
-      and letter_id in (select id from label.letter where added_by is not null or origin is not null)`.execute(
+/** Clears these versions' signatories, and with them their own request and accepted offer. Answers how many. */
+async function eraseVersions(tx: Tx, letterIds: readonly string[], at: Date): Promise<number> {
+  if (letterIds.length === 0) return 0;
+  const erased = sql`label.letter join label.letter_signatory on letter_id = id where id = any(${letterIds}::uuid[])`;
+  await sql`delete from label.letter_offer where state = 'accepted'
+    and (candidature_id, content ->> 'structureName', content ->> 'signatoryName') in (
+      select candidature_id, structure_name, name from ${erased})`.execute(tx);
+  const { rows } = await sql<{ id: string }>`update label.letter_invitation set recipient_email = null
+    where (id, recipient_email) in (select invitation_id, email from ${erased}) returning id`.execute(tx);
+  await revokeLinksWhere(
     tx,
+    letterLinkKind,
+    sql`invitation_id = any(${rows.map((row) => row.id)}::uuid[])`,
+    at,
+  );
+  return changedRows(
+    tx,
+    sql`update label.letter_signatory set name = null, email = null, erased_at = ${at}
+      where letter_id = any(${letterIds}::uuid[]) and name is not null`,
   );
 }
+
+/** A letter that stays loses only the person's address. */
+export async function eraseLetters(
+  tx: Tx,
+  person: ErasedPerson,
+  ticked: readonly string[],
+  ctx: Ctx,
+): Promise<void> {
+  if (person.terms.length === 0) return;
+  const letters = await reachedLetters({ db: readOnly(tx), data: ctx.data }, person);
+  const erased = letters.filter(({ id, isTheirs }) => isTheirs || ticked.includes(id));
+  await eraseVersions(
+    tx,
+    erased.flatMap((one) => one.versionIds),
+    ctx.now(),
+  );
+  await sql`update label.letter_signatory set email = null where email = any(${person.addresses}::text[])`.execute(
+    tx,
+  );
+  const { rows } = await sql<{
+    id: string;
+  }>`update label.letter_invitation as invitation set recipient_email = null
+    where ${wasSentTo(person)} returning id`.execute(tx);
+  await revokeLinksWhere(
+    tx,
+    letterLinkKind,
+    sql`invitation_id = any(${rows.map((row) => row.id)}::uuid[])`,
+    ctx.now(),
+  );
+}
+
+/** A restore could not tell again which letters somebody ticked, or erased from their page. */
+export const erasedSignatories: Obligation = {
+  name: 'label.letter_signatory',
+  kind: 'erasures',
+  rows: () => sql`select letter_id as id from label.letter_signatory where erased_at is not null`,
+  async apply(tx, rows, ctx) {
+    const recorded = await sql<{ id: string }>`select id from ${recordedIds(rows)} as recorded`.execute(tx);
+    return eraseVersions(
+      tx,
+      recorded.rows.map((row) => row.id),
+      ctx.now(),
+    );
+  },
+};
 
 /** For a signatory without an address, whom the administrator's search cannot find. */
 export async function eraseSignatory(
@@ -46,11 +95,12 @@ export async function eraseSignatory(
       data: { invitation: invitationId },
     },
     work: async (tx) => {
-      await sql`update label.letter_signatory set name = null
-        where letter_id in (select id from label.letter where invitation_id = ${invitationId})`.execute(tx);
+      const versions = await readSignatories({ db: readOnly(tx) }, invitationId);
+      const theirs = versions.filter(({ email }) => email === null).map((one) => one.letterId);
+      await eraseVersions(tx, theirs, ctx.now());
       return ok(null);
     },
   });
-  await removeErasedPdfs(ctx);
+  await removeUnusedPdfs(ctx);
   return done;
 }

@@ -36,6 +36,11 @@ export const fileWords = {
     fr: 'Le PDF a été effacé avec les données de son signataire.',
     en: 'The PDF was erased with its signatory’s data.',
   },
+  deleted: {
+    fr: 'Le PDF a été supprimé après le retrait de la lettre.',
+    en: 'The PDF was deleted after the letter was withdrawn.',
+  },
+  signatory: { fr: (email: string) => `Signataire : ${email}`, en: (email: string) => `Signatory: ${email}` },
   erase: {
     fr: 'Le signataire demande l’effacement de ses données',
     en: 'The signatory asks for their data to be erased',
@@ -45,6 +50,35 @@ export const fileWords = {
     en: 'Their name and the PDF will be deleted, including from applications submitted on this site. This cannot be undone.',
   },
   eraseNow: { fr: 'Effacer le nom et le PDF', en: 'Erase the name and the PDF' },
+} as const;
+
+interface NamedLetter {
+  readonly organisation: string;
+  readonly candidature: string;
+  readonly signatory: string;
+}
+
+/** What an erasure says of each letter, before it goes. */
+export const erasureWords = {
+  letter: {
+    fr: (one: NamedLetter) =>
+      `${one.organisation}, pour « ${one.candidature} », signée par ${one.signatory}.`,
+    en: (one: NamedLetter) => `${one.organisation}, for “${one.candidature}”, signed by ${one.signatory}.`,
+  },
+  filed: {
+    fr: 'Cette lettre figure dans un dossier déposé.',
+    en: 'This letter is in a submitted application.',
+  },
+  unfiled: { fr: 'Cette lettre n’a pas été déposée.', en: 'This letter has not been submitted.' },
+  pdf: { fr: 'L’effacer supprime le nom et le PDF.', en: 'Erasing it deletes the name and the PDF.' },
+  typed: {
+    fr: 'L’effacer supprime le nom ; le texte reste.',
+    en: 'Erasing it deletes the name; the text stays.',
+  },
+  offer: {
+    fr: 'Proposée depuis la page publique, elle n’a pas été acceptée. L’effacer la supprime en entier.',
+    en: 'It was offered from the public page and has not been accepted. Erasing it deletes all of it.',
+  },
 } as const;
 
 export const fileRefusals: Readonly<Record<string, Said>> = {

@@ -146,7 +146,7 @@ export const teamUpload: ActScreens = fieldScreens({
       crumbs: letterCrumbs(visit, candidature),
       headers: privateHeaders,
       closed: whyClosed(visit, target) ?? null,
-      values: { ...request, ...current },
+      values: { ...request, ...current, email: request?.signatoryEmail ?? null },
       hidden: { version: String(current?.version ?? 0) },
       button: w.save,
     };

@@ -41,8 +41,12 @@ export function letterFile({
   fileSha256,
   signatoryName,
   structureName,
-}: Pick<StoredLetter, 'fileSha256' | 'signatoryName' | 'structureName'>): LetterFile | null {
-  if (!fileSha256 || signatoryName === null) return null;
+  fileDeletedAt,
+}: Pick<
+  StoredLetter,
+  'fileSha256' | 'signatoryName' | 'structureName' | 'fileDeletedAt'
+>): LetterFile | null {
+  if (!fileSha256 || signatoryName === null || fileDeletedAt) return null;
   return { filename: `${slugOf(`lettre ${structureName.slice(0, 60)}`)}.pdf`, sha256: fileSha256 };
 }
 

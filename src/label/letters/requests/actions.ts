@@ -1,5 +1,4 @@
 // Asks, reminds or withdraws many organisations at once.
-import { sql } from 'kysely';
 import { type Repeated, runAction, runForEach } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
@@ -11,20 +10,22 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { aboutLink, addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
+import { aboutLink, addBulkMessages, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { signature, supportPermissions } from '../../core/permissions.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { SupportTables } from '../../model/tables.ts';
-import { type RevokeLetterRefusal, revokeLetter } from '../invitation.actions.ts';
+import { type RevokeLetterRefusal, revokeLetter, storeRevocation } from '../invitation.actions.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { letterTopic } from '../mail-topic.queries.ts';
 import { letterMessage } from '../messages.ts';
 import { storeModel } from '../model/actions.ts';
 import { type LetterModel, withOrganisation } from '../model/rules.ts';
 import { teamLetters } from '../queries.ts';
-import { type Addressee, isAwaited, isSameSupporter, wasAsked } from './rules.ts';
+import { markContacts, storeRecipient } from '../recipient.actions.ts';
+import { readRecipients } from '../recipient.queries.ts';
+import { type Addressee, isAwaited, isReplacedBy, isSameSupporter, wasAsked } from './rules.ts';
 
 const allowed = those(supportPermissions, 'letter.manage');
 
@@ -50,6 +51,10 @@ async function storeInvitations(
     ...signature(viewer, at),
   }));
   await tx.withTables<SupportTables>().insertInto('label.letter_invitation').values(rows).execute();
+  await markContacts(
+    tx,
+    rows.map((row) => row.id),
+  );
 }
 
 interface Arrival extends Omit<Addressee, 'actorSlug'> {
@@ -136,10 +141,14 @@ export function requestLetters(
   { addressees, model, lang, mailing, once }: Requests,
 ): Done {
   const at = ctx.now();
+  let replaced: string[] = [];
   return runAction<string[], Refusal>(ctx, {
     allowed,
     once,
-    events: eventsFor('letter.invited', candidature),
+    events: (ids) => [
+      ...eventsFor('letter.revoked', candidature)(replaced),
+      ...eventsFor('letter.invited', candidature)(ids),
+    ],
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
       const earlier = await teamLetters({ db: readOnly(tx), now: ctx.now }, candidature.id);
@@ -147,6 +156,10 @@ export function requestLetters(
         .filter((one) => !wasAsked(one, earlier))
         .map((one) => ({ ...one, invitationId: newId(at), lang }));
       if (invitations.length === 0) return refuse('NOBODY');
+      replaced = earlier
+        .filter((request) => invitations.some((one) => isReplacedBy(request, one)))
+        .map((request) => request.invitationId);
+      for (const id of replaced) await storeRevocation(tx, viewer, id, at);
       await storeModel(tx, candidature.id, model);
       await storeInvitations(tx, viewer, candidature.id, invitations, at);
       if (mailing) await mailRequests(tx, candidature, invitations, { ...mailing, kind: 'first', at });
@@ -168,8 +181,13 @@ export function remindRequests(
     events: eventsFor('letter.reminded', candidature),
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
-      const requests = await teamLetters({ db: readOnly(tx), now: ctx.now }, candidature.id);
-      const chosen = requests.filter((one) => isAwaited(one) && ids.has(one.invitationId));
+      const reader = { db: readOnly(tx), now: ctx.now };
+      const recipients = await readRecipients(reader, [...ids]);
+      const chosen = (await teamLetters(reader, candidature.id))
+        .filter(isAwaited)
+        .map((one) => ({ ...one, email: recipients.get(one.invitationId)?.email ?? null }));
+      for (const { invitationId, email } of chosen)
+        if (email !== null) await storeRecipient(tx, invitationId, email, ctx.now());
       const sent = await mailRequests(tx, candidature, chosen, {
         ...mailing,
         kind: 'reminder',
@@ -190,12 +208,4 @@ export async function withdrawRequests(
     revokeLetter(joined, viewer, { slug, invitationId }),
   );
   return done.ok ? done : refuse(...new Set(done.refusals.map((one) => one.refusal)));
-}
-
-/** Records the signatory's address. If somebody else was asked, their links stop opening the letter. */
-export async function storeAddress(tx: Tx, invitationId: string, email: string, at: Date): Promise<void> {
-  const moved = await sql`update label.letter_invitation set recipient_email = ${email}
-    where id = ${invitationId} and recipient_email is distinct from ${email}`.execute(tx);
-  if (moved.numAffectedRows)
-    await revokeLinksWhere(tx, letterLinkKind, sql`invitation_id = ${invitationId}`, at);
 }

@@ -4,12 +4,12 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
-import { findScope, unsubscribedAmong } from '#people/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { supportedCandidature } from '../access.page.ts';
 import { mergedText } from '../model/fields.component.ts';
 import { lettersPath } from '../paths.rules.ts';
 import { type TeamLetter, visibleLetters } from '../queries.ts';
+import { type Recipient, readRecipients } from '../recipient.queries.ts';
 import { type Mailing, remindRequests, withdrawRequests } from './actions.ts';
 import { requestRefusals, requestWords as w } from './messages.ts';
 import { isAwaited, unanswered } from './rules.ts';
@@ -17,6 +17,8 @@ import { isAwaited, unanswered } from './rules.ts';
 export interface Requests {
   readonly candidature: Candidature;
   readonly letters: readonly TeamLetter[];
+  /** For each request that is not answered. */
+  readonly recipients: ReadonlyMap<string, Recipient>;
   /** Those who have not answered, and to whom the team may write. */
   readonly remindable: readonly TeamLetter[];
 }
@@ -24,17 +26,14 @@ export interface Requests {
 export async function loadRequests(visit: Visit): Promise<Requests> {
   const candidature = await supportedCandidature(visit);
   const letters = await visibleLetters(visit, candidature.id);
-  const silent = unanswered(letters);
-  const territory = (await findScope(visit.ctx, 'territory', candidature.organisationId)) ?? undefined;
-  const barred = await unsubscribedAmong(
-    { ...visit.ctx, territory },
-    silent.flatMap((one) => one.email ?? []),
+  const recipients = await readRecipients(
+    visit.ctx,
+    letters.filter(isAwaited).map((one) => one.invitationId),
   );
-  return {
-    candidature,
-    letters,
-    remindable: silent.filter(({ email }) => email !== null && !barred.has(email)),
-  };
+  const remindable = unanswered(letters).filter(
+    (one) => one.email !== null && recipients.get(one.invitationId)?.email,
+  );
+  return { candidature, letters, recipients, remindable };
 }
 
 export const messageField: FormField<string> = mergedText(w.message, { hint: w.messageHint, lines: 4 }).or(

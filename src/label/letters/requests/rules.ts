@@ -14,6 +14,7 @@ export interface Addressee extends Organisation {
 
 interface Request extends Organisation {
   readonly state: LetterState;
+  readonly lacksRecipient: boolean;
 }
 
 /** Two profiles of the directory are two organisations, even under one name. */
@@ -26,12 +27,24 @@ export function isAwaited({ state }: Pick<Request, 'state'>): boolean {
   return state !== 'signed' && state !== 'revoked';
 }
 
-export function wasAsked(organisation: Organisation, requests: readonly Request[]): boolean {
-  return requests.some((one) => one.state !== 'revoked' && isSameSupporter(one, organisation));
+/** An unanswered request that reaches nobody gives way to one that has an address. */
+export function isReplacedBy(request: Request, addressee: Addressee): boolean {
+  return (
+    isAwaited(request) &&
+    request.lacksRecipient &&
+    addressee.email !== null &&
+    isSameSupporter(request, addressee)
+  );
+}
+
+export function wasAsked(addressee: Addressee, requests: readonly Request[]): boolean {
+  return requests.some(
+    (one) => one.state !== 'revoked' && isSameSupporter(one, addressee) && !isReplacedBy(one, addressee),
+  );
 }
 
 /** Those whose organisation has sent no letter, by any means. */
 export function unanswered<One extends Request>(requests: readonly One[]): One[] {
   const signed = requests.filter((one) => one.state === 'signed');
-  return requests.filter((one) => isAwaited(one) && !wasAsked(one, signed));
+  return requests.filter((one) => isAwaited(one) && !signed.some((other) => isSameSupporter(other, one)));
 }
