@@ -17,7 +17,7 @@ import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
 import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
-import { absentMax, renamedRows, rowsOfActors } from '../versions/renamed.queries.ts';
+import { absentMax, renamedRows, rowsOfActors, rowsOfMerged } from '../versions/renamed.queries.ts';
 import { correctedList, noList, replacedImports, replacesField } from '../versions/replaced.rules.ts';
 import { isExport } from './edits.queries.ts';
 
@@ -177,6 +177,15 @@ export async function findInEarlierEditions(
     }
   };
   take(true);
+  const merged = previous && newCount > 0 ? await rowsOfMerged(ctx, previous) : [];
+  for (const { line, slug, isSure } of await renamedRows(merged, columns, rows)) {
+    const actor = directory.actors.withSlug(slug);
+    if (actor && isSure && !renamed.has(line))
+      renamed.set(line, {
+        ...matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_ROW' }),
+        code: 'FOUND_AGAIN',
+      });
+  }
   // Being in one list supports a similar spelling, as being in one town does.
   const inList = { communeCode: 'list' };
   const left = [...absent.keys()].slice(0, absentMax).flatMap((slug) => actorOf(slug) ?? []);

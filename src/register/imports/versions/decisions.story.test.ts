@@ -129,6 +129,28 @@ const described = 'Nom;Type;Ville;Site;Description;E-mail du contact';
 const bystanders = ['Abrelo;PME;Meylan;;;', 'Ubrac;PME;Meylan;;;'];
 const summary = 'Des capteurs pour les glaciers alpins.';
 
+onPeople('a merged profile’s row that gets a new name stays with the kept profile', async (world) => {
+  let lead = await leadInGrenoble(world);
+  const rows = (first: string, second: string): string[] => [
+    ...bystanders,
+    `${first};PME;Meylan;;${summary};`,
+    'Molvia;PME;Meylan;;;',
+    `${second};PME;Meylan;;Des valves pour le cœur des sportifs.;`,
+  ];
+  await imported(lead, described, rows('Molvia Labs', 'Pirvo'));
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Pirvo Systems', kind: 'sme', distinct: 'yes' });
+  await mergeProfiles(lead, ['molvia', 'molvia-labs'], 'Molvia');
+  await mergeProfiles(lead, ['pirvo-systems', 'pirvo'], 'Pirvo Systems');
+  for (const added of [[], ['Quintalis']]) {
+    lead = await daysLater(world, 2);
+    await imported(lead, described, [
+      ...rows('Glacia', 'Cardiane'),
+      ...added.map((name) => `${name};PME;Meylan;;;`),
+    ]);
+    assert.deepEqual(await listed(world), ['Abrelo', 'Molvia', 'Pirvo Systems', ...added, 'Ubrac']);
+  }
+});
+
 const removals = {
   ARCHIVED: (_: World, lead: Visitor) => lead.post('/acteurs/jolvex/archiver', { reason: 'Erreur' }),
   LEFT_ON_REQUEST: async (world: World, lead: Visitor) => {

@@ -2,6 +2,7 @@
 import { sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { owned, type Reader } from '../../core/territory.queries.ts';
 import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
 import { isContactColumn } from '../changes/contacts.rules.ts';
 import type { MatchedRow } from '../plan-import.rules.ts';
@@ -45,6 +46,20 @@ export async function rowsOfActors(
       where actor_id = any(array(select a.id union all select id from register.actor where survivor_id = a.id)) offset 0) as r
     where a.slug = any(${slugs}::text[]) and r.import_id = ${id}::uuid order by a.slug`.execute(db);
   return rows.map((row) => ({ ...row, columns: judged?.columns ?? [] }));
+}
+
+/** The rows of the profiles that had several, and into which another was merged. One row may be renamed while the other stays. */
+export async function rowsOfMerged(ctx: Reader, previous: ImportNow): Promise<EarlierRow[]> {
+  const { rows } = await sql<{ slug: string }>`select slug from register.actor
+    where id = any(array(select survivor_id from register.actor where survivor_id is not null)) and ${owned(ctx)} and state = 'listed'`.execute(
+    ctx.db,
+  );
+  const all = await rowsOfActors(
+    ctx.db,
+    previous,
+    rows.map(({ slug }) => slug),
+  );
+  return [...Map.groupBy(all, ({ slug }) => slug).values()].filter((own) => own.length > 1).flat();
 }
 
 export async function renamedRows(

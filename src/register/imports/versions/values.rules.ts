@@ -78,6 +78,24 @@ function shownOf({ values, choices }: Standing, field: ActorField): ValueContent
 }
 
 /**
+ * A new name in a row that may be a merged profile's is one more name of the kept profile. `own` are the values that the list gave:
+ * without the kept profile's name among them, or with several rows, the row may be the merged one's.
+ */
+function withKeptName(
+  stored: Standing,
+  own: readonly FieldValue[],
+  next: NextVersion,
+): readonly GivenValue[] {
+  const hasMergedName = own.some(({ field, mergedFrom }) => field === 'other_names' && mergedFrom);
+  const isOnlyRow = next.isLast && next.stated.values.length === 0;
+  if (!hasMergedName || (isOnlyRow && own.some(({ field }) => field === 'name'))) return next.values;
+  const [shown] = shownOf(stored, 'name');
+  return next.values.map((one) =>
+    one.field === 'name' && one.content !== shown ? { ...one, field: 'other_names' } : one,
+  );
+}
+
+/**
  * `changesOf` plans a row's values among those that stand. A value that the team chose stays, and one that it removed stays out.
  * One that the list had given to a merged profile stays that profile's, so that it does not replace the kept profile's own.
  */
@@ -89,14 +107,15 @@ export function correctedValues(
   const own = stored.values.filter(({ id }) => next.earlier.has(id));
   if (own.length === 0) return { changes: changesOf(next.values, stored), remarks: [] };
   const denied = [...deniedValues(stored.values)].filter((one) => own.includes(one));
-  next.stated.values.push(...next.values);
+  const given = withKeptName(stored, own, next);
+  next.stated.values.push(...given);
   const outdated = own.filter(
     (one) => next.isLast && stored.choices.get(one.field) !== one.id && isOutdated(one, next),
   );
   const merged = own.filter(
     ({ field, mergedFrom }) => mergedFrom && !outdated.some((one) => one.field === field && !one.mergedFrom),
   );
-  const values = next.values.filter(
+  const values = given.filter(
     ({ field, content }) =>
       ![...denied, ...merged].some((one) => one.field === field && sameContent(one.content, content)),
   );
@@ -109,7 +128,7 @@ export function correctedValues(
     const [before = after] = shownOf(stored, field);
     return { ...change, before, kind: sameContent(before, after) ? 'confirms' : 'shown' };
   });
-  const above = next.stated.values.filter((one) => !next.values.includes(one));
+  const above = next.stated.values.filter((one) => !given.includes(one));
   const gone = fields
     .filter((field) => addsUp(field) || !above.some((one) => one.field === field))
     .filter((field) => !changes.some((one) => one.field === field && one.kind === 'shown'))
