@@ -733,6 +733,25 @@ CREATE INDEX field_value_position ON register.field_value (actor_id) WHERE field
 CREATE INDEX field_value_without_column ON register.field_value (actor_id) WHERE field IN ('position', 'inclusion');
 CREATE TRIGGER field_value_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.field_value FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE register.figure_choice (
+  id uuid NOT NULL DEFAULT gen_random_uuid(),
+  actor_id uuid NOT NULL,
+  side text NOT NULL,
+  subject text NOT NULL,
+  value_id uuid GENERATED ALWAYS AS (
+CASE
+    WHEN subject ~ '^[0-9a-f-]{36}$' THEN subject::uuid
+    ELSE NULL::uuid
+END),
+  confidential boolean NOT NULL DEFAULT true,
+  import_id uuid,
+  PRIMARY KEY (id),
+  CONSTRAINT figure_choice_once UNIQUE (actor_id, side, subject),
+  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
+  CHECK (side IN ('team', 'company'))
+);
+CREATE INDEX figure_choice_value ON register.figure_choice (value_id) WHERE value_id IS NOT NULL;
+
 CREATE TABLE register.figure_visibility (
   id uuid NOT NULL,
   rank bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -1035,6 +1054,7 @@ CREATE TABLE register.indicator (
   mandate_id uuid,
   territory_id uuid NOT NULL DEFAULT register.main_territory(),
   copy_of uuid,
+  topic text NOT NULL DEFAULT 'other',
   PRIMARY KEY (id),
   CONSTRAINT indicator_code UNIQUE (territory_id, code),
   CONSTRAINT indicator_copied_once UNIQUE (copy_of, territory_id),
@@ -1055,10 +1075,11 @@ CREATE TABLE register.indicator (
   CHECK (length(TRIM(BOTH FROM name_fr)) >= 1 AND length(TRIM(BOTH FROM name_fr)) <= 120),
   CONSTRAINT indicator_perimeter_en CHECK (length(TRIM(BOTH FROM counted_en)) >= 1 AND length(TRIM(BOTH FROM counted_en)) <= 500),
   CONSTRAINT indicator_perimeter_fr CHECK (length(TRIM(BOTH FROM counted_fr)) >= 1 AND length(TRIM(BOTH FROM counted_fr)) <= 500),
+  CONSTRAINT indicator_topic CHECK (topic = 'other' OR measure = 'number' AND (topic IN ('headcount', 'staff')) OR measure = 'money' AND (topic IN ('turnover', 'funding'))),
   CHECK (length(TRIM(BOTH FROM unit_en)) >= 1 AND length(TRIM(BOTH FROM unit_en)) <= 40),
   CHECK (length(TRIM(BOTH FROM unit_fr)) >= 1 AND length(TRIM(BOTH FROM unit_fr)) <= 40)
 );
-CREATE TRIGGER indicator_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.indicator FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+CREATE TRIGGER indicator_only_added BEFORE DELETE OR UPDATE OF id, rank, code, name_fr, name_en, definition_fr, definition_en, counted_fr, counted_en, unit_fr, unit_en, measure, currency, kind, beside, source_id, entered_at, mandate_id, territory_id, copy_of OR TRUNCATE ON register.indicator FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE register.indicator_withdrawal (
   indicator_id uuid NOT NULL,

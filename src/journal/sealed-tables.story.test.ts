@@ -155,9 +155,10 @@ test('a sealed table that holds a hash says whether it owns a stored file', asyn
 onEmpty(
   'verifying reads every seal that the database has, and an append-only table refuses changes',
   async ({ ctx }) => {
-    const { rows } = await sql<{ name: string; table: string; refuses: boolean }>`
+    const { rows } = await sql<{ name: string; table: string; refuses: boolean; allows: string[] }>`
     select tgname::text as name, tgrelid::regclass::text as "table",
-      tgfoid = 'journal.refuse_change'::regproc and tgtype & 24 = 24 and tgqual is null and tgattr = '' as refuses
+      tgfoid = 'journal.refuse_change'::regproc and tgtype & 24 = 24 and tgqual is null as refuses,
+      array(select attname::text from pg_attribute where attrelid = tgrelid and tgattr <> '' and attnum <> all(tgattr)) as allows
     from pg_trigger where not tgisinternal`.execute(ctx.db);
     const seals = await declaredSeals();
     assert.deepEqual(
@@ -165,7 +166,13 @@ onEmpty(
       new Set(seals.map((seal) => `seal ${seal.name}`)),
     );
     assert.deepEqual(
-      seals.filter((seal) => !seal.mutable && !rows.some((row) => row.table === seal.table && row.refuses)),
+      seals.filter(
+        ({ mutable, table, columns }) =>
+          !mutable &&
+          !rows.some(
+            (row) => row.table === table && row.refuses && columns.every((one) => !row.allows.includes(one)),
+          ),
+      ),
       [],
     );
   },

@@ -67,7 +67,9 @@ test('the team is shown what d53429cc published by mistake, and each side keeps 
     'valuation 2024 team',
     'valuation 2024 team',
   ]);
-  const subjects = (await storedRows(world, 'register.hidden_item')).flatMap((row) => row['subject'] ?? []);
+  const subjects = (await storedRows(world, 'register.figure_choice', { side: 'company' }))
+    .map((row) => String(row['subject']))
+    .filter((subject) => subject.includes(' '));
   assert.deepEqual(new Set(subjects), new Set(['headcount 2025', 'turnover 2024']));
   const needs = [...(await readHeldNeeds(world.ctx.db, ids)).values()];
   assert.deepEqual(needs.map((one) => `${one.key} ${one.hiddenBy}`).sort(), [

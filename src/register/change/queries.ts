@@ -19,7 +19,7 @@ export async function correctedJobYears(ctx: Reader): Promise<Map<string, number
         select actor_id, left(period, 4) collate "C", ${keptConfidential},
           replaces is not null or exists (select from register.figure_withdrawal where figure_id = f.id)
         from register.actor_figure as f
-        where indicator_id in (select id from register.indicator where code in ('effectif', 'effectifs', ${localJobsCode}))
+        where indicator_id in (select id from register.indicator where topic = 'headcount' or code = ${localJobsCode})
       ) as figure join register.actor as a on a.id = figure.actor_id
       where ${owned(ctx, 'a')} group by 1, 2 having bool_or(corrected) and not bool_or(confidential)
     ) as one group by id`.execute(ctx.db);

@@ -13,15 +13,24 @@ import { listedActor } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import type { FactContent } from '../figure-data/fact.rules.ts';
 import { type FactType, isYearly } from '../figure-data/fact.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
-import { type FactEntry, hideNewFacts } from '../publishing/figures.actions.ts';
+import { recordDecided } from '../publishing/choices.actions.ts';
+import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
+import { type Asked, aboutFact } from '../publishing/rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { factSources, isFactOf, withListedParties } from './facts.queries.ts';
 import { type FactFault, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
 
-export interface NewFact extends FactEntry {
+export interface NewFact {
+  readonly id: string;
+  readonly actorId: string;
+  readonly content: FactContent;
+  readonly replaces: string | null;
+  /** By default, the team hides it if its content says so. */
+  readonly asked?: Asked;
   readonly sourceId: string;
   readonly mark: Mark;
   readonly readOn: string;
@@ -40,11 +49,19 @@ export function factsJson(value: unknown): string {
 
 const batchSize = 2_000;
 
-/** A fact is stored as confidential if its company keeps such figures so. */
+/** A fact is stored as confidential if the team or its company keeps such figures so. */
 export async function storeFacts(tx: Tx, facts: readonly NewFact[], origin: FactsOrigin): Promise<void> {
   for (let from = 0; from < facts.length; from += batchSize) {
     const batch = facts.slice(from, from + batchSize);
-    const hidden = await hideNewFacts(tx, batch);
+    const values = batch.map(({ id, actorId, replaces, content, asked }) => ({
+      id,
+      actorId,
+      replaces,
+      about: aboutFact(content, replaces !== null),
+      asked: asked ?? (content.confidential ? 'team' : null),
+    }));
+    const decided = await decideNew(tx, values, origin.importId);
+    const hidden = new Set(decided.filter((one) => !one.isPublic).map((one) => one.id));
     const rows = factsJson(
       batch.map(({ content, ...fact }, place) => ({
         ...fact,
@@ -61,6 +78,7 @@ export async function storeFacts(tx: Tx, facts: readonly NewFact[], origin: Fact
         cents bigint, currency text, "euroCents" bigint, number integer, country text, city text, separate boolean,
         confidential boolean, note text, "sourceId" uuid, mark text, "readOn" date, replaces uuid, place integer)
       order by place`.execute(tx);
+    await recordDecided(tx, decided, origin);
     const parties = batch.flatMap(({ id, content }) =>
       content.parties.map((one, position) => ({ id, position, ...one })),
     );
@@ -136,7 +154,9 @@ export async function enterFact(
       const fact = { id, actorId: actor.id, content, sourceId, mark, readOn, replaces };
       if (replaces === null && (await repeatsLastFigure(tx, fact)))
         return refuse({ field: null, code: 'ALREADY_DONE' });
-      await storeFacts(tx, [fact], { importId: null, mandateId, at });
+      const asked = replaces !== null && !content.confidential ? 'public' : null;
+      await storeFacts(tx, [{ ...fact, asked }], { importId: null, mandateId, at });
+      if (content.confidential) await hideOtherReports(tx, fact, { mandateId, at });
       return ok(id);
     },
     constraints: {

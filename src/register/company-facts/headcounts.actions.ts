@@ -5,8 +5,6 @@ import { readFigures } from '../figure-data/figures.queries.ts';
 import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { withdrawFigures } from '../publishing/copies.actions.ts';
 import { type Restoration, restoreFigures } from '../publishing/figures.actions.ts';
-import { readYearHiders } from '../publishing/queries.ts';
-import type { Side } from '../publishing/rules.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 import { yearContent } from './yearly.rules.ts';
 
@@ -22,8 +20,6 @@ export interface HeadcountChange {
 interface YearlyChange extends Restoration {
   /** People, or cents of euros. */
   readonly value: bigint | null;
-  /** Unless given, the side that hid the value which it replaces, if any. */
-  readonly hiddenBy?: Side | undefined;
 }
 
 interface Yearly {
@@ -54,7 +50,7 @@ export function storeHeadcounts(
 
 /**
  * Sets or clears a year's headcounts or turnovers. Every other value of that year, fact or indicator figure, is withdrawn, so that the new
- * one is shown. A confidential figure stays confidential, even after being cleared. The caller checks the permission and writes
+ * one is shown. The caller checks the permission and writes
  * the journal row, which must not hold the values. Returns the ids withdrawn, by actor.
  */
 export async function storeYearlyFigures(
@@ -67,11 +63,9 @@ export async function storeYearlyFigures(
   const ids = changes.map((one) => one.actorId);
   const held = await readFigures({ db: tx }, 'team', ids);
   const kept = new Set(changes.flatMap((one) => one.kept ?? []));
-  const hiders = await readYearHiders(tx, ids, type, year);
   const before = [...held].flatMap(([actorId, { years }]) => {
     const own = years.find((one) => one.type === type && one.year === year);
     const figures = own ? [...own.shown, ...own.competing].filter((one) => !kept.has(one.id)) : [];
-    if (!hiders.has(actorId) && figures.some((one) => one.confidential)) hiders.set(actorId, 'team');
     withdrawn.set(
       actorId,
       figures.map((one) => one.id),
@@ -82,11 +76,11 @@ export async function storeYearlyFigures(
   const figureIds = before.filter((one) => one.code !== null).map((one) => one.id);
   await storeWithdrawals(tx, factIds, mandateId, at);
   await withdrawFigures(tx, figureIds, { mandateId, at });
-  const restored = await restoreFigures(tx, changes, hiders, { mandateId, at });
-  const facts = changes.flatMap(({ actorId, value, hiddenBy = hiders.get(actorId) }): NewFact[] => {
+  const restored = await restoreFigures(tx, changes, { mandateId, at });
+  const facts = changes.flatMap(({ actorId, value, hiddenBy: asked }): NewFact[] => {
     if (value === null || restored.has(actorId)) return [];
-    const content = yearContent({ type, year }, value, hiddenBy !== undefined);
-    return [{ id: newId(at), actorId, content, hiddenBy, sourceId, mark, readOn, replaces: null }];
+    const content = yearContent({ type, year }, value, false);
+    return [{ id: newId(at), actorId, content, asked, sourceId, mark, readOn, replaces: null }];
   });
   await storeFacts(tx, facts, { importId: null, mandateId, at });
   return withdrawn;

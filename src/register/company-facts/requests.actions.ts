@@ -148,8 +148,8 @@ export async function answerFactRequest(
     if (content === null) return { added: null, withdrawn: replaces };
     const source = declarationSource(request.name, given.profileUrl, civilDay(request.at));
     const cited = { sourceId: await storeSource(tx, source, at), mark: source.mark, readOn: source.readOn };
-    const hiddenBy = await hiderOfRequest(tx, request);
-    const fact = { id: newId(at), actorId: request.actorId, content, hiddenBy, replaces, ...cited };
+    const asked = await hiderOfRequest(tx, request);
+    const fact = { id: newId(at), actorId: request.actorId, content, asked, replaces, ...cited };
     await storeFacts(tx, [fact], { importId: null, mandateId, at });
     return { added: fact.id, withdrawn: replaces };
   };

@@ -3,8 +3,8 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorType, keptConfidential } from '../figure-data/figures.queries.ts';
-import { readCompanyChoices, storedFigures } from '../publishing/queries.ts';
-import { hiderAmong, isDeclared, type Side, subjectOf } from '../publishing/rules.ts';
+import { readChoices, storedFigures } from '../publishing/queries.ts';
+import { aboutFact, hiderOf, keeps, type Side } from '../publishing/rules.ts';
 import type { FactRequest } from './requests.queries.ts';
 import type { YearVisibility } from './visibility.rules.ts';
 
@@ -15,7 +15,7 @@ export const yearVisibilities: (ctx: Reader) => Promise<readonly YearVisibility[
       select f.type, left(f.date, 4) as year, f.confidential
       from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id where ${owned(ctx, 'a')}
       union
-      select ${indicatorType('a.territory_id')}, left(f.period, 4), ${keptConfidential}
+      select ${indicatorType}, left(f.period, 4), ${keptConfidential}
       from register.actor as a join register.actor_figure as f on f.actor_id = a.id
       join register.indicator as i on i.id = f.indicator_id
       where ${owned(ctx, 'a')} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
@@ -32,12 +32,8 @@ export async function hiderOfRequest(
   { actorId, proposed, disputes }: FactRequest,
 ): Promise<Side | null> {
   if (proposed === null) return null;
-  const stored = await storedFigures({ db }, [actorId]);
-  const subject = subjectOf(proposed);
-  const subjects = [subject, stored.find((one) => one.id === disputes)?.subject];
-  const same = stored.filter((one) => one.stands && subjects.includes(one.subject));
-  const choices = (await readCompanyChoices(db, [actorId])).get(actorId);
-  const isHidden =
-    proposed.confidential || isDeclared({ type: proposed.type, measure: null, subject }, choices);
-  return isHidden ? 'company' : hiderAmong(same);
+  const choices = (await readChoices(db, [actorId])).get(actorId);
+  if (proposed.confidential || keeps('company', aboutFact(proposed), choices)) return 'company';
+  const disputed = (await storedFigures({ db }, [actorId])).find((one) => one.id === disputes);
+  return (disputed && hiderOf(disputed, choices)) ?? hiderOf(aboutFact(proposed, disputes !== null), choices);
 }

@@ -1,10 +1,4 @@
-import {
-  canBeHidden,
-  canBePublished,
-  type FigureGroup,
-  groupOf,
-  type StoredFigure,
-} from '../publishing/rules.ts';
+import { canBeHidden, canBePublished, type FigureGroup, type StoredFigure } from '../publishing/rules.ts';
 
 export type YearVisibility = Pick<StoredFigure, 'type' | 'year'> & { readonly confidential: boolean };
 
@@ -17,7 +11,7 @@ export interface VisibilityChoice {
 }
 
 function figuresChosen(stored: readonly StoredFigure[], { groups, year }: VisibilityChoice): StoredFigure[] {
-  return stored.filter((one) => groups.includes(groupOf(one)) && (year === null || one.year === year));
+  return stored.filter((one) => groups.includes(one.group) && (year === null || one.year === year));
 }
 
 /** Those that the team asks to publish, and may not. */

@@ -4,8 +4,6 @@ import type { Tx } from '#kit/db/database.ts';
 import { allReports, type FactContent, isYearTotal } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { type Restoration, restoreFigures } from '../publishing/figures.actions.ts';
-import { readYearHiders } from '../publishing/queries.ts';
-import type { Side } from '../publishing/rules.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 import type { FigureOrigin } from './headcounts.actions.ts';
 import { yearContent } from './yearly.rules.ts';
@@ -13,8 +11,6 @@ import { yearContent } from './yearly.rules.ts';
 export interface YearTotalChange extends Restoration {
   /** Zero leaves the year without a total. */
   readonly cents: Cents;
-  /** Unless given, the side that hid the total which it replaces or one of the year's rounds, if any. */
-  readonly hiddenBy?: Side | undefined;
 }
 
 /**
@@ -31,7 +27,6 @@ export async function storeYearTotals(
   if (changes.length === 0) return withdrawn;
   const ids = changes.map((one) => one.actorId);
   const kept = new Set(changes.flatMap((one) => one.kept ?? []));
-  const hiders = await readYearHiders(tx, ids, 'raised', year);
   for (const [actorId, facts] of await readFacts({ db: tx }, 'team', ids)) {
     const totals = allReports(facts).filter(
       (one) => isYearTotal(one) && one.date === String(year) && !kept.has(one.id),
@@ -42,16 +37,14 @@ export async function storeYearTotals(
     );
   }
   await storeWithdrawals(tx, [...withdrawn.values()].flat(), origin.mandateId, origin.at);
-  const facts = changes.flatMap(({ actorId, cents, hiddenBy = hiders.get(actorId) }): NewFact[] => {
+  const facts = changes.flatMap(({ actorId, cents, hiddenBy: asked }): NewFact[] => {
     const content: FactContent = {
-      ...yearContent({ type: 'round', year }, cents, hiddenBy !== undefined),
+      ...yearContent({ type: 'round', year }, cents, false),
       kind: 'year_total',
     };
-    return cents === 0n
-      ? []
-      : [{ ...origin, id: newId(origin.at), actorId, content, hiddenBy, replaces: null }];
+    return cents === 0n ? [] : [{ ...origin, id: newId(origin.at), actorId, content, asked, replaces: null }];
   });
   await storeFacts(tx, facts, { ...origin, importId: null });
-  await restoreFigures(tx, changes, hiders, origin);
+  await restoreFigures(tx, changes, origin);
   return withdrawn;
 }

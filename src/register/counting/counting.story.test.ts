@@ -1,7 +1,4 @@
 import assert from 'node:assert/strict';
-import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
-import { ok } from '#kit/base/result.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
@@ -11,7 +8,6 @@ import { draftReport, publishReport, reportCard } from '../../../test/harness/re
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
-import { readFigures } from '../figure-data/figures.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { ownPageWords } from '../own-page/messages.ts';
 import { countDoubts } from './doubts.queries.ts';
@@ -163,25 +159,6 @@ onPeople('local jobs are hidden and published with the company’s headcounts', 
   (await team.get('/territoire/decompte')).shows(countingWords.hidesStaff, '159');
   await choose('public');
   assert.deepEqual(await isPublic('159'), [true, true]);
-});
-
-onPeople('local jobs that an earlier release left public follow the company’s choice', async (world) => {
-  const { team, id } = await companyWithManager(world, { name: 'Elbrus' });
-  await change(team, 'Elbrus', { jobs: '59' });
-  const years = async (): Promise<number> =>
-    (await readFigures(world.ctx, 'public', [id])).get(id)?.years.length ?? 0;
-  assert.equal(await years(), 1);
-  await record(
-    world.ctx,
-    { event: 'company.figures_chosen', subject: 'register/figure-visibility' },
-    async (tx) =>
-      ok(
-        await sql`update people.organisation set figure_choices = '{"headcount": "confidential"}' where id = ${id}`.execute(
-          tx,
-        ),
-      ),
-  );
-  assert.equal(await years(), 0);
 });
 
 onPeople(

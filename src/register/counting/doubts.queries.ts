@@ -25,7 +25,7 @@ async function withLargeHeadcount(ctx: Reader, those: Those): Promise<Set<string
       union all
       select a.id, a.survivor_id, f.words from register.actor as a join register.actor_figure as f on f.actor_id = a.id
       join register.indicator as i on i.id = f.indicator_id
-      where ${profiles} and ${indicatorType('a.territory_id')} = 'headcount' and (f.number >= ${large} or f.words is not null)
+      where ${profiles} and ${indicatorType} = 'headcount' and (f.number >= ${large} or f.words is not null)
     ) as one group by words`.execute(ctx.db);
   const isLarge = (words: string | null): boolean =>
     words === null || (readBracket(words)?.low ?? 0) >= largeEmployerFrom;

@@ -2,7 +2,6 @@ import type { JournalEvent } from '#journal/record.ts';
 import { found } from '#kit/http/stop.ts';
 import type { FigureOrigin } from '../company-facts/headcounts.actions.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
-import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { storeFigures } from '../figures/figures.actions.ts';
 import { storeBuiltIn } from '../figures/indicators.actions.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
@@ -27,19 +26,16 @@ const localJobs: Indicator = {
   unit: { fr: 'emplois', en: 'jobs' },
   measure: 'number',
   kind: 'on_date',
+  topic: 'staff',
   beside: null,
   source: null,
 };
 
-/** Stores it on first use, and the headcount's too: alone, it would also stand for the whole company's headcount. */
+/** Stores it on first use. */
 async function localJobsIndicator(writer: Writer, origin: FigureOrigin): Promise<Indicator> {
-  const indicators = withBuiltIn(await readIndicators(writer.db, writer.territory));
+  const indicators = await readIndicators(writer.db, writer.territory);
   const known = indicators.find((one) => one.code === localJobsCode && one.measure === 'number');
-  if (known) return known;
-  const place = { ...origin, territoryId: found(writer.territory).id };
-  const headcount = indicators.find((one) => one.type === 'headcount' && one.source === null);
-  if (headcount) await storeBuiltIn(writer.db, headcount, place);
-  return storeBuiltIn(writer.db, localJobs, place);
+  return known ?? storeBuiltIn(writer.db, localJobs, { ...origin, territoryId: found(writer.territory).id });
 }
 
 export interface LocalJobsChange {
@@ -49,7 +45,7 @@ export interface LocalJobsChange {
   readonly number: string | null;
 }
 
-/** A figure corrects the one of the same year, and stays confidential if that one was. */
+/** A figure corrects the one of the same year. */
 export async function writeLocalJobs(
   writer: Writer,
   changes: readonly LocalJobsChange[],
@@ -84,7 +80,6 @@ export async function writeLocalJobs(
       note: null,
       replaces,
       line: null,
-      confidential: before.some((one) => one.confidential),
     } as const;
     const [id] = await storeFigures(writer.db, [figure], { ...origin, importId: null });
     events.push({

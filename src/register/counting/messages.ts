@@ -33,13 +33,13 @@ export const countingWords = {
   editTitle: { fr: 'Modifier ce qui est compté', en: 'Change what is counted' },
   keep: { fr: 'Ne pas changer', en: 'Do not change' },
   jobsHint: {
-    fr: 'Les salariés qui travaillent dans le territoire. Ce chiffre est public, sauf si l’entreprise le masque. Videz la case pour le retirer.',
-    en: 'The employees who work in the territory. This figure is public unless the company hides it. Empty the box to remove it.',
+    fr: 'Les salariés qui travaillent dans le territoire. Ce chiffre est public, sauf si l’effectif de l’entreprise est confidentiel. Videz la case pour le retirer.',
+    en: 'The employees who work in the territory. This figure is public unless the company’s headcount is confidential. Empty the box to remove it.',
   },
-  hidesStaff: { fr: 'effectifs masqués par l’entreprise', en: 'headcounts hidden by the company' },
+  hidesStaff: { fr: 'effectifs confidentiels', en: 'confidential headcounts' },
   staysHidden: {
-    fr: 'L’entreprise a masqué ses effectifs : ses emplois locaux des mêmes années restent confidentiels.',
-    en: 'The company has hidden its headcounts: its local jobs for the same years stay confidential.',
+    fr: 'Ses effectifs sont confidentiels : ses emplois locaux des mêmes années restent confidentiels.',
+    en: 'Its headcounts are confidential: its local jobs for the same years stay confidential.',
   },
   totalStaff: {
     fr: (count: string) => `Effectif total : ${count}`,

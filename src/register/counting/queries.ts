@@ -1,12 +1,13 @@
+import { sql } from 'kysely';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { readFigures } from '../figure-data/figures.queries.ts';
+import { owned } from '../core/territory.queries.ts';
+import { readFiguresAs } from '../figure-data/figures.queries.ts';
 import { headcountIn, type YearHeadcount } from '../figure-data/headcount-choice.rules.ts';
 import { measureTerritory } from '../figures/measure.queries.ts';
 import type { Standing } from '../figures/measure.rules.ts';
 import { measuredFigures } from '../figures/measured-figures.rules.ts';
-import { territoryChoices } from '../publishing/queries.ts';
-import { isDeclared, yearSubject } from '../publishing/rules.ts';
+import { yearSubject } from '../publishing/rules.ts';
 import { activeCompanies, type Doubt, doubtAbout } from './rules.ts';
 
 export interface CountingRow {
@@ -14,21 +15,20 @@ export interface CountingRow {
   readonly standing: Standing;
   readonly doubt: Doubt | null;
   readonly headcount: YearHeadcount | null;
-  /** With those that the company hid, so that the team can correct them. */
+  /** With those that are hidden, so that the team can correct them. */
   readonly localJobs: YearHeadcount | null;
   readonly hidesStaff: boolean;
 }
 
-/** By id, the local jobs of each company that hides its headcounts, or this year's or last year's. */
+/** By id, the local jobs of each company whose headcounts are hidden, or this year's or last year's. */
 async function readHiddenStaff(ctx: Reader, year: number): Promise<Map<string, readonly YearHeadcount[]>> {
-  const subjects = [year - 1, year].map((one) => yearSubject('headcount', one));
-  const ids = [...(await territoryChoices(ctx))]
-    .filter(([, choices]) =>
-      subjects.some((subject) => isDeclared({ type: 'headcount', measure: null, subject }, choices)),
-    )
-    .map(([id]) => id);
-  const figures = await readFigures(ctx, 'team', ids);
-  return new Map(ids.map((id) => [id, measuredFigures(figures.get(id)?.years ?? []).localJobs]));
+  const subjects = ['headcount', ...[year - 1, year].map((one) => yearSubject('headcount', one))];
+  const { rows } = await sql<{ id: string }>`select distinct coalesce(a.survivor_id, a.id) as id
+    from register.figure_choice as c join register.actor as a on a.id = c.actor_id
+    where c.confidential and c.subject = any(${subjects}::text[]) and ${owned(ctx, 'a')}`.execute(ctx.db);
+  const ids = rows.map((row) => row.id);
+  const jobs = await readFiguresAs(ctx, 'team', ids, ({ years }) => measuredFigures(years).localJobs);
+  return new Map(ids.map((id) => [id, jobs.get(id) ?? []]));
 }
 
 /** The active public companies, the largest first. */

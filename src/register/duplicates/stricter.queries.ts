@@ -3,8 +3,8 @@ import { placeKey } from '../fields/change.rules.ts';
 import { needKey } from '../need-data/cells.rules.ts';
 import { hasLapsed, needKinds } from '../need-data/need.rules.ts';
 import { readHeldNeeds } from '../need-data/visibility.queries.ts';
-import { readCompanyChoices, storedFigures } from '../publishing/queries.ts';
-import { type Hiding, hiddenByMerge, type Side } from '../publishing/rules.ts';
+import { readChoices, storedFigures } from '../publishing/queries.ts';
+import { canBeHidden, type Hiding, hiderOf, type Side } from '../publishing/rules.ts';
 
 export interface MergeHidings {
   readonly figures: readonly Hiding[];
@@ -20,10 +20,13 @@ export async function readMergeHidings(
 ): Promise<MergeHidings> {
   const ids = pairs.flat();
   const figures = Map.groupBy(await storedFigures({ db }, ids), (one) => one.actorId);
-  const choices = await readCompanyChoices(db, ids);
+  const choices = await readChoices(db, ids);
   const held = await readHeldNeeds(db, ids);
   const hiddenBy = (id: string, ownId: string): Hiding[] =>
-    hiddenByMerge(figures.get(ownId) ?? [], { id, figures: figures.get(id) ?? [], choices: choices.get(id) });
+    (figures.get(ownId) ?? []).filter(canBeHidden).flatMap((figure) => {
+      const side = hiderOf(figure, choices.get(id), figures.get(id));
+      return side === null ? [] : [{ figure, side, profileId: id }];
+    });
   const hiddenNeeds = (pair: readonly string[]): MergeHidings['needs'] =>
     needKinds.map(needKey).flatMap((key) => {
       const rows = pair

@@ -8,6 +8,7 @@ import { isPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { storeFigures } from '../figures/figures.actions.ts';
+import { proposedTopic } from '../figures/forms.rules.ts';
 import { storeIndicator } from '../figures/indicators.actions.ts';
 import type { FigureContent } from '../model/figure.rules.ts';
 import { figureKinds, unknownReasons } from '../model/indicator.rules.ts';
@@ -82,6 +83,7 @@ async function storeAll(tx: Tx, example: Example): Promise<number> {
       ...one,
       ...exampleOrigin,
       id: exampleId(`indicator/${one.code}`),
+      topic: proposedTopic(one.code, one.measure, []) ?? 'other',
       sourceId: exampleId(`source/${one.source}`),
       territoryId: exampleTerritory,
       nameFr: name.fr,

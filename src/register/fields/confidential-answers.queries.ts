@@ -25,7 +25,7 @@ export async function confidentialYears({ db }: Pick<Reader, 'db'>): Promise<Set
     join register.campaign as c on c.id = i.campaign_id cross join jsonb_object_keys(r.confidential) as given (subject)
     where r.state = 'accepted' and subject in ('headcount', 'turnover', 'raised')
       and (register.survivor(i.actor_id), given.subject || ' ' || c.year) in (
-        select register.survivor(h.actor_id), h.subject from register.hidden_item as h where h.subject is not null)`.execute(
+        select register.survivor(h.actor_id), h.subject from register.figure_choice as h where h.side = 'company')`.execute(
     db,
   );
   return new Set(rows.map(({ id, subject, year }) => yearKey(id, subject, year)));

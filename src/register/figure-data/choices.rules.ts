@@ -9,6 +9,3 @@ export type FigureChoices = Readonly<Partial<Record<OwnFigureGroup, 'public' | '
 export function hidesGroup(choices: FigureChoices | undefined, group: OwnFigureGroup | 'others'): boolean {
   return group !== 'others' && choices?.[group] === 'confidential';
 }
-
-/** The codes of the indicators that count a company's staff, such as its local jobs. SQL uses this pattern too. */
-export const staffCodes: RegExp = /(^|-)(effectif|emploi|employe|salari|headcount|staff|(etp|fte)($|-))/;

@@ -12,14 +12,12 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { namesPublicActor } from '../core/visibility.queries.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import { batchesByCount, factsAtOnce } from './batches.rules.ts';
-import { staffCodes } from './choices.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
 import {
   type ActorFigures,
   combineFigures,
   type IndicatorFigure,
   raisedToDate,
-  raisedToDateCode,
   type YearlyType,
 } from './figures.rules.ts';
 
@@ -29,69 +27,39 @@ export type Audience = 'public' | 'team';
 /** A condition on `register.actor as a`. It must include the profiles merged into those wanted. */
 type Actors = RawBuilder<boolean>;
 
-/**
- * Whether the indicator `i` is the headcount or the turnover in this territory. One that defines both « Effectif » and
- * « Emplois salariés » means two different things by them.
- */
-export function indicatorType(territoryColumn: string): RawBuilder<YearlyType | null> {
-  return sql`case
-    when i.measure = 'money' and i.code in ('chiffre-d-affaires', 'chiffre-affaires', 'ca') then 'turnover'
-    when i.measure = 'number' and i.code in ('effectif', 'effectifs') then 'headcount'
-    when i.measure = 'number' and i.code = 'emplois-salaries' and ${sql.ref(territoryColumn)} not in (
-      select territory_id from register.indicator where code in ('effectif', 'effectifs') and measure = 'number'
-        and id not in (select indicator_id from register.indicator_withdrawal)) then 'headcount' end`;
-}
+/** Whether the indicator `i` is the headcount or the turnover. */
+export const indicatorType: RawBuilder<YearlyType | null> = sql`case when i.topic in ('headcount', 'turnover') then i.topic end`;
 
-const countsPeople = sql`i.code ~ 'effectif|emploi|salari|(^|-)etp($|-)'`;
+/** The values that a choice names. They include the figures that an earlier release hid only when reading. */
+const namedValues = sql`select value_id from register.figure_choice where value_id is not null`;
+const everHidden = sql`select figure_id from register.figure_visibility where confidential union all ${namedValues}`;
+
+/** Whether the figure `f` is stored as confidential. */
+export const keptConfidential: RawBuilder<boolean> = sql`(coalesce((select v.confidential from register.figure_visibility as v
+  where v.figure_id = f.id order by v.rank desc limit 1), false) or f.id in (${namedValues}))`;
 
 /**
- * Whether the figure `f` (of the actor `a` and the indicator `i`) gives away a confidential turnover, headcount or total raised of the
- * same company and year. Withdrawn facts count: withdrawing a fact does not publish it.
+ * Whether the fact or figure `f` of the actor `a` is confidential: it is stored so, or it is a total that includes a confidential round,
+ * which a reader could work out. A year's total covers its year, and an indicator of funding every year.
  */
-function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
-  return sql`case when f.amount_cents is not null or (f.number is not null and ${countsPeople})
-    then (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money', coalesce(f.amount_cents, round(f.number)::bigint)) in (
-      select coalesce(a.survivor_id, a.id), c.date, c.type <> 'headcount', coalesce(c.euro_cents, c.cents, c.number)
-      from register.actor as a join register.company_fact as c on c.actor_id = a.id
-      where ${actors} and c.confidential
-        and (c.type in ('turnover', 'net_turnover', 'headcount') or (c.kind = 'year_total' and c.cents is not null)))
-    else false end`;
+export function isConfidential(actors: Actors, table: 'fact' | 'figure'): RawBuilder<boolean> {
+  const owner = sql`coalesce(a.survivor_id, a.id)`;
+  const hiddenRounds = sql`register.actor as a join register.standing_company_fact as c on c.actor_id = a.id
+    where ${actors} and c.confidential and c.type = 'round'`;
+  if (table === 'figure')
+    return sql`(${keptConfidential} or i.topic = 'funding' and ${owner} in (select ${owner} from ${hiddenRounds}))`;
+  return sql`(f.confidential or case when ${kindOf('f')} = 'year_total' then (${owner}, f.date) in (
+    select ${owner}, left(c.date, 4) from ${hiddenRounds} and ${kindOf('c')} is distinct from 'year_total') else false end)`;
 }
-
-/**
- * Whether the figure counts the staff of a company that hides its headcounts, or that year's. It may be stored as public: it came before
- * the survey that hid that year, or from an earlier release.
- */
-const countsHiddenStaff = sql`case when i.measure = 'number' and i.code ~ ${sql.lit(staffCodes.source)}
-    and ${indicatorType('a.territory_id')} is null
-  then coalesce(a.survivor_id, a.id) in (select register.survivor(id) from people.organisation where figure_choices ->> 'headcount' = 'confidential') is true
-    or (coalesce(a.survivor_id, a.id), 'headcount ' || left(f.period, 4)) in (
-      select register.survivor(actor_id), subject from register.hidden_item where subject like 'headcount %' and exposed_by is null)
-  else false end`;
-
-/** Whether the figure is a total raised to date from which a reader could work out a confidential round. */
-function includesConfidentialRound(actors: Actors): RawBuilder<boolean> {
-  return sql`case when i.code = ${sql.lit(raisedToDateCode)} then coalesce(a.survivor_id, a.id) in (
-      select coalesce(a.survivor_id, a.id)
-      from register.actor as a join register.standing_company_fact as c on c.actor_id = a.id
-      where ${actors} and c.confidential and c.type = 'round')
-    else false end`;
-}
-
-/** Whether the team chose to keep the figure `f` confidential. */
-export const keptConfidential: RawBuilder<boolean> = sql`coalesce((select v.confidential from register.figure_visibility as v
-  where v.figure_id = f.id order by v.rank desc limit 1), false)`;
 
 /**
  * A query for the headcounts and turnovers that are kept confidential as figures, withdrawn or not. It has the columns of a fact:
  * `actor_id`, `type` and `date`.
  */
 export const confidentialYearlyFigures: RawBuilder<unknown> = sql`select * from (
-  select f.actor_id,
-    case when i.code = ${sql.lit(raisedToDateCode)} then 'round' else ${indicatorType('a.territory_id')} end as type,
-    left(f.period, 4) as date
-  from register.actor_figure as f join register.actor as a on a.id = f.actor_id join register.indicator as i on i.id = f.indicator_id
-  where f.id in (select figure_id from register.figure_visibility where confidential) and ${keptConfidential}
+  select f.actor_id, case when i.topic = 'funding' then 'round' else ${indicatorType} end as type, left(f.period, 4) as date
+  from register.actor_figure as f join register.indicator as i on i.id = f.indicator_id
+  where f.id in (${everHidden}) and ${keptConfidential}
   ) as one where type is not null`;
 
 /** A party that left the register is no longer named, unless the import that listed it was merely undone. Only the team reads a team-only one. */
@@ -116,25 +84,16 @@ export function kindOf(alias: string): RawBuilder<string | null> {
     else ${sql.ref(`${alias}.kind`)} end`;
 }
 
-/** Whether the fact `f` is confidential. A year's total is if one of its rounds is: a reader could subtract the others from it. */
-function isConfidential(actors: Actors): RawBuilder<boolean> {
-  return sql`(f.confidential or case when ${kindOf('f')} = 'year_total' then (coalesce(a.survivor_id, a.id), f.date) in (
-      select coalesce(a.survivor_id, a.id), left(c.date, 4)
-      from register.actor as a join register.standing_company_fact as c on c.actor_id = a.id
-      where ${actors} and c.confidential and c.type = 'round' and ${kindOf('c')} is distinct from 'year_total')
-    else false end)`;
-}
-
 async function readReports(db: ReadDb, actors: Actors, audience: Audience): Promise<ReportRow[]> {
   const { rows } = await sql<ReportRow>`
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, ${kindOf('f')} as kind, f.cents, f.currency,
-      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, ${isConfidential(actors)} as confidential,
+      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, ${isConfidential(actors, 'fact')} as confidential,
       f.note, f.source_id as "sourceId", f.mark,
       f.read_on as "readOn", f.rank::int, false as "fromFigures", f.import_id as "importId",
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
       case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties(audience)} end as parties
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
-    where ${actors} ${audience === 'public' ? sql`and not ${isConfidential(actors)}` : sql``} order by f.rank`.execute(
+    where ${actors} ${audience === 'public' ? sql`and not ${isConfidential(actors, 'fact')}` : sql``} order by f.rank`.execute(
     db,
   );
   return rows;
@@ -157,10 +116,9 @@ interface FigureRow extends ContentColumns {
 async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audience): Promise<FigureRow[]> {
   // `not in` reads its subquery once. As joins, on tables too small to have statistics, the planner may read it again for each row.
   const { rows } = await sql<FigureRow>`select * from (
-    select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType('a.territory_id')} as type, f.period,
+    select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType} as type, f.period,
       f.number::text, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id as "sourceId", f.mark, f.read_on as "readOn",
-      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} or ${includesConfidentialRound(actors)}
-        or ${countsHiddenStaff} as confidential
+      f.rank::int, ${isConfidential(actors, 'figure')} as confidential
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id
     where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
@@ -172,7 +130,7 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
 
 /**
  * The ids of the territory's actors of which the team may read more than the public: they are team-only, name a team-only party, or
- * have something confidential. Every other rule above starts from a confidential fact of the same actor.
+ * have something confidential.
  */
 export async function actorsWithPrivateFigures(ctx: Reader): Promise<Set<string>> {
   const { rows } = await sql<{ id: string }>`
@@ -182,11 +140,7 @@ export async function actorsWithPrivateFigures(ctx: Reader): Promise<Set<string>
       union select f.actor_id from register.company_fact_party as p join register.company_fact as f on f.id = p.fact_id
         join register.actor as o on o.id = p.actor_id join register.actor as s on s.id = coalesce(o.survivor_id, o.id)
         where s.visibility = 'team'
-      union select a.id from register.actor as a join register.actor_figure as f on f.actor_id = a.id
-        join register.indicator as i on i.id = f.indicator_id
-        where f.id in (select figure_id from register.figure_visibility where confidential) or ${countsHiddenStaff}))`.execute(
-    ctx.db,
-  );
+      union select actor_id from register.actor_figure where id in (${everHidden})))`.execute(ctx.db);
   return new Set(rows.map((row) => row.id));
 }
 

@@ -28,10 +28,10 @@ export async function oncePublic(
       or exists (select from register.company_fact_withdrawal where fact_id = f.id)
         and not exists (select from register.company_fact where replaces = f.id)))
     union
-    select coalesce(a.survivor_id, a.id), ${indicatorType('a.territory_id')}
+    select coalesce(a.survivor_id, a.id), ${indicatorType}
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id join register.indicator as i on i.id = f.indicator_id
     where ${actors} and left(f.period, 4) = ${String(year)} and coalesce(f.amount_cents, f.number) is not null
-      and ${indicatorType('a.territory_id')} is not null
+      and ${indicatorType} is not null
       and (select bool_and(v.confidential) and bool_or(coalesce(v.at_entry, v.at = f.entered_at))
         from register.figure_visibility as v where v.figure_id = f.id) is not true`.execute(db);
   return new Map(

@@ -15,6 +15,7 @@ const euros = { fr: 'euros', en: 'euros' };
 const builtIn: readonly BuiltIn[] = [
   {
     type: 'headcount',
+    topic: 'headcount',
     code: 'effectif',
     name: { fr: 'Effectif', en: 'Headcount' },
     definition: { fr: 'Salariés à la fin de l’exercice.', en: 'Employees at the end of the financial year.' },
@@ -28,6 +29,7 @@ const builtIn: readonly BuiltIn[] = [
   },
   {
     type: 'turnover',
+    topic: 'turnover',
     code: 'chiffre-d-affaires',
     name: { fr: 'Chiffre d’affaires', en: 'Turnover' },
     definition: {
@@ -44,6 +46,7 @@ const builtIn: readonly BuiltIn[] = [
   },
   {
     type: 'round',
+    topic: 'funding',
     code: 'fonds-leves',
     name: { fr: 'Fonds levés', en: 'Funds raised' },
     definition: {
@@ -76,6 +79,7 @@ const raisedToDate: TypedIndicator = {
   id: raisedToDateCode,
   code: raisedToDateCode,
   type: null,
+  topic: 'funding',
   name: { fr: 'Fonds levés depuis la création', en: 'Total raised to date' },
   definition: {
     fr: 'Tout ce que l’entreprise a levé depuis sa création.',

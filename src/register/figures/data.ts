@@ -5,7 +5,7 @@ export const figuresData: DataDeclaration = {
   download: 'chiffres.csv',
   tables: {
     'register.indicator': {
-      plain: 'code measure currency kind beside',
+      plain: 'code measure topic currency kind beside',
       text: 'name_fr name_en definition_fr definition_en counted_fr counted_en unit_fr unit_en',
       authors: { publishing: 'mandate_id' },
     },

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -18,7 +18,9 @@ import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { FigureTables, RegisterTables } from '../model/tables.ts';
 import { withdrawFigures } from '../publishing/copies.actions.ts';
-import { hideNewFigures } from '../publishing/figures.actions.ts';
+import { recordDecided } from '../publishing/choices.actions.ts';
+import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
+import { storeFigureVisibility } from '../publishing/visibility.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
@@ -45,6 +47,8 @@ export interface NewFigure {
   /** Of the file; null for what no file brought. */
   readonly line: number | null;
   readonly confidential?: boolean | undefined;
+  /** The team asks that this correction be public, even if it hid what it replaces. */
+  readonly publishes?: boolean;
 }
 
 const atOnce = 2_000;
@@ -86,13 +90,14 @@ export async function storeFigures(
         with ordinality as one (id, actor_id, indicator_id, measure, kind, period, number, amount_cents, words, unknown_reason,
           note, replaces, line, place) order by one.place`.execute(tx);
   }
-  const entries = rows.map(({ id, actor_id, replaces }, index) => ({
-    id,
-    actorId: actor_id,
-    replaces,
-    asked: figures[index]?.confidential ? ('team' as const) : null,
-  }));
-  await hideNewFigures(tx, entries, origin);
+  const values = rows.map(({ id, actor_id: actorId, replaces }, index) => {
+    const { confidential, publishes } = figures[index] ?? {};
+    return { id, actorId, replaces, asked: confidential ? 'team' : publishes ? 'public' : null } as const;
+  });
+  const decided = await decideNew(tx, values, origin.importId);
+  const hidden = decided.filter((one) => !one.isPublic).map((one) => one.id);
+  await storeFigureVisibility(tx, hidden, true, origin, new Set(hidden));
+  await recordDecided(tx, decided, origin);
   return rows.map((row) => row.id);
 }
 
@@ -107,7 +112,7 @@ export interface FigureDraft extends GivenFigure {
   readonly source: GivenFigureSource;
   /** The figure that this one corrects; empty for a figure beside the others. */
   readonly replaces: string;
-  /** Without it, a new figure is public and a correction is as confidential as what it replaces. */
+  /** Without it, a correction is as confidential as what it replaces. */
   readonly visibility?: FigureVisibility | undefined;
   readonly once: string;
 }
@@ -144,13 +149,14 @@ export async function enterFigure(
       const { mark, readOn } = sourceOf(source);
       const stored = known.find((one) => one.slug === draft.source.known);
       const sourceId = stored?.id ?? (await storeSource(tx, sourceOf(source), at));
-      const confidential = draft.visibility
-        ? isKeptConfidential(draft.visibility, indicator)
-        : before?.confidential;
-      const figure = { ...read.value, actorId, replaces: before?.id ?? null, line: null, confidential };
+      const confidential = draft.visibility && isKeptConfidential(draft.visibility, indicator);
+      const [id, replaces] = [newId(at), before?.id ?? null];
+      const publishes = replaces !== null && confidential === false;
+      const figure = { ...read.value, id, actorId, replaces, line: null, confidential, publishes };
       const origin = { sourceId, mark, readOn, importId: null, mandateId: acting.id, at };
-      const [id] = await storeFigures(tx, [figure], origin);
-      return ok(present(id, 'one figure was stored'));
+      await storeFigures(tx, [figure], origin);
+      if (confidential && !before?.confidential) await hideOtherReports(tx, figure, origin);
+      return ok(id);
     },
     constraints: { figure_replaced_once: { field: null, code: 'CORRECTED_ALREADY' } },
   });

@@ -131,6 +131,7 @@ story(
       'Unité en français': 'euros',
       'Unité en anglais': 'euros',
       Mesure: 'money',
+      'Ce que mesure': 'other',
       Quand: 'over_year',
       Source: 'seed',
     };

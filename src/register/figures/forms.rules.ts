@@ -4,7 +4,9 @@ import { plainText } from '#kit/base/text.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { readBracket } from '../figure-data/bracket.rules.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { FigureContent } from '../model/figure.rules.ts';
+import type { Topic } from '../model/indicator.rules.ts';
 import {
   type FigureKind,
   figureKinds,
@@ -17,6 +19,7 @@ import {
 } from '../model/indicator.rules.ts';
 import type { GivenSource } from '../sources/rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
+import { localJobsCode } from './measured-figures.rules.ts';
 import { readHeadcount } from './read-headcount.rules.ts';
 import { type NumberFault, readNumber } from './read-number.rules.ts';
 
@@ -203,4 +206,18 @@ export function indicatorCode(nameFr: string): string {
     .slice(0, 55)
     .replace(/^-+|-+$/g, '');
   return ['nouveau', 'organisations', 'actives', 'creations'].includes(bare) ? `${bare}-2` : bare;
+}
+
+const staffWords =
+  /effectif|emploi|salari|(^|-)(employe|headcount|staff|collaborat|workforce|(etp|fte|personnels?|jobs)($|-))/;
+
+/** What an indicator's name suggests that it measures. Null if it suggests nothing. */
+export function proposedTopic(code: string, measure: string, others: readonly Indicator[]): Topic | null {
+  if (measure === 'money') {
+    if (['chiffre-d-affaires', 'chiffre-affaires', 'ca'].includes(code)) return 'turnover';
+    return code === raisedToDateCode ? 'funding' : null;
+  }
+  const isOnlyCount = code === localJobsCode && others.every(({ topic }) => topic !== 'headcount');
+  if (isOnlyCount || ['effectif', 'effectifs'].includes(code)) return 'headcount';
+  return staffWords.test(code) ? 'staff' : null;
 }

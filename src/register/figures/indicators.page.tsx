@@ -8,6 +8,7 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -15,11 +16,12 @@ import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { sourceName } from '../core/source-name.rules.ts';
-import { figureKinds, type Indicator } from '../model/indicator.rules.ts';
+import { codesOf } from '../core/vocabulary.rules.ts';
+import { figureKinds, type Indicator, type Topic, topics, topicsOf } from '../model/indicator.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { sourceFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
-import { defineIndicator, withdrawIndicator } from './indicators.actions.ts';
+import { correctTopic, defineIndicator, withdrawIndicator } from './indicators.actions.ts';
 import { totalledIndicators, usedIndicators } from './indicators.queries.ts';
 import { figureFaultWords, figureFormWords, figureWords } from './messages.ts';
 import { sourceGiven, sourceQuestions } from './source-form.page.ts';
@@ -35,6 +37,36 @@ export const indicatorWithdrawal: DeclaredForm<{ readonly code: string }> = decl
   refusals: figureFaultWords,
   back: () => '/acteurs/indicateurs',
 });
+
+/** POST /acteurs/indicateurs/:code/sujet: corrects what an indicator measures. */
+export const topicCorrection: DeclaredForm<Indicator> = declareForm({
+  load: async ({ ctx, params }: Visit): Promise<Indicator> =>
+    found((await totalledIndicators(ctx)).find(({ code }) => code === params['code'])),
+  form: ({ lang }, { code, name, measure, topic }) => ({
+    path: `/acteurs/indicateurs/${code}/sujet`,
+    folded: figureFormWords.editTopic[lang],
+    about: name[lang],
+    questions: [topicQuestion(lang, topicsOf[measure])],
+    values: { topic },
+    button: { label: figureFormWords.saveDefinition[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, { code }, { form }) => correctTopic(ctx, viewer, code, form.text('topic')),
+  refusals: figureFaultWords,
+  back: (_, { code }) => `/acteurs/indicateurs#${code}`,
+});
+
+function topicQuestion(lang: Lang, offered: readonly Topic[], prompt?: string): Question {
+  const w = inLang(figureFormWords, lang);
+  const choices = offered.map((value) => ({ value, label: topics[value][lang] }));
+  return {
+    kind: 'choice',
+    name: 'topic',
+    label: w.topic,
+    hint: w.topicHint,
+    choices,
+    ...(prompt && { prompt, optional: true }),
+  };
+}
 
 /** GET /acteurs/indicateurs: what the territory counts, each with its definition, perimeter, unit and source. */
 export async function showIndicators(visit: Visit): Promise<Response> {
@@ -59,6 +91,7 @@ export async function showIndicators(visit: Visit): Promise<Response> {
           <section key={one.code} class="panel" aria-labelledby={one.code}>
             <h2 id={one.code}>{one.name[lang]}</h2>
             <IndicatorFacts visit={visit} indicator={one} />
+            {defines && one.source !== null && <topicCorrection.Form visit={visit} thing={one} />}
             {defines && one.source !== null && (
               <indicatorWithdrawal.Form
                 visit={visit}
@@ -90,6 +123,7 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
         <dd lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</dd>
       </div>
       <Fact term={w.counted}>{indicator.counted[lang]}</Fact>
+      <Fact term={figureFormWords.topic[lang]}>{topics[indicator.topic][lang]}</Fact>
       <Fact term={w.unit}>{indicator.unit[lang]}</Fact>
       <Fact term={w.kind}>{figureKinds[indicator.kind][lang]}</Fact>
       <div>
@@ -137,6 +171,7 @@ export const indicatorForm: ActScreens = actScreens({
       measure: form.text('measure'),
       kind: form.text('kind'),
       beside: form.text('beside'),
+      topic: form.values['topic'],
       source: sourceGiven(form),
       once,
     }),
@@ -166,6 +201,7 @@ function indicatorQuestions(lang: Lang, published: readonly Choice[]): Question[
     { kind: 'text', name: 'unitFr', label: w.unitFr, hint: w.unitHint, maxlength: 40 },
     { kind: 'text', name: 'unitEn', label: w.unitEn, optional: true, maxlength: 40 },
     { kind: 'choice', name: 'measure', label: w.measure, prompt: w.choose, choices: measures },
+    topicQuestion(lang, codesOf(topics), w.topicFromName),
     { kind: 'choice', name: 'kind', label: w.kind, prompt: w.choose, choices: kinds },
     ...(published.length > 0 ? [beside] : []),
   ];

@@ -6,7 +6,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorTables } from '../figure-data/cache.queries.ts';
 import { indicatorType } from '../figure-data/figures.queries.ts';
 import { raisedToDateCode } from '../figure-data/figures.rules.ts';
-import type { FigureKind, Measure } from '../model/indicator.rules.ts';
+import type { FigureKind, Measure, Topic } from '../model/indicator.rules.ts';
 import { asTotalled, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
 
 export interface IndicatorRow {
@@ -21,6 +21,7 @@ export interface IndicatorRow {
   readonly unit_fr: string;
   readonly unit_en: string;
   readonly measure: Measure;
+  readonly topic: Topic;
   readonly kind: FigureKind;
   readonly beside: string | null;
   readonly type: TypedIndicator['type'];
@@ -31,7 +32,7 @@ export interface IndicatorRow {
 export async function readIndicators(db: ReadDb, territory?: Reader['territory']): Promise<TypedIndicator[]> {
   const { rows } = await sql<IndicatorRow>`
     select i.id, i.code, i.name_fr, i.name_en, i.definition_fr, i.definition_en, i.counted_fr, i.counted_en, i.unit_fr,
-      i.unit_en, i.measure, i.kind, i.beside, ${indicatorType('i.territory_id')} as type, to_jsonb(s) as source
+      i.unit_en, i.measure, i.topic, i.kind, i.beside, ${indicatorType} as type, to_jsonb(s) as source
     from register.indicator as i join register.source as s on s.id = i.source_id
     where ${owned({ territory }, 'i')}
       and not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
@@ -59,6 +60,7 @@ function indicatorOf(row: IndicatorRow): TypedIndicator {
     counted: { fr: row.counted_fr, en: row.counted_en },
     unit: { fr: row.unit_fr, en: row.unit_en },
     measure: row.measure,
+    topic: row.topic,
     kind: row.kind,
     beside: row.beside,
     type: row.type,

@@ -140,6 +140,13 @@ export const figureFormWords = {
   measure: { fr: 'Mesure', en: 'Measure' },
   number: { fr: 'Un nombre', en: 'A number' },
   money: { fr: 'Une somme en euros', en: 'An amount in euros' },
+  topic: { fr: 'Ce que mesure ce chiffre', en: 'What this figure measures' },
+  topicHint: {
+    fr: 'Un décompte de salariés est masqué avec l’effectif de l’entreprise, et des fonds levés avec ses levées.',
+    en: 'A count of staff is hidden with the company’s headcount, and funds raised with its rounds.',
+  },
+  topicFromName: { fr: 'D’après son nom', en: 'As its name suggests' },
+  editTopic: { fr: 'Modifier ce qu’il mesure', en: 'Change what it measures' },
   kind: { fr: 'Quand ce chiffre est-il mesuré ?', en: 'When is this figure measured?' },
   choose: { fr: 'Choisir', en: 'Choose' },
   sourceLegend: { fr: 'Origine de l’information', en: 'Where the information comes from' },
@@ -208,6 +215,14 @@ export const figureFaultWords = {
   NO_LETTER: {
     fr: 'Saisissez un nom qui contient des lettres ou des chiffres.',
     en: 'Enter a name that contains letters or digits.',
+  },
+  TOPIC_MISSING: {
+    fr: 'Son nom ne suffit pas : choisissez ce que mesure ce chiffre.',
+    en: 'Its name is not enough: choose what this figure measures.',
+  },
+  TOPIC_UNIT: {
+    fr: 'Les salariés sont un nombre, le chiffre d’affaires et les fonds une somme en euros.',
+    en: 'Staff are a number; turnover and funds are an amount in euros.',
   },
   NAME_TAKEN: {
     fr: 'Ce nom a déjà été utilisé pour un chiffre.',

@@ -28,7 +28,6 @@ import {
 } from '../figure-data/fact.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { isNotLocal, type NotLocalCode } from '../model/import-row.rules.ts';
-import { type CompanyChoices, isDeclared, subjectOf } from '../publishing/rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
 import { anotherCompany, candidatesOffered, mayBeUnlisted } from './facts/new-companies.rules.ts';
@@ -131,19 +130,13 @@ export interface Directory {
   readonly notLocal?: ReadonlyMap<number, NotLocalCode> | undefined;
 }
 
-export type FactsRegister = Directory &
-  FactsStore & { readonly choices?: ReadonlyMap<string, CompanyChoices> };
+export type FactsRegister = Directory & FactsStore;
 
 export function staysPrivate(
-  content: FactContent,
-  actorId: string,
-  { teamOnly, choices }: FactsRegister,
+  { actor, content, isKeptHidden }: PlannedFact,
+  { teamOnly }: FactsRegister,
 ): boolean {
-  return content.confidential || teamOnly.has(actorId) || isDeclaredBy(content, choices?.get(actorId));
-}
-
-function isDeclaredBy(content: FactContent, choices: CompanyChoices | undefined): boolean {
-  return isDeclared({ type: content.type, measure: null, subject: subjectOf(content) }, choices);
+  return content.confidential || isKeptHidden === true || teamOnly.has(actor.id);
 }
 
 /** The form field that asks which company a row is about. */
@@ -336,7 +329,6 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
 interface ReadFact extends FileFact {
   /** It is of the accounts that the team keeps confidential, and its row does not say otherwise. */
   readonly isHiddenIfNew: boolean;
-  readonly isHiddenByCompany?: boolean;
 }
 
 type RowReader = (row: TableRow) => { readonly facts: ReadFact[]; readonly faults: FactFileFault[] };
@@ -469,8 +461,7 @@ export async function planFacts(
     let firstYear = '9999';
     const keep = (fact: ReadFact): void => {
       if (fact.content.date < firstYear) firstYear = fact.content.date.slice(0, 4);
-      const isHiddenByCompany = isDeclaredBy(fact.content, register.choices?.get(fact.actor.id));
-      read.facts.add(isHiddenByCompany ? { ...fact, isHiddenByCompany } : fact);
+      read.facts.add(fact);
       countIn(read.counts, fact.actor.id);
     };
     const leftOut = await readFileFacts(draft, register, today, (share) => advance(share * 0.5), keep);
@@ -492,15 +483,15 @@ export async function planFacts(
     const counts = new Map<Outcome, number>();
     const [published, kept] = [new Map<FactType, number>(), new Map<FactType, number>()];
     for await (const { line, actor, source, content: given, isHiddenIfNew } of withPauses(read.facts)) {
-      const { outcome, replaces, before } = decisionAt(facts.length);
+      const { outcome, replaces, before, isKeptHidden } = decisionAt(facts.length);
       const isHidden = (isHiddenIfNew && outcome !== 'known') || before?.confidential;
       const content = isHidden ? { ...given, confidential: true } : given;
-      facts.add({ line, actor, source, content, outcome, replaces });
-      if (outcome === 'repeat') repeats.add({ line, actor, source, content, outcome, replaces });
-      if (before) corrected.add({ line, actor, source, content, outcome, replaces, before });
+      const fact = { line, actor, source, content, outcome, replaces, ...(isKeptHidden && { isKeptHidden }) };
+      facts.add(fact);
+      if (outcome === 'repeat') repeats.add(fact);
+      if (before) corrected.add({ ...fact, before });
       countIn(counts, outcome);
-      if (isStored(outcome))
-        countIn(staysPrivate(content, actor.id, register) ? kept : published, content.type);
+      if (isStored(outcome)) countIn(staysPrivate(fact, register) ? kept : published, content.type);
       advance(0.9 + (facts.length / read.facts.length) * 0.1);
     }
     return { facts, repeats, leftOut, counts, published, kept, gains, corrected, dropped };

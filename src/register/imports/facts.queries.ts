@@ -14,7 +14,7 @@ import { isBasedHere, standingOf } from '../figures/measure.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { absenceOf, perimeterOf } from '../places/in-perimeter.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
-import { territoryChoices } from '../publishing/queries.ts';
+import { readChoices } from '../publishing/queries.ts';
 import { removedFacts } from './changes/removed.queries.ts';
 import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
 import { readStoredList } from './facts/parts.queries.ts';
@@ -119,11 +119,11 @@ async function readRegister(
     teamOnly: new Set([...(await teamOnlyIds(ctx)), ...(companies?.teamOnly ?? [])]),
     countedApart: await countedApart(ctx, places),
     confidential: await confidentialYears(ctx),
-    choices: await territoryChoices(ctx),
     counts: new Map((await countFigures(ctx)).map(({ id, count }) => [id, count])),
     read: async (ids) => ({
       facts: await readFacts(ctx, 'team', ids.filter(isId)),
       removed: await removedFacts(ctx, ids.filter(isId)),
+      choices: await readChoices(ctx.db, ids.filter(isId)),
     }),
   };
 }

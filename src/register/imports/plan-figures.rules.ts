@@ -20,7 +20,7 @@ import {
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import { type CompanyChoices, isDeclared, yearSubject } from '../publishing/rules.ts';
+import { aboutFigure, type Choices, hiderOf } from '../publishing/rules.ts';
 import { headcountField } from '../table/headcount.rules.ts';
 import type { GivenTo, StandingFigure } from './batches/given.rules.ts';
 import { editRemark } from './changes/export-cells.rules.ts';
@@ -41,8 +41,8 @@ export interface FigureHistory {
   readonly removed?: readonly RemovedFigure[];
   /** The `yearKey` of the figures that companies answered in confidence. */
   readonly confidential?: ReadonlySet<string>;
-  /** What each company keeps confidential. */
-  readonly choices?: ReadonlyMap<string, CompanyChoices>;
+  /** What the team and each company keep confidential. */
+  readonly choices?: ReadonlyMap<string, Choices>;
   readonly givenTo: GivenTo;
 }
 
@@ -90,15 +90,13 @@ export function withFigures(
       if (before.some((one) => one.sourceKey === sourceKey && sameFigure(one.content, content))) continue;
       const rival = before.some((one) => !sameFigure(one.content, content));
       const [shown, ...competing] = figuresOfYear(current.get(actor), figure.year, indicator, indicators);
-      // An import never makes a confidential figure public.
-      const confidential =
-        figure.confidential ??
-        [shown, ...competing].some((one) => one?.confidential && sameFigure(one.content, content));
+      const isHidden = hiderOf(aboutFigure(indicator, figure.year), history.choices?.get(actor)) !== null;
+      const confidential = figure.confidential === true || isHidden;
       const added = { content, period: figure.year, confidential };
       const isEarlier = ({ id }: Figure): boolean =>
         figure.yearAt === undefined && history.earlier?.has(id) === true;
       const follows = shown !== undefined && isEarlier(shown);
-      if (follows && !rival && !confidential && shown.mark === source.mark) continue;
+      if (follows && !rival && (!confidential || shown.confidential) && shown.mark === source.mark) continue;
       const unshown = rival ? 'FIGURE_BESIDE' : 'FIGURE_ADDED';
       const code = shown ? effectOn(shown, added, source, indicator) : unshown;
       const subject = yearKey(actor, indicator.type ?? indicator.code, figure.year);
@@ -122,15 +120,14 @@ export function withFigures(
       const effects = competing.map((one) => !isEarlier(one) && effectOn(one, added, source, indicator));
       const effect = code === 'FIGURE_BESIDE' && follows && !effects.includes(code) ? 'FIGURE_ADDED' : code;
       remarks.push({
-        code: isHiddenBy(history.choices?.get(actor), indicator, figure.year)
-          ? 'FIGURE_CONFIDENTIAL'
-          : effect,
+        code:
+          isHidden && !figure.confidential && effect !== 'FIGURE_CONFIRMS' ? 'FIGURE_CONFIDENTIAL' : effect,
         text: said,
         stored: storedOf(content),
         replaced: shown && replacedOf(shown.content),
       });
       if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
-      figures.push(plannedFigure(indicator, figure, content, confidential));
+      figures.push(plannedFigure(indicator, figure, content, figure.confidential === true));
       above.push({ actor, code: figure.code, year: figure.year, content, sourceKey });
     }
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
@@ -168,14 +165,6 @@ function datedByRow<Column extends FigureCell & { readonly index: number }>(
       remarks.push({ code: 'FIGURE_YEAR_UNKNOWN', text: `${heading} : ${text}`.slice(0, 120) });
     return [];
   });
-}
-
-function isHiddenBy(
-  choices: CompanyChoices | undefined,
-  { id, type, measure, code }: TypedIndicator,
-  year: string,
-): boolean {
-  return isDeclared({ type, measure, code, subject: yearSubject(type ?? id, year) }, choices);
 }
 
 function readCell(text: string, indicator: TypedIndicator, power: number): Result<ReadNumber, NumberFault> {

@@ -152,8 +152,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'confidential for this company, so the value in the file is not imported',
   },
   FIGURE_CONFIDENTIAL: {
-    fr: 'chiffre importé comme confidentiel, à la demande de l’entreprise',
-    en: 'figure imported as confidential, at the company’s request',
+    fr: 'chiffre importé comme confidentiel, car votre équipe ou l’entreprise l’a masqué',
+    en: 'figure imported as confidential, since your team or the company hid it',
   },
   CELL_KEPT: {
     fr: 'cellule modifiée dans Totem depuis l’export, la valeur de Totem est conservée',

@@ -139,6 +139,7 @@ export async function takeBack(
 export async function markUndone(tx: Tx, id: string, mandateId: string, at: Date): Promise<void> {
   await sql`update register.import set state = 'undone', undone_at = ${at}, undone_by = ${mandateId}::uuid
     where id = ${id}::uuid`.execute(tx);
+  await sql`delete from register.figure_choice where import_id = ${id}::uuid`.execute(tx);
 }
 
 /** Of the values that an import entered for these actors. Answers how many each profile showed. */

@@ -34,8 +34,7 @@ async function revert(
   if (added !== null && !fact?.stands) return { isKept: true, restoredId: null };
   if (fact) await storeWithdrawals(tx, [fact.id], author.mandateId, author.at);
   if (withdrawn === null) return { isKept: false, restoredId: null };
-  const hiders = new Map(fact?.hiddenBy ? [[actorId, fact.hiddenBy]] : []);
-  await restoreFigures(tx, [{ actorId, restored: [withdrawn] }], hiders, author);
+  await restoreFigures(tx, [{ actorId, restored: [withdrawn], hiddenBy: fact?.hiddenBy }], author);
   const restored = (await storedFigures({ db: tx }, [actorId])).find((one) => !before.has(one.id));
   return { isKept: false, restoredId: restored?.id ?? null };
 }

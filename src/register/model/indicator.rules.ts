@@ -5,6 +5,21 @@ import type { FactSource } from '../core/actor.rules.ts';
 /** Money is integer cents of euros; anything else is a number in its own unit. */
 export type Measure = 'number' | 'money';
 
+/** What an indicator measures, which decides with which of a company's figures it is hidden and added up. */
+export const topics = {
+  headcount: { fr: 'L’effectif total', en: 'The total headcount' },
+  staff: { fr: 'Un autre décompte des salariés', en: 'Another count of staff' },
+  turnover: { fr: 'Le chiffre d’affaires', en: 'The turnover' },
+  funding: { fr: 'Des fonds levés', en: 'Funds raised' },
+  other: { fr: 'Autre chose', en: 'Something else' },
+} as const satisfies Record<string, Said>;
+export type Topic = keyof typeof topics;
+
+export const topicsOf: Readonly<Record<Measure, readonly Topic[]>> = {
+  number: ['headcount', 'staff', 'other'],
+  money: ['turnover', 'funding', 'other'],
+};
+
 /** When a figure holds: what may be added up or compared is of one kind. */
 export const figureKinds = {
   end_of_year: { fr: 'total au 31 décembre', en: 'total on 31 December' },
@@ -34,6 +49,7 @@ export interface Indicator {
   readonly counted: Said;
   readonly unit: Said;
   readonly measure: Measure;
+  readonly topic: Topic;
   readonly kind: FigureKind;
   /** The slug of the published figure that speaks of the same thing. */
   readonly beside: string | null;

@@ -9,7 +9,7 @@ import type { ActorColumns, ActorField, FieldContent, ValueContent } from './act
 import type { MappedColumn } from './import-fields.rules.ts';
 import type { Difference, ImportSource, Outcome, PlannedLink } from './import-plan.rules.ts';
 import type { ImportState, RowRemark } from './import-row.rules.ts';
-import type { FigureKind, Measure, UnknownReason } from './indicator.rules.ts';
+import type { FigureKind, Measure, Topic, UnknownReason } from './indicator.rules.ts';
 import type {
   LinkMethod,
   LinkReason,
@@ -92,6 +92,7 @@ export type FigureTables = {
     unit_fr: string;
     unit_en: string;
     measure: Measure;
+    topic: Topic;
     currency: 'EUR' | null;
     kind: FigureKind;
     beside: string | null;

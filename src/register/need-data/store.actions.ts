@@ -5,9 +5,9 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type ChangedCell, placeKey } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
-import { forgetHiders, storeHiders } from '../publishing/hiders.actions.ts';
 import type { Side } from '../publishing/rules.ts';
 import { needCell, needKindOf, needOfCell } from './cells.rules.ts';
+import { forgetHiders, storeHiders } from './hiders.actions.ts';
 import { type NeedRow, readHeldNeeds } from './visibility.queries.ts';
 import { type HeldNeed, settleNeed } from './visibility.rules.ts';
 
@@ -102,7 +102,6 @@ async function writeNeeds(
   );
   await storeHiders(
     tx,
-    'need',
     companys.map((row) => ({ ...row, side: 'company' })),
   );
 }

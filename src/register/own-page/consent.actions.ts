@@ -13,10 +13,11 @@ import { upsertContacts } from '../contacts/actions.ts';
 import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { keptBeside, noteLaterPublication, takeOverAnswers } from '../publishing/answers.actions.ts';
+import { endChoices, storeChoices } from '../publishing/choices.actions.ts';
 import { type Author, withdrawFigures } from '../publishing/copies.actions.ts';
-import { hideFigures, publishFigures, releaseSubjects } from '../publishing/figures.actions.ts';
+import { hideFigures, publishFigures } from '../publishing/figures.actions.ts';
 import { storedFigures } from '../publishing/queries.ts';
-import { canBeHidden, canBePublished, groupOf, type StoredFigure } from '../publishing/rules.ts';
+import { canBeHidden, canBePublished, type StoredFigure } from '../publishing/rules.ts';
 import { latestFacts } from './queries.ts';
 import type { FigureState } from './rules.ts';
 
@@ -66,8 +67,8 @@ async function listedEarlier(tx: Tx, actorId: string): Promise<string[]> {
 }
 
 async function withdraw(tx: Tx, figures: readonly StoredFigure[], author: Author): Promise<void> {
-  const factIds = figures.filter((one) => one.measure === null).map((one) => one.id);
-  const figureIds = figures.filter((one) => one.measure !== null).map((one) => one.id);
+  const factIds = figures.filter((one) => one.code === null).map((one) => one.id);
+  const figureIds = figures.filter((one) => one.code !== null).map((one) => one.id);
   await storeWithdrawals(tx, factIds, author.mandateId, author.at);
   await withdrawFigures(tx, figureIds, author);
 }
@@ -89,9 +90,7 @@ export function chooseFigures(
       const stored = await storedFigures({ db: tx }, [company.id]);
       const made = choices.filter(({ state }) => state === 'public' || state === 'confidential');
       const chosen = (state: FigureState): StoredFigure[] =>
-        stored.filter((one) =>
-          made.some((choice) => choice.group === groupOf(one) && choice.state === state),
-        );
+        stored.filter((one) => made.some((choice) => choice.group === one.group && choice.state === state));
       const shown = new Set(listed ?? (await listedEarlier(tx, company.id)));
       const toHide = chosen('confidential').filter(canBeHidden);
       const own = chosen('public').filter((one) => canBePublished(one, 'company'));
@@ -108,22 +107,18 @@ export function chooseFigures(
       );
       await withdraw(tx, await keptBeside(tx, toPublish, stored), author);
       await publishFigures(tx, toPublish, 'company', author);
-      await releaseSubjects(
-        tx,
-        company.id,
-        released.map((one) => one.subject),
-      );
-      const taken = await takeOverAnswers(tx, chosen('confidential'));
+      await endChoices(tx, 'company', released);
+      const taken = await takeOverAnswers(tx, chosen('confidential'), author);
       const opened = made.filter(({ state }) => state === 'public').map(({ group }) => group);
       const noted = await noteLaterPublication(tx, company.id, opened);
-      const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
-      const { rows: changed } =
-        await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb,
-          published_groups = array(select distinct unnest(published_groups || ${opened}::text[]))
-        where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})
-          and not (coalesce(figure_choices, '{}') @> ${states}::jsonb and coalesce(published_groups, '{}') @> ${opened}::text[])
-        returning id`.execute(tx);
-      const count = changed.length + toHide.length + toPublish.length + released.length + taken + noted;
+      const groups = made.flatMap(({ group, state }) =>
+        company.ids.map(
+          (profileId) =>
+            ({ profileId, side: 'company', subject: group, isPublic: state === 'public' }) as const,
+        ),
+      );
+      const changed = await storeChoices(tx, groups);
+      const count = changed + toHide.length + toPublish.length + released.length + taken + noted;
       return count > 0 ? ok(null) : refuse('ALREADY_DONE');
     },
   });

@@ -12,10 +12,9 @@ import type { CompanyVisit, ListedCompany } from '../companies/company.rules.ts'
 import { factAsGiven, readFact } from '../company-facts/read-fact.rules.ts';
 import { waitingOwnRequests } from '../company-facts/requests.queries.ts';
 import { yearContent } from '../company-facts/yearly.rules.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
-import { storedFigures } from '../publishing/queries.ts';
+import { readGroupChoices, storedFigures } from '../publishing/queries.ts';
 
 function thisYear({ ctx }: CompanyVisit): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
@@ -65,10 +64,10 @@ export async function changedFigures(
   );
   if (changed.length === 0) return [];
   const known = await readYearly(visit, 'team');
-  const choices = (await readFigureChoices(ctx.db, [company.id])).get(company.id);
+  const choices = await readGroupChoices(ctx.db, company.id);
   return changed.flatMap(({ type, year, value }) => {
     const last = known.findLast((one) => one.type === type && one.date.startsWith(String(year)));
-    const choice = choices?.[type === 'turnover' ? 'accounts' : type];
+    const choice = choices[type === 'turnover' ? 'accounts' : type];
     const isPublic = choice !== 'confidential' && (last ? !last.confidential : choice === 'public');
     const content = yearContent({ type, year }, value, !isPublic);
     return value >= 0n && readFact(type, factAsGiven(content), civilDay(ctx.now())).ok ? [content] : [];

@@ -12,7 +12,7 @@ import { type CompanyVisit, companyPermissions } from '../companies/company.rule
 import { readRequest, type SendRefusal, type TypedRequest } from '../company-facts/requests.actions.ts';
 import { ownRequests, waitingOwnRequests } from '../company-facts/requests.queries.ts';
 import type { RequestContent } from '../company-facts/requests.rules.ts';
-import { subjectOf } from '../publishing/rules.ts';
+import { aboutFact } from '../publishing/rules.ts';
 import { addWaitingFigures } from './correction.writes.ts';
 import { mayCancel, readableFacts } from './figures.queries.ts';
 import { ownPageWords } from './messages.ts';
@@ -29,7 +29,8 @@ async function cancel(tx: Tx, { ctx, viewer }: CompanyVisit, ids: readonly strin
 
 function topicOf({ disputes, proposed }: RequestContent): string | null {
   return (
-    disputes ?? (proposed && [subjectOf(proposed), proposed.date, proposed.city, proposed.separate].join(' '))
+    disputes ??
+    (proposed && [aboutFact(proposed).subject, proposed.date, proposed.city, proposed.separate].join(' '))
   );
 }
 

@@ -18,9 +18,9 @@ import { factWords } from '../company-facts/messages.ts';
 import { factAsGiven, type GivenFact, givenFact } from '../company-facts/read-fact.rules.ts';
 import { requestWords } from '../company-facts/requests.messages.ts';
 import { requestField } from '../company-facts/requests.page.tsx';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import { hidesGroup } from '../figure-data/choices.rules.ts';
 import type { FactReport, FactType } from '../figure-data/fact.rules.ts';
+import { readGroupChoices } from '../publishing/queries.ts';
 import { groupOf } from '../publishing/rules.ts';
 import { claimWords } from '../updates/claims.messages.ts';
 import { cancelOwnFigure, proposeOwnFigure } from './figures.actions.ts';
@@ -50,13 +50,13 @@ async function load(request: Visit): Promise<FiguresPage> {
   const disputed = facts.find((one) => one.id === disputes && !one.fromFigures);
   if (disputes !== '' && visit.request.method === 'GET') found(disputed);
   const type = disputed?.type ?? (await askedType(visit));
-  const choices = (await readFigureChoices(ctx.db, [company.id])).get(company.id);
+  const choices = await readGroupChoices(ctx.db, company.id);
   return {
     visit,
     facts,
     disputed,
     type,
-    isGroupHidden: hidesGroup(choices, groupOf({ type, measure: null })),
+    isGroupHidden: hidesGroup(choices, groupOf(type)),
   };
 }
 

@@ -2,14 +2,14 @@ import type { CompanyVisit } from '../companies/company.rules.ts';
 import type { FactRequest } from '../company-facts/requests.queries.ts';
 import { allReports, type FactReport } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
-import { readCompanyChoices } from '../publishing/queries.ts';
+import { readChoices } from '../publishing/queries.ts';
 import { declarationTitle } from '../updates/corrections.rules.ts';
 
 /** The public facts, latest first. A manager also reads those that the company declared and hid, without remarks, which may be the team's. */
 export async function readableFacts({ ctx, company }: CompanyVisit): Promise<FactReport[]> {
   const { id, reader } = company;
   const shown = allReports((await readFacts(ctx, 'public', [id])).get(id));
-  const hiddenIds = reader.isManager ? (await readCompanyChoices(ctx.db, [id])).get(id)?.ids : undefined;
+  const hiddenIds = reader.isManager ? (await readChoices(ctx.db, [id])).get(id)?.company : undefined;
   const hidden = allReports(hiddenIds && (await readFacts(ctx, 'team', [id])).get(id))
     .filter((one) => one.confidential && hiddenIds?.has(one.id) && one.source.title === declarationTitle)
     .map((one) => ({ ...one, note: null }));

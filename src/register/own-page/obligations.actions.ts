@@ -1,11 +1,14 @@
 // What a team or a company took out of the public site, which a restore hides again.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { changedRows, type Obligation, recordedIds } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { storeVisibility } from '../fields/visibility.actions.ts';
+import { ownFigureGroups } from '../figure-data/choices.rules.ts';
+import { type HiddenItem, storeHiders } from '../need-data/hiders.actions.ts';
+import { type Choice, storeChoices } from '../publishing/choices.actions.ts';
 import { hideFigures } from '../publishing/figures.actions.ts';
-import { type HiddenItem, storeHiders } from '../publishing/hiders.actions.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { canBeHidden, type Side } from '../publishing/rules.ts';
 
@@ -46,12 +49,12 @@ const hiddenFigures: Obligation = {
       from register.company_fact_withdrawal as w join register.company_fact as was on was.id = w.fact_id and not was.confidential
       join register.company_fact as f on f.actor_id = was.actor_id and f.confidential and f.rank > was.rank
         and (f.replaces = was.id or f.type = was.type and left(f.date, 4) = left(was.date, 4))
-      left join register.hidden_item as h on h.id = f.id
+      left join register.figure_choice as h on h.value_id = f.id
       where not exists (select from register.company_fact where replaces = f.id)
       order by was.id, f.replaces = was.id desc nulls last, f.rank desc)
     union all
     select v.figure_id, v.actor_id, h.side, v.mandate_id
-    from register.figure_visibility as v left join register.hidden_item as h on h.id = v.figure_id
+    from register.figure_visibility as v left join register.figure_choice as h on h.value_id = v.figure_id
     where v.confidential and v.at_entry is not true
       and not exists (select from register.figure_visibility where figure_id = v.figure_id and rank > v.rank)`,
   apply: hideFiguresAgain,
@@ -60,15 +63,16 @@ const hiddenFigures: Obligation = {
 const confidentialGroups: Obligation = {
   name: 'register.figure_choices',
   kind: 'hidden',
-  rows: () => sql`select id, jsonb_object_agg(key, value) as choices from people.organisation, jsonb_each_text(figure_choices)
-    where value = 'confidential' group by id`,
-  apply: (tx, rows) =>
-    changedRows(
-      tx,
-      sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || choices
-        from jsonb_to_recordset(${rows}) as chosen (id uuid, choices jsonb)
-        where organisation.id = chosen.id and not coalesce(figure_choices, '{}') @> choices`,
-    ),
+  rows: () => sql`select actor_id as id, jsonb_object_agg(subject, 'confidential') as choices from register.figure_choice
+    where confidential and subject = any(${ownFigureGroups}::text[]) group by actor_id`,
+  async apply(tx, recorded) {
+    const { rows } =
+      await sql<Choice>`select id as "profileId", 'company' as side, jsonb_object_keys(choices) as subject
+      from jsonb_to_recordset(${recorded}) as chosen (id uuid, choices jsonb) join register.actor using (id)`.execute(
+        tx,
+      );
+    return storeChoices(tx, rows);
+  },
 };
 
 const privateNeeds: Obligation = {
@@ -80,7 +84,7 @@ const privateNeeds: Obligation = {
     const { rows } = await sql<HiddenItem>`update register.need set public = false, public_since = null
       from jsonb_to_recordset(${recorded}) as hidden (id uuid, side text) where need.id = hidden.id and public
       returning need.id, actor_id as "profileId", coalesce(side, 'team') as side`.execute(tx);
-    await storeHiders(tx, 'need', rows);
+    await storeHiders(tx, rows);
     return rows.length;
   },
 };

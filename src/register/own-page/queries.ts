@@ -5,13 +5,11 @@ import { shownLinks } from '../actors/links.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
 import { type FigureLine, readFigureLines } from '../company-facts/lines.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import type { CompanyFact, FactsByType } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
-import { storedFigures } from '../publishing/queries.ts';
-import { groupOf } from '../publishing/rules.ts';
+import { readGroupChoices, storedFigures } from '../publishing/queries.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 import { type FigureState, stateOf } from './rules.ts';
 
@@ -122,17 +120,17 @@ export function latestFacts(facts: FactsByType | undefined, group: OwnFigureGrou
 export async function readOwnFigures(ctx: Reader, { id }: Company, lang: Lang): Promise<OwnFigures[]> {
   const stored = (await storedFigures(ctx, [id])).filter((one) => one.stands && one.hiddenBy !== 'team');
   const facts = (await readFacts(ctx, 'public', [id])).get(id);
-  const choices = (await readFigureChoices(ctx.db, [id])).get(id);
+  const choices = await readGroupChoices(ctx.db, id);
   const hiddenIds = stored.filter((one) => one.hiddenBy === 'company').map((one) => one.id);
   const lines = await readFigureLines(ctx.db, hiddenIds, lang);
   const otherIds = stored
-    .filter((one) => one.type === null && one.hiddenBy === null && groupOf(one) === 'headcount')
+    .filter((one) => one.type === null && one.hiddenBy === null && one.group === 'headcount')
     .map((one) => one.id);
   const others = await readFigureLines(ctx.db, otherIds, lang);
   return ownFigureGroups.map((group) => {
-    const own = stored.filter((one) => groupOf(one) === group);
+    const own = stored.filter((one) => one.group === group);
     const ids = new Set(own.map((one) => one.id));
-    const state = stateOf(own, choices?.[group] ?? null);
+    const state = stateOf(own, choices[group] ?? null);
     return {
       group,
       state,

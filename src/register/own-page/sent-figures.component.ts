@@ -4,8 +4,8 @@ import { factText } from '../company-facts/display.rules.ts';
 import { requestWords } from '../company-facts/requests.messages.ts';
 import { type FactRequest, ownRequests } from '../company-facts/requests.queries.ts';
 import { type FactContent, factTypes } from '../figure-data/fact.rules.ts';
-import { readCompanyChoices } from '../publishing/queries.ts';
-import { isDeclared, subjectOf } from '../publishing/rules.ts';
+import { readChoices } from '../publishing/queries.ts';
+import { aboutFact, keeps } from '../publishing/rules.ts';
 import { mayCancel, readableFacts } from './figures.queries.ts';
 
 export interface SentFigure extends Pick<FactRequest, 'id' | 'at' | 'answeredAt'> {
@@ -17,7 +17,7 @@ export interface SentFigure extends Pick<FactRequest, 'id' | 'at' | 'answeredAt'
 }
 
 function valueKey(fact: FactContent): string {
-  return [subjectOf(fact), fact.cents, fact.number].join(' ');
+  return [aboutFact(fact).subject, fact.cents, fact.number].join(' ');
 }
 
 function stateOf({ answer, proposed }: FactRequest, isPublic: boolean): SentFigure['state'] {
@@ -31,13 +31,12 @@ export async function sentFigures(visit: CompanyVisit): Promise<SentFigure[]> {
   const requests = await ownRequests(ctx.db, company.ids);
   if (requests.length === 0) return [];
   const facts = new Map((await readableFacts(visit)).map((one) => [valueKey(one), one]));
-  const choices = (await readCompanyChoices(ctx.db, [company.id])).get(company.id);
+  const choices = (await readChoices(ctx.db, [company.id])).get(company.id);
   const titleOf = (request: FactRequest): string => {
     const { proposed, answer } = request;
     if (proposed === null) return requestWords.removal[lang];
     const { type, date, confidential } = proposed;
-    const isHidden =
-      confidential || isDeclared({ type, measure: null, subject: subjectOf(proposed) }, choices);
+    const isHidden = confidential || keeps('company', aboutFact(proposed), choices);
     const isReadable =
       answer === null ? !isHidden || mayCancel(visit, request) : facts.has(valueKey(proposed));
     return isReadable

@@ -2,7 +2,8 @@
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { storeHiders } from './hiders.actions.ts';
+import { recordDecided } from './choices.actions.ts';
+import type { Author } from './copies.actions.ts';
 import { withMergedProfiles } from './queries.ts';
 import type { FigureGroup, StoredFigure } from './rules.ts';
 
@@ -24,7 +25,11 @@ export async function noteLaterPublication(
  * The company hides these figures. Its own answers, which were confidential only because they replaced a figure that the team hid,
  * become the company's. Returns how many.
  */
-export async function takeOverAnswers(tx: Tx, figures: readonly StoredFigure[]): Promise<number> {
+export async function takeOverAnswers(
+  tx: Tx,
+  figures: readonly StoredFigure[],
+  author: Author,
+): Promise<number> {
   const teams = figures.filter((one) => one.stands && one.hiddenBy === 'team');
   const ids = teams.map((one) => one.id);
   if (ids.length === 0) return 0;
@@ -35,10 +40,10 @@ export async function takeOverAnswers(tx: Tx, figures: readonly StoredFigure[]):
     join register.survey_decision as d on d.id = r.decision_id and d.at = f.entered_at
     where ${among('f.id', ids)} and f.replaces is null`.execute(tx);
   const answered = teams.filter((one) => rows.some(({ id }) => id === one.id));
-  await storeHiders(
+  await recordDecided(
     tx,
-    'figure',
-    answered.map(({ id, profileId, subject }) => ({ id, profileId, subject, side: 'company' })),
+    answered.map(({ id, actorId, profileId }) => ({ id, actorId, profileId, side: 'company' })),
+    author,
   );
   return answered.length;
 }

@@ -4,130 +4,102 @@ import { newId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import type { FactContent } from '../figure-data/fact.rules.ts';
+import { reportsOf } from '../figure-data/fact.rules.ts';
+import { readFacts } from '../figure-data/figures.queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
+import { type Choice, type Decided, recordDecided, storeChoices } from './choices.actions.ts';
 import { type Author, type Copy, copyFacts, copyIndicatorFigures } from './copies.actions.ts';
-import { forgetHiders, type HiddenItem, storeHiders } from './hiders.actions.ts';
-import { hasPublicSource, readCompanyChoices, storedFigures, withMergedProfiles } from './queries.ts';
+import { hasPublicSource, readChoices, storedFigures } from './queries.ts';
 import {
+  type About,
+  type Asked,
   canBeHidden,
   canBePublished,
   type Hiding,
+  hiderOf,
   hiderOfNew,
   type Side,
   type StoredFigure,
-  subjectOf,
 } from './rules.ts';
-import { storeFigureVisibility, withCorrected } from './visibility.actions.ts';
+import { storeFigureVisibility } from './visibility.actions.ts';
 
-function companyItem(
-  id: string,
-  { profileId, subject }: Pick<StoredFigure, 'profileId' | 'subject'>,
-): HiddenItem {
-  return { id, profileId, subject, side: 'company' };
-}
-
-interface Entry {
+interface NewValue {
   readonly id: string;
   readonly actorId: string;
   readonly replaces: string | null;
+  readonly asked: Asked;
+  /** Of a fact, which is decided before it is stored. A figure is stored first. */
+  readonly about?: About;
 }
 
-export interface FactEntry extends Entry {
-  readonly content: FactContent;
-  /** Who wants it confidential. By default the team, if its content says so. */
-  readonly hiddenBy?: Side | null | undefined;
-}
-
-/** For facts about to be stored. Answers the ids of those that must be confidential. */
-export async function hideNewFacts(tx: Tx, facts: readonly FactEntry[]): Promise<Set<string>> {
-  const choices = await readCompanyChoices(
-    tx,
-    facts.map((one) => one.actorId),
-  );
-  const hidden = new Set<string>();
-  const items: HiddenItem[] = [];
-  for (const { id, actorId, content, replaces, hiddenBy } of facts) {
-    const subject = subjectOf(content);
-    const asked = hiddenBy ?? (content.confidential ? 'team' : null);
-    const side = hiderOfNew(
-      { type: content.type, measure: null, subject, asked, replaces },
-      choices.get(actorId),
-    );
-    if (side !== null) hidden.add(id);
-    if (side === 'company') items.push(companyItem(id, { profileId: actorId, subject }));
-  }
-  await storeHiders(tx, 'figure', items);
-  return hidden;
-}
-
-/** The same for figures of indicators, once they are stored. */
-export async function hideNewFigures(
+/** The new values that are hidden, and the corrections by which the team publishes one. Pass them to `recordDecided` once stored. */
+export async function decideNew(
   tx: Tx,
-  entries: readonly (Entry & { readonly asked: Side | null })[],
-  author: { readonly mandateId: string | null; readonly at: Date },
-): Promise<void> {
-  const choices = await readCompanyChoices(
-    tx,
-    entries.map((one) => one.actorId),
-  );
-  const stored = new Map((await storedFigures({ db: tx }, [...choices.keys()])).map((one) => [one.id, one]));
-  const hidden: string[] = [];
-  const items: HiddenItem[] = [];
-  for (const { id, actorId, asked, replaces } of entries) {
-    const figure = stored.get(id);
-    const side = figure ? hiderOfNew({ ...figure, asked, replaces }, choices.get(actorId)) : asked;
-    if (side !== null) hidden.push(id);
-    if (figure && side === 'company') items.push(companyItem(id, figure));
-  }
-  if (hidden.length === 0) return;
-  await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, author, new Set(hidden));
-  await storeHiders(tx, 'figure', items);
+  values: readonly NewValue[],
+  importId: string | null,
+): Promise<Decided[]> {
+  const actorIds = values.map((one) => one.actorId);
+  const choices = await readChoices(tx, actorIds, values[0]?.about ? importId : null);
+  const corrected = values.filter((one) => one.replaces !== null).map((one) => one.actorId);
+  const stored = await storedFigures({ db: tx }, [...choices.keys(), ...corrected]);
+  const byId = new Map(stored.map((one) => [one.id, one]));
+  const byActor = Map.groupBy(stored, (one) => one.actorId);
+  return values.flatMap(({ id, actorId, replaces, asked, about = byId.get(id) }): Decided[] => {
+    const replaced = byId.get(replaces ?? '');
+    const others = byActor.get(actorId) ?? [];
+    const side = about ? hiderOfNew(about, { asked, replaced }, choices.get(actorId), others) : asked;
+    const value = { id, actorId, profileId: actorId };
+    if (side === 'company') return [{ ...value, side }];
+    if (side === 'team') return [{ ...value, side, importId: replaces === null ? importId : null }];
+    return replaced?.hiddenBy ? [{ ...value, side: 'team', isPublic: true }] : [];
+  });
 }
 
-/** Hides those that are public. The others stay with the side that hid them. */
+/** Hides those that are public. The others stay with the side that hid them, and can no longer be published without this one. */
 export async function hideFigures(tx: Tx, hidings: readonly Hiding[], author: Author): Promise<void> {
   const copies: Copy[] = [];
   const figureIds: string[] = [];
-  const items: HiddenItem[] = [];
+  const decided: Decided[] = [];
+  const subjects: Choice[] = [];
   for (const { figure, side, profileId = figure.profileId } of hidings) {
+    if (figure.stands && figure.hiddenBy !== null)
+      subjects.push({ profileId, side, subject: figure.subject });
     if (!canBeHidden(figure)) continue;
-    const id = figure.measure === null ? newId(author.at) : figure.id;
-    if (figure.measure === null) copies.push({ was: figure.id, id, confidential: true, replaces: true });
+    const id = figure.code === null ? newId(author.at) : figure.id;
+    if (figure.code === null) copies.push({ was: figure.id, id, confidential: true, replaces: true });
     else figureIds.push(id);
-    if (side === 'company') items.push(companyItem(id, { profileId, subject: figure.subject }));
+    decided.push({ id, actorId: figure.actorId, profileId, side });
   }
   await copyFacts(tx, copies, author);
   await storeFigureVisibility(tx, figureIds, true, author);
-  await forgetHiders(tx, figureIds);
-  await storeHiders(tx, 'figure', items);
+  await storeChoices(tx, subjects);
+  await recordDecided(tx, decided, author);
 }
 
-/** The company asks to keep these figures confidential. Those that the team hid stay the team's, which can no longer publish them. */
-export async function declareConfidential(
+/** After a correction that the team marked as confidential: hides what other sources say of the same thing. */
+export async function hideOtherReports(
   tx: Tx,
-  figures: readonly StoredFigure[],
+  { id, actorId, replaces }: Omit<NewValue, 'asked'>,
   author: Author,
 ): Promise<void> {
+  if (replaces === null) return;
+  const stored = await storedFigures({ db: tx }, [actorId]);
+  const { subject, hiddenBy: side } = stored.find((one) => one.id === id) ?? {};
+  // A confidential fact that was entered beside a public one may be corrected without hiding it.
+  if (!side || stored.some((one) => one.id === replaces && one.code === null && one.hiddenBy !== null))
+    return;
+  const facts = (await readFacts({ db: tx }, 'team', [actorId])).get(actorId);
+  const reports = Object.values(facts ?? {})
+    .flat()
+    .map((fact) => reportsOf(fact).map(({ report }) => report))
+    .find((same) => same.some((one) => one.id === id));
+  const amounts = new Set(reports?.filter((one) => one.cents !== null).map((one) => one.id));
+  const same = stored.filter((one) => canBeHidden(one) && (one.subject === subject || amounts.has(one.id)));
   await hideFigures(
     tx,
-    figures.map((figure) => ({ figure, side: 'company' })),
+    same.map((figure) => ({ figure, side })),
     author,
-  );
-  const teams = figures.filter((one) => one.stands && one.hiddenBy === 'team');
-  await storeHiders(
-    tx,
-    'figure',
-    teams.map((one) => ({ ...companyItem(one.id, one), side: 'team' })),
-  );
-}
-
-/** The company no longer asks to keep these subjects confidential. That publishes nothing by itself. */
-export async function releaseSubjects(tx: Tx, actorId: string, subjects: readonly string[]): Promise<void> {
-  await sql`update register.hidden_item as h set subject = null from register.actor as a
-    where a.id = h.actor_id and ${withMergedProfiles([actorId])} and h.subject = any(${subjects}::text[])`.execute(
-    tx,
   );
 }
 
@@ -146,7 +118,8 @@ export async function publishFigures(
   side: Side,
   author: Author,
 ): Promise<void> {
-  const ids = figures.filter((one) => canBePublished(one, side)).map((one) => one.id);
+  const published = figures.filter((one) => canBePublished(one, side));
+  const ids = published.map((one) => one.id);
   if (ids.length === 0) return;
   const { rows } = await sql<Origin>`
     select f.id, f."isFact", f.note is not null as "hasNote", ${hasPublicSource} as "hasPublicSource", o.name as team
@@ -176,7 +149,12 @@ export async function publishFigures(
   await copyIndicatorFigures(tx, copied.map(copyOf), author);
   const plainIds = plain.map((row) => row.id);
   await storeFigureVisibility(tx, plainIds, false, author);
-  await forgetHiders(tx, plainIds);
+  await sql`delete from register.figure_choice where ${among('value_id', plainIds)}`.execute(tx);
+  await recordDecided(
+    tx,
+    published.map(({ id, actorId, profileId }) => ({ id, actorId, profileId, side, isPublic: true })),
+    author,
+  );
 }
 
 export interface Restoration {
@@ -185,35 +163,41 @@ export interface Restoration {
   readonly restored?: readonly string[] | undefined;
   /** Those of the year that are not to be withdrawn. */
   readonly kept?: readonly string[] | undefined;
+  /** The side that asks to hide what is entered. */
+  readonly hiddenBy?: Side | null | undefined;
 }
 
-/**
- * For an undo: enters withdrawn values of a year again, with their sources. One is hidden if it was, or if `hiders` says that the
- * value which it replaces is. Answers the actors that got one.
- */
+/** For an undo: enters withdrawn values again, with their sources. It publishes nothing. Answers the actors that got one. */
 export async function restoreFigures(
   tx: Tx,
   changes: readonly Restoration[],
-  hiders: ReadonlyMap<string, Side>,
   author: Author,
 ): Promise<Set<string>> {
-  const wanted = new Set(changes.flatMap((one) => one.restored ?? []));
+  const wanted = new Map(
+    changes.flatMap((change) => change.restored?.map((id) => [id, change] as const) ?? []),
+  );
   const actorIds = changes.filter((one) => one.restored?.length).map((one) => one.actorId);
   const figures = (await storedFigures({ db: tx }, actorIds)).filter(
     (one) => wanted.has(one.id) && !one.stands,
   );
+  const choices = await readChoices(tx, actorIds);
   const facts: Copy[] = [];
   const others: Copy[] = [];
-  const items: HiddenItem[] = [];
+  const decided: Decided[] = [];
   for (const figure of figures) {
+    const { actorId, profileId } = figure;
     const id = newId(author.at);
-    const side = figure.hiddenBy ?? hiders.get(figure.actorId) ?? (figure.declared ? 'company' : null);
-    const copy = { was: figure.id, id, confidential: side !== null, replaces: false };
-    (figure.measure === null ? facts : others).push(copy);
-    if (side === 'company') items.push(companyItem(id, figure));
+    const side = figure.hiddenBy ?? wanted.get(figure.id)?.hiddenBy ?? hiderOf(figure, choices.get(actorId));
+    (figure.code === null ? facts : others).push({
+      was: figure.id,
+      id,
+      confidential: side !== null,
+      replaces: false,
+    });
+    if (side !== null) decided.push({ id, actorId, profileId, side });
   }
   await copyFacts(tx, facts, author);
   await copyIndicatorFigures(tx, others, author);
-  await storeHiders(tx, 'figure', items);
+  await recordDecided(tx, decided, author);
   return new Set(figures.map((one) => one.actorId));
 }

@@ -1,18 +1,17 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { type FigureChoices, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import { indicatorType, keptConfidential, kindOf } from '../figure-data/figures.queries.ts';
 import {
-  type CompanyChoices,
-  hiderOfYear,
-  isDeclared,
-  type Side,
+  aboutFact,
+  aboutFigure,
+  type Choices,
+  type FactParts,
+  type IndicatorParts,
+  keeps,
   type StoredFigure,
-  type SubjectParts,
-  subjectOf,
-  type YearlyName,
 } from './rules.ts';
 
 /** A condition on `register.actor as a`: these profiles, and those merged into them. */
@@ -20,44 +19,36 @@ export function withMergedProfiles(actorIds: readonly string[]): RawBuilder<bool
   return sql`(${among('a.id', actorIds)} or ${among('a.survivor_id', actorIds)})`;
 }
 
-/** By the id of the profile that stands for them. A company that has chosen nothing is absent. */
-export async function readCompanyChoices(
+/**
+ * What the team and each company chose, by the id of the profile that stands for it. One without any choice is absent. The rows of an
+ * import say for themselves which are confidential, so its own choices are left out while it is written.
+ */
+export async function readChoices(
   db: ReadDb,
   actorIds: readonly string[],
-): Promise<Map<string, CompanyChoices>> {
-  const ids = [...new Set(actorIds)];
-  if (ids.length === 0) return new Map();
-  const groups = await readFigureChoices(db, ids);
-  const { rows } = await sql<{ actorId: string; id: string; side: Side; subject: string | null }>`
-    select coalesce(a.survivor_id, a.id) as "actorId", h.id, h.side, h.subject
-    from register.hidden_item as h join register.actor as a on a.id = h.actor_id
-    where exists (select from register.hidden_item) and h.kind = 'figure' and h.exposed_by is null
-      and ${withMergedProfiles(ids)}`.execute(db);
-  const byActor = Map.groupBy(rows, (row) => row.actorId);
-  const choices = new Map<string, CompanyChoices>();
-  for (const id of new Set([...groups.keys(), ...byActor.keys()])) {
-    const own = byActor.get(id) ?? [];
-    choices.set(id, {
-      groups: groups.get(id),
-      subjects: new Set(own.flatMap((row) => row.subject ?? [])),
-      ids: new Set(own.filter((row) => row.side === 'company').map((row) => row.id)),
-    });
+  importId: string | null = null,
+): Promise<Map<string, Choices>> {
+  if (actorIds.length === 0) return new Map();
+  const { rows } = await sql<{ id: string; list: keyof Choices; subject: string }>`
+    select coalesce(a.survivor_id, a.id) as id, case when c.confidential then c.side else 'published' end as list, c.subject
+    from register.actor as a join register.figure_choice as c on c.actor_id = a.id
+    where exists (select from register.figure_choice) and ${withMergedProfiles([...new Set(actorIds)])}
+      and (c.import_id = ${importId}::uuid) is not true`.execute(db);
+  const choices = new Map<string, Record<keyof Choices, Set<string>>>();
+  for (const { id, list, subject } of rows) {
+    const own = choices.get(id) ?? { team: new Set(), company: new Set(), published: new Set() };
+    own[list].add(subject);
+    choices.set(id, own);
   }
   return choices;
 }
 
-/** The same for every company of the territory that has chosen something. */
-export async function territoryChoices(ctx: Reader): Promise<Map<string, CompanyChoices>> {
-  const { rows } = await sql<{
-    id: string;
-  }>`select coalesce(a.survivor_id, a.id) as id from register.actor as a
-    where ${owned(ctx, 'a')} and a.id = any(array(
-      select actor_id from register.hidden_item union select id from people.organisation where figure_choices is not null))`.execute(
-    ctx.db,
-  );
-  return readCompanyChoices(
-    ctx.db,
-    rows.map((row) => row.id),
+/** What a company chose for each group. Of merged companies that disagree, the one that hides a group wins. */
+export async function readGroupChoices(db: ReadDb, actorId: string): Promise<FigureChoices> {
+  const own = (await readChoices(db, [actorId])).get(actorId);
+  const chosen = ownFigureGroups.filter((group) => own?.company.has(group) || own?.published.has(group));
+  return Object.fromEntries(
+    chosen.map((group) => [group, own?.company.has(group) ? 'confidential' : 'public']),
   );
 }
 
@@ -67,8 +58,11 @@ export const figureStands: RawBuilder<boolean> = sql`(
   and not exists (select from register.actor_figure as c where c.replaces = f.id
     and not exists (select from register.figure_withdrawal where figure_id = c.id)))`;
 
-type FigureRow = SubjectParts &
-  Omit<StoredFigure, 'year' | 'subject' | 'hiddenBy' | 'declared'> & { readonly confidential: boolean };
+type FigureRow = FactParts &
+  Omit<StoredFigure, 'type' | 'group' | 'subject' | 'year' | 'hiddenBy' | 'declared'> & {
+    readonly indicator: IndicatorParts | null;
+    readonly confidential: boolean;
+  };
 
 /** The facts and figures of these actors, withdrawn ones included, in the order in which they were entered. */
 export async function storedFigures(
@@ -77,60 +71,39 @@ export async function storedFigures(
   year?: number,
 ): Promise<StoredFigure[]> {
   if (actorIds.length === 0) return [];
-  const actors = withMergedProfiles(actorIds);
+  const actors = withMergedProfiles([...new Set(actorIds)]);
   const dates = `${year ?? ''}%`;
   const { rows } = await sql<FigureRow>`
-    select f.id, coalesce(a.survivor_id, a.id) as "actorId", a.id as "profileId", f.type, null::uuid as "indicatorId", null as code,
-      ${kindOf('f')} as kind, null as measure, f.date, f.cents, f.country, f.confidential,
+    select f.id, coalesce(a.survivor_id, a.id) as "actorId", a.id as "profileId", f.type, null::jsonb as indicator, null as code,
+      ${kindOf('f')} as kind, f.date, f.cents, f.country, f.separate, f.confidential, case when f.type = 'headcount' then 'staff ' || f.number
+        when f.type in ('turnover', 'net_turnover') or f.kind = 'year_total' then 'cents ' || coalesce(f.euro_cents, f.cents) end as amount,
       not exists (select from register.company_fact_withdrawal where fact_id = f.id) as stands,
       f.entered_at as "enteredAt", f.rank::int
     from register.actor as a join register.company_fact as f on f.actor_id = a.id where ${actors} and f.date like ${dates}
     union all
-    select f.id, coalesce(a.survivor_id, a.id), a.id, ${indicatorType('a.territory_id')}, i.id, i.code,
-      null, f.measure, f.period, null, null, ${keptConfidential}, ${figureStands}, f.entered_at, f.rank::int
+    select f.id, coalesce(a.survivor_id, a.id), a.id, ${indicatorType}, jsonb_build_object('id', i.id, 'topic', i.topic, 'measure', i.measure),
+      i.code, null, f.period, null, null, false, ${keptConfidential},
+      coalesce('cents ' || f.amount_cents, case when i.topic <> 'other' then 'staff ' || round(f.number) end),
+      ${figureStands}, f.entered_at, f.rank::int
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id where ${actors} and f.period like ${dates}
     order by rank`.execute(db);
-  const choices = await readCompanyChoices(
+  const choices = await readChoices(
     db,
     rows.map((row) => row.actorId),
   );
   return rows.map((row) => {
-    const { id, actorId, profileId, type, measure, stands, enteredAt } = row;
+    const { id, actorId, profileId, type, code, amount, stands, enteredAt } = row;
     const own = choices.get(actorId);
-    const subject = subjectOf(row);
-    const side = own?.ids.has(id) ? 'company' : 'team';
-    return {
-      id,
-      actorId,
-      profileId,
-      type,
-      measure,
-      code: row.code,
-      subject,
-      stands,
-      enteredAt,
-      year: row.date.slice(0, 4),
+    const year = row.date.slice(0, 4);
+    const about = row.indicator ? aboutFigure(row.indicator, year) : aboutFact(row);
+    const side = own?.company.has(id) ? 'company' : 'team';
+    const state = {
       hiddenBy: row.confidential ? side : null,
-      declared: isDeclared({ type, measure, subject, code: row.code }, own),
-    };
+      declared: keeps('company', about, own),
+    } as const;
+    return { id, actorId, profileId, type, code, year, amount, stands, enteredAt, ...about, ...state };
   });
-}
-
-/** Who hides these actors' value for a year. An actor whose value is public, or who never had one, is absent. */
-export async function readYearHiders(
-  db: ReadDb,
-  actorIds: readonly string[],
-  name: YearlyName,
-  year: number,
-): Promise<Map<string, Side>> {
-  const hiders = new Map<string, Side>();
-  const figures = await storedFigures({ db }, actorIds, year);
-  for (const [actorId, own] of Map.groupBy(figures, (one) => one.actorId)) {
-    const side = hiderOfYear(own, name, year);
-    if (side !== null) hiders.set(actorId, side);
-  }
-  return hiders;
 }
 
 /**

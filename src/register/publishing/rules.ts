@@ -1,8 +1,6 @@
-// Who may publish: see docs/reference/register-visibility.md#who-may-publish.
-import { type FigureChoices, hidesGroup, staffCodes } from '../figure-data/choices.rules.ts';
-import { type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
-import { raisedToDateCode } from '../figure-data/figures.rules.ts';
-import type { Measure } from '../model/indicator.rules.ts';
+// Whether a company's figure is hidden, and by whom: see docs/reference/register-visibility.md#who-may-publish.
+import { type FactContent, type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
+import type { Measure, Topic } from '../model/indicator.rules.ts';
 
 export type Side = 'team' | 'company';
 
@@ -14,8 +12,16 @@ export function mayPublish(side: Side, hiddenBy: Side | null): boolean {
 export const figureGroups = ['accounts', 'headcount', 'funding', 'others'] as const;
 export type FigureGroup = (typeof figureGroups)[number];
 
-/** A company fact or the figure of an indicator. */
-export interface StoredFigure {
+/** What the rule needs to know of a company fact or of the figure of an indicator. */
+export interface About {
+  readonly group: FigureGroup;
+  /** A measure and a year, such as `turnover 2025`. Subjects are stored: do not change their form. */
+  readonly subject: string;
+  /** A deal with an amount, unless it is marked as separate or corrects a known one. */
+  readonly mayRepeatDeal?: boolean;
+}
+
+export interface StoredFigure extends About {
   readonly id: string;
   /** The profile that stands for it after merges. */
   readonly actorId: string;
@@ -23,12 +29,11 @@ export interface StoredFigure {
   readonly profileId: string;
   /** Null for an indicator that is neither the headcount nor the turnover. */
   readonly type: FactType | null;
-  /** Null for a company fact. */
-  readonly measure: Measure | null;
-  /** Of its indicator. */
-  readonly code?: string | null;
+  /** Of its indicator. Null for a company fact. */
+  readonly code: string | null;
   readonly year: string;
-  readonly subject: string;
+  /** Its number of staff or of cents, with that unit. Null for any other value, and for a deal. */
+  readonly amount: string | null;
   /** Null while it is public. */
   readonly hiddenBy: Side | null;
   /** Neither withdrawn nor replaced. */
@@ -38,98 +43,122 @@ export interface StoredFigure {
   readonly enteredAt: Date;
 }
 
-export function groupOf({
-  type,
-  measure,
-  code,
-}: Pick<StoredFigure, 'type' | 'measure' | 'code'>): FigureGroup {
-  if (code === raisedToDateCode) return 'funding';
-  if (measure === 'number' && staffCodes.test(code ?? '')) return 'headcount';
-  if (type === null) return measure === 'money' ? 'accounts' : 'others';
-  if (type === 'headcount') return 'headcount';
-  if (isAccounts(type)) return 'accounts';
-  return measures[type] === 'deal' ? 'funding' : 'others';
-}
-
-export interface SubjectParts {
-  readonly type: FactType | null;
-  readonly indicatorId?: string | null;
-  readonly kind: string | null;
-  readonly date: string;
-  readonly cents: bigint | null;
-  readonly country: string | null;
-}
-
 export type YearlyName = 'headcount' | 'turnover' | 'raised';
 
 export function yearSubject(name: string, year: number | string): string {
   return `${name} ${year}`;
 }
 
-/**
- * What a figure is about, such as the turnover of 2025. A deal's includes its amount, so that it can be announced without one.
- * Subjects are stored: do not change their form.
- */
-export function subjectOf({ type, indicatorId, kind, date, cents, country }: SubjectParts): string {
+export function groupOf(type: FactType): FigureGroup {
+  if (type === 'headcount') return type;
+  if (isAccounts(type)) return 'accounts';
+  return measures[type] === 'deal' ? 'funding' : 'others';
+}
+
+export type FactParts = Pick<FactContent, 'type' | 'kind' | 'date' | 'cents' | 'country' | 'separate'>;
+
+/** A deal's subject includes its amount, so that it can be announced without one. */
+export function aboutFact(
+  { type, kind, date, cents, country, separate }: FactParts,
+  isCorrection = false,
+): About {
+  const isDeal = measures[type] === 'deal';
+  const detail = isDeal ? cents : country;
   const year = date.slice(0, 4);
-  if (type === null) return yearSubject(indicatorId ?? '', year);
-  if (kind === 'year_total') return yearSubject('raised', year);
-  const detail = measures[type] === 'deal' ? cents : country;
-  return yearSubject(type, year) + (detail === null ? '' : ` ${detail}`);
+  const subject = yearSubject(type, year) + (detail === null ? '' : ` ${detail}`);
+  return {
+    group: groupOf(type),
+    subject: kind === 'year_total' ? yearSubject('raised', year) : subject,
+    mayRepeatDeal: isDeal && cents !== null && !separate && !isCorrection,
+  };
 }
 
-/** What a company keeps confidential, later figures included. */
-export interface CompanyChoices {
-  readonly groups: FigureChoices | undefined;
-  readonly subjects: ReadonlySet<string>;
-  /** The facts and figures that it hid. */
-  readonly ids: ReadonlySet<string>;
+export interface IndicatorParts {
+  readonly id: string;
+  readonly topic: Topic;
+  readonly measure: Measure;
 }
 
-type About = Pick<StoredFigure, 'type' | 'measure' | 'code' | 'subject'>;
-
-export function isDeclared(figure: About, choices: CompanyChoices | undefined): boolean {
-  if (choices === undefined) return false;
-  const group = groupOf(figure);
-  if (hidesGroup(choices.groups, group) || choices.subjects.has(figure.subject)) return true;
-  // A year's local jobs would give away its headcount.
-  return group === 'headcount' && choices.subjects.has(yearSubject('headcount', figure.subject.slice(-4)));
+/** Any count of a company's staff, such as its local jobs, gives away its headcount. */
+export function aboutFigure({ id, topic, measure }: IndicatorParts, year: number | string): About {
+  if (topic === 'headcount' || topic === 'staff')
+    return { group: 'headcount', subject: yearSubject('headcount', year) };
+  const subject = yearSubject(topic === 'turnover' ? topic : id, year);
+  if (topic === 'funding') return { group: topic, subject };
+  return { group: measure === 'money' ? 'accounts' : 'others', subject };
 }
 
-/** Who hides a new figure. `asked` is the side that entered it as confidential, and `replaces` the confidential figure that it corrects. */
-export function hiderOfNew(
-  figure: About & { readonly asked: Side | null; readonly replaces: string | null },
-  choices: CompanyChoices | undefined,
-): Side | null {
-  if (figure.replaces !== null && choices?.ids.has(figure.replaces)) return 'company';
-  return figure.asked ?? (isDeclared(figure, choices) ? 'company' : null);
-}
+/** The groups, subjects and ids that each side keeps confidential, and the groups that the company chose to publish. */
+export type Choices = Readonly<Record<Side | 'published', ReadonlySet<string>>>;
 
-/** The team comes first: the company must not read what it hid. */
-export function hiderAmong(figures: readonly StoredFigure[]): Side | null {
-  const sides = new Set(figures.map((one) => one.hiddenBy));
-  if (sides.has('team')) return 'team';
-  return sides.has('company') ? 'company' : null;
+/** A subject without a deal's amount. A year's total belongs with that year's rounds. */
+export function measureAndYear(subject: string): string {
+  return subject
+    .replace(/^raised/, 'round')
+    .split(' ', 2)
+    .join(' ');
 }
 
 /**
- * Who hides the value that replaces one company's value for a year. Clearing a confidential value does not publish the next one, and
- * a year's total would give away its confidential rounds.
+ * Whether this side keeps such a figure confidential. A list may give a hidden deal again with another date and amount, so the team's
+ * choice holds for the year's other amounts. A company can only publish a whole group, so its choice holds for the year's total alone.
  */
-export function hiderOfYear(figures: readonly StoredFigure[], name: YearlyName, year: number): Side | null {
-  const own = figures.filter((one) => one.subject === yearSubject(name, year));
-  const standing = own.filter((one) => one.stands);
-  const lastFact = own.filter((one) => one.measure === null).slice(-1);
-  const cleared = standing.length > 0 ? [] : own.filter((one) => one.measure !== null);
-  const rounds = figures.filter(
-    (one) => name === 'raised' && one.type === 'round' && one.stands && one.year === String(year),
+export function keeps(side: Side, figure: About, choices: Choices | undefined): boolean {
+  const kept = choices?.[side] ?? new Set();
+  if (kept.has(figure.group) || kept.has(figure.subject)) return true;
+  const followsYear = side === 'team' ? figure.mayRepeatDeal : figure.subject.startsWith('raised');
+  return !!followsYear && [...kept].some((one) => measureAndYear(one) === measureAndYear(figure.subject));
+}
+
+function repeats(figure: Partial<StoredFigure>, other: StoredFigure): boolean {
+  return (
+    Boolean(figure.code && figure.amount) && figure.amount === other.amount && figure.year === other.year
   );
-  return hiderAmong([...standing, ...rounds]) ?? hiderAmong([...lastFact, ...cleared]);
+}
+
+/**
+ * Who hides a figure, given the choices made for its company and that company's other figures. The team comes first: the company must
+ * not read what it hid.
+ */
+export function hiderOf(
+  figure: About & Partial<StoredFigure>,
+  choices: Choices | undefined,
+  others: readonly StoredFigure[] = [],
+): Side | null {
+  const hides = (side: Side): boolean =>
+    keeps(side, figure, choices) ||
+    others.some((one) => one.stands && one.hiddenBy === side && repeats(figure, one));
+  return (['team', 'company'] as const).find(hides) ?? null;
+}
+
+/** What the author of a new value asked: that a side hides it, that this correction is public, or nothing. */
+export type Asked = Side | 'public' | null | undefined;
+
+/** A correction follows the value that it replaces. Only the team's own correction can publish what the team hid. */
+export function hiderOfNew(
+  figure: About,
+  { asked, replaced }: { readonly asked: Asked; readonly replaced: StoredFigure | undefined },
+  choices: Choices | undefined,
+  others: readonly StoredFigure[],
+): Side | null {
+  if (replaced?.hiddenBy === 'company') return 'company';
+  if (asked === 'public') return keeps('company', figure, choices) ? 'company' : null;
+  return asked ?? replaced?.hiddenBy ?? hiderOf(figure, choices, others);
+}
+
+/**
+ * Whether an indicator's figure gives away a value that is added as confidential: it repeats it, counts the same staff under another
+ * name, or would come back in its place. Other values that were public stay so.
+ */
+export function givesAway(figure: StoredFigure, hidden: StoredFigure): boolean {
+  if (figure.code === null || figure.hiddenBy !== null) return false;
+  const isOtherCount = figure.type === null && figure.code !== hidden.code;
+  return repeats(figure, hidden) || (figure.subject === hidden.subject && (isOtherCount || !figure.stands));
 }
 
 /** A withdrawn figure of an indicator can come back, so it is hidden with the others. */
 export function canBeHidden(figure: StoredFigure): boolean {
-  return figure.hiddenBy === null && (figure.stands || figure.measure !== null);
+  return figure.hiddenBy === null && (figure.stands || figure.code !== null);
 }
 
 export function canBePublished(figure: StoredFigure, side: Side): boolean {
@@ -142,22 +171,4 @@ export interface Hiding {
   readonly side: Side;
   /** The profile whose company hides it, if it is not the figure's own. */
   readonly profileId?: string;
-}
-
-/** The public figures of one profile that a merge with `other` hides. */
-export function hiddenByMerge(
-  figures: readonly StoredFigure[],
-  other: {
-    readonly id: string;
-    readonly figures: readonly StoredFigure[];
-    readonly choices: CompanyChoices | undefined;
-  },
-): Hiding[] {
-  const standing = other.figures.filter((one) => one.stands);
-  const bySubject = Map.groupBy(standing, (one) => one.subject);
-  return figures.filter(canBeHidden).flatMap((figure) => {
-    const asked = hiderAmong(bySubject.get(figure.subject) ?? []);
-    const side = hiderOfNew({ ...figure, asked, replaces: null }, other.choices);
-    return side === null ? [] : [{ figure, side, profileId: other.id }];
-  });
 }

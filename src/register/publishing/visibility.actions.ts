@@ -24,12 +24,3 @@ export async function storeFigureVisibility(
     );
   }
 }
-
-/** These figures, and those that they corrected, directly or not. Withdrawing a correction brings back what it replaced. */
-export async function withCorrected(tx: Tx, figureIds: readonly string[]): Promise<string[]> {
-  const { rows } = await sql<{ id: string }>`with recursive chain (id) as (
-      select unnest(${figureIds}::uuid[])
-      union select f.replaces from chain join register.actor_figure as f on f.id = chain.id where f.replaces is not null)
-    select id from chain`.execute(tx);
-  return rows.map((row) => row.id);
-}

@@ -2,11 +2,11 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { readCompanyChoices, storedFigures } from '../publishing/queries.ts';
+import { readChoices, storedFigures } from '../publishing/queries.ts';
 import {
   type FigureGroup,
   groupOf,
-  isDeclared,
+  keeps,
   type Side,
   type YearlyName,
   yearSubject,
@@ -14,7 +14,7 @@ import {
 import type { Answer } from './queries.ts';
 
 interface Visibility {
-  /** Undefined: the side that hid the value which it replaces, if any. */
+  /** Undefined if the answer asks for nothing. */
   readonly hiddenBy: Side | undefined;
   /** The ids of the public figures that stay beside it. */
   readonly kept: readonly string[];
@@ -44,18 +44,18 @@ export async function readVisibilities(
   const publishers = answers.filter((one) => published.has(one.id)).map((one) => one.actorId);
   const figures = await storedFigures({ db }, publishers, year);
   const open = Map.groupBy(
-    figures.filter((one) => one.stands && one.hiddenBy === null),
+    figures.filter((one) => one.stands && one.hiddenBy === null && one.type !== null),
     (one) => one.actorId + one.subject,
   );
-  const choices = await readCompanyChoices(
+  const choices = await readChoices(
     db,
     answers.map((one) => one.actorId),
   );
   return (answer, name) => {
     const subject = yearSubject(name, year);
-    const about = { type: name === 'raised' ? 'round' : name, measure: null, subject } as const;
-    const hiddenBy = hiderOf(answer, name, isDeclared(about, choices.get(answer.actorId)));
-    const keepsPublic = hiddenBy === 'company' && published.get(answer.id)?.includes(groupOf(about));
+    const about = { group: groupOf(name === 'raised' ? 'round' : name), subject };
+    const hiddenBy = hiderOf(answer, name, keeps('company', about, choices.get(answer.actorId)));
+    const keepsPublic = hiddenBy === 'company' && published.get(answer.id)?.includes(about.group);
     const kept = keepsPublic ? (open.get(answer.actorId + subject) ?? []) : [];
     return { hiddenBy, kept: kept.map((one) => one.id) };
   };

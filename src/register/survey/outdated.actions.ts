@@ -1,7 +1,7 @@
 import { type ChangedCell, placeKey } from '../fields/change.rules.ts';
 import { hideNeeds } from '../need-data/store.actions.ts';
 import { readHeldNeeds } from '../need-data/visibility.queries.ts';
-import { declareConfidential } from '../publishing/figures.actions.ts';
+import { hideFigures } from '../publishing/figures.actions.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { yearSubject } from '../publishing/rules.ts';
 import type { Writer } from '../table/change.actions.ts';
@@ -26,7 +26,11 @@ export async function hideEditedByTeam(
   const figures = (await storedFigures(writer, actorIds, year)).filter((one) =>
     subjects.has(one.actorId + one.subject),
   );
-  await declareConfidential(writer.db, figures, author);
+  await hideFigures(
+    writer.db,
+    figures.map((figure) => ({ figure, side: 'company' })),
+    author,
+  );
   const held = await readHeldNeeds(writer.db, actorIds);
   const rows = places.flatMap((place) => held.get(placeKey(place)) ?? []);
   return hideNeeds(

@@ -22,7 +22,6 @@ import { contactRefusals } from '../contacts/messages.ts';
 import { AccessOffer } from '../core/access-offer.component.tsx';
 import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import type { FigureChoices } from '../figure-data/choices.rules.ts';
 import { linkAnswerRefusals } from '../link-proposals/messages.ts';
 import { readCompanyLinks } from '../link-proposals/queries.ts';
@@ -40,6 +39,7 @@ import { logoLimits } from '../logos/rules.ts';
 import { needRefusals } from '../needs/messages.ts';
 import { waitingTexts } from '../own-page/answers.queries.ts';
 import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
+import { readGroupChoices } from '../publishing/queries.ts';
 import { formValues, joinSorted, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
 import { deadlineText } from './deadline.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
@@ -130,7 +130,7 @@ async function load(visit: Visit): Promise<Questionnaire> {
     needs: needsContent(shown, link.last?.confidential ?? {}, lang, civilDay(ctx.now())),
     companyLinks: await readCompanyLinks(ctx.db, link.actorId),
     hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
-    figureChoices: (await readFigureChoices(ctx.db, [link.actorId])).get(link.actorId) ?? {},
+    figureChoices: await readGroupChoices(ctx.db, link.actorId),
     respondent: await ownDetails(visit, link.actorId),
     closed: whyClosed(ctx, link, campaign),
   };

@@ -26,7 +26,6 @@ import type { ChangedCell } from './change.rules.ts';
 import { lastAuthors } from './changes.queries.ts';
 import { cellText, fieldsByKey, isEditable } from './columns.rules.ts';
 import type { TypedCell } from './grid.rules.ts';
-import { bracketsOverConfidential } from './headcount.actions.ts';
 import { indexOfChange } from './links/queries.ts';
 import { linkedSlugs, linkKeyType, withLinkParser } from './links/rules.ts';
 import { cellFaults } from './messages.ts';
@@ -102,7 +101,6 @@ async function storedFaults(writer: Writer, edits: readonly Edit[]): Promise<Map
   const faults = new Map(
     [...(await editFaults(writer, edits))].map(([edit, fault]) => [edit, fault.message]),
   );
-  for (const edit of await bracketsOverConfidential(writer, edits)) faults.set(edit, cellFaults.CONFIDENTIAL);
   for (const [edit, fault] of await raisedEditFaults(writer, edits)) faults.set(edit, fault);
   for (const edit of await takenAddresses(writer, edits)) faults.set(edit, contactRefusals.ADDRESS_TAKEN);
   for (const edit of await secondMemberships(writer, edits)) faults.set(edit, memberRefusals.ALREADY_MEMBER);

@@ -99,7 +99,7 @@ export const enteredFigures: (ctx: Reader) => Promise<EnteredFigures> = keptDuri
       from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
       where (f.type in ('headcount', 'turnover') or ${kindOf('f')} = 'year_total') and ${owned(ctx, 'a')}
       union all
-      select ${indicatorType('a.territory_id')}, left(f.period, 4), f.actor_id, f.entered_at
+      select ${indicatorType}, left(f.period, 4), f.actor_id, f.entered_at
       from register.actor_figure as f join register.actor as a on a.id = f.actor_id
       join register.indicator as i on i.id = f.indicator_id
       where f.unknown_reason is null and ${owned(ctx, 'a')}

@@ -13,10 +13,9 @@ import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { storeFigures } from '../figures/figures.actions.ts';
 import { storeBuiltIn } from '../figures/indicators.actions.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
-import { readYearHiders } from '../publishing/queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
-import { bracketText, headcountYear, isExact } from './headcount.rules.ts';
+import { bracketText, isExact } from './headcount.rules.ts';
 
 export type FigureWriter = Reader & FieldAuthor & { readonly db: Tx };
 
@@ -29,21 +28,6 @@ export async function teamOrigin({ db: tx, at, acting }: FigureWriter): Promise<
 
 function isBracket({ value }: FieldEdit): boolean {
   return value !== null && !isExact(value);
-}
-
-/** The brackets that would replace a confidential headcount: a figure in words is always public. */
-export async function bracketsOverConfidential<Edit extends FieldEdit>(
-  { db }: FigureWriter,
-  edits: readonly Edit[],
-): Promise<Edit[]> {
-  const refused: Edit[] = [];
-  for (const [year, some] of Map.groupBy(edits.filter(isBracket), (one) => headcountYear(one.key))) {
-    if (year === null) continue;
-    const ids = some.map((one) => one.actorId);
-    const confidential = await readYearHiders(db, ids, 'headcount', year);
-    refused.push(...some.filter((one) => confidential.has(one.actorId)));
-  }
-  return refused;
 }
 
 /** Returns the cells with what each replaced. */

@@ -167,10 +167,6 @@ export const cellFaults = {
     fr: 'Cette colonne a été supprimée ou n’est pas modifiable.',
     en: 'This column was removed or cannot be edited.',
   },
-  CONFIDENTIAL: {
-    fr: 'Cet effectif est confidentiel, et une tranche serait publique. Saisissez un nombre exact.',
-    en: 'This headcount is confidential, and a range would be public. Enter an exact number.',
-  },
   REPEATED: { fr: 'Cette cellule figure deux fois dans la saisie.', en: 'This cell was entered twice.' },
   NAME_REQUIRED: {
     fr: 'Saisissez un nom pour ajouter cette organisation.',

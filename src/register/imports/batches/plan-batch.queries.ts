@@ -20,7 +20,7 @@ import { standingLinks } from '../../links/links.queries.ts';
 import { standingSites } from '../../links/sites.queries.ts';
 import { type ActorField, sourceKey } from '../../model/actor-fields.rules.ts';
 import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
-import { readCompanyChoices } from '../../publishing/queries.ts';
+import { readChoices } from '../../publishing/queries.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { withContacts } from '../changes/contacts.queries.ts';
 import {
@@ -212,7 +212,7 @@ async function addFigures(
       replaced: ticked.replaced,
       removed: await removedFigures(ctx, ids),
       confidential: confidential.years,
-      choices: await readCompanyChoices(ctx.db, ids),
+      choices: await readChoices(ctx.db, ids),
       givenTo,
     },
   );

@@ -7,7 +7,7 @@ import type { PlannedRow } from '../plan-import.rules.ts';
 
 function effectOf({ code, edit, own, replaced }: RowRemark): DifferenceKind | null {
   if (code === 'FIGURE_CONFIRMS') return 'confirms';
-  if (code === 'FIGURE_ADDED') return replaced ? 'shown' : 'new';
+  if (code === 'FIGURE_ADDED' || code === 'FIGURE_CONFIDENTIAL') return replaced ? 'shown' : 'new';
   if (edit) return edit.shown.fr[1] === '' ? 'new' : 'shown';
   // An unknown size is counted with its kind.
   if (own && own.value !== unknownSizeKind.code) return own.before === null ? 'new' : 'shown';

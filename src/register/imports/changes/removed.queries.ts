@@ -19,7 +19,7 @@ export async function removedFigures(ctx: Reader, actorIds: readonly string[]): 
   const theirs = sql`f.actor_id = any(array(
     select unnest(${idArray(actorIds)}) union all select id from register.actor where ${among('survivor_id', actorIds)}))`;
   const { rows } = await sql<ContentColumns & Omit<RemovedFigure, 'content'>>`
-    select coalesce(a.survivor_id, a.id) as actor, coalesce(${indicatorType('a.territory_id')}, i.code) as subject,
+    select coalesce(a.survivor_id, a.id) as actor, coalesce(${indicatorType}, i.code) as subject,
       left(f.period, 4) as year, f.number::text as number, f.amount_cents, f.words, f.unknown_reason
     from register.actor_figure as f join register.actor as a on a.id = f.actor_id
     join register.indicator as i on i.id = f.indicator_id
@@ -40,7 +40,7 @@ export async function removedFigures(ctx: Reader, actorIds: readonly string[]): 
 /** The removed facts of these actors, with the headcounts and turnovers that were entered as figures. Some may stand again. */
 export async function removedFacts(ctx: Reader, ids: readonly string[]): Promise<RemovedFact[]> {
   const actors = sql`(${among('a.id', ids)} or ${among('a.survivor_id', ids)})`;
-  const type = indicatorType('a.territory_id');
+  const type = indicatorType;
   const { rows } = await sql<RemovedFact>`
     select coalesce(a.survivor_id, a.id) as actor, f.import_id is not null as "wasImported", f.import_id as "importId",
       f.type, f.date, f.until, f.kind, f.cents,

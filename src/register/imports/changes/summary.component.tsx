@@ -10,6 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
+import { factWords } from '../../company-facts/messages.ts';
 import { ActorLink } from '../../core/actor-link.component.tsx';
 import { outwardNames } from '../../links/links.rules.ts';
 import { isAcceptable, isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
@@ -43,10 +44,11 @@ function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lan
     if (edit) return [[...edit.shown[lang]]];
     if (code === 'MAIL_REFUSED') return [[summaryWords.contact[lang], '', refusalWords.field[lang]]];
     if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text || summaryWords.onProfile[lang]]];
-    if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED') return [];
+    if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED' && code !== 'FIGURE_CONFIDENTIAL') return [];
     const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];
+    const heading = code === 'FIGURE_CONFIDENTIAL' ? `${column} (${factWords.confidential[lang]})` : column;
     return [
-      [column, replaced ? figureText(replaced, lang) : before, stored ? figureText(stored, lang) : after],
+      [heading, replaced ? figureText(replaced, lang) : before, stored ? figureText(stored, lang) : after],
     ];
   });
   return [

@@ -1,4 +1,5 @@
 // What each fact of a file becomes. That depends on its company alone, so companies are compared a batch at a time.
+
 import { present } from '#kit/base/result.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
@@ -16,6 +17,7 @@ import {
 import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
 import { yearKey } from '../../model/figure.rules.ts';
 import type { ImportSource } from '../../model/import-plan.rules.ts';
+import { aboutFact, type Choices, hiderOf } from '../../publishing/rules.ts';
 import type { RemovedFact } from '../changes/removed.rules.ts';
 import { corrections, type DroppedDeal, type EarlierList, isDeal } from '../versions/facts.rules.ts';
 import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';
@@ -36,12 +38,15 @@ export interface Decision {
   readonly replaces: readonly string[];
   /** The fact that it corrects. If that one is confidential, so is this one. */
   readonly before?: FactContent | undefined;
+  /** The team or its company keeps such facts confidential, so no public total gains from it. */
+  readonly isKeptHidden?: boolean;
 }
 
 export interface StoredFacts {
   /** By actor id, confidential ones included. */
   readonly facts: ReadonlyMap<string, FactsByType>;
   readonly removed: readonly RemovedFact[];
+  readonly choices?: ReadonlyMap<string, Choices>;
 }
 
 export interface FactsStore {
@@ -122,8 +127,6 @@ interface GivenFact {
   readonly source: ImportSource;
   /** It is compared as the file gives it, so that this default hides nothing that is already public. */
   readonly isHiddenIfNew: boolean;
-  /** Its company keeps such facts confidential, so no public total gains from it. */
-  readonly isHiddenByCompany?: boolean;
 }
 
 export interface FileFacts {
@@ -251,7 +254,7 @@ async function* decideBatch(
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   for (const list of [batch.confidential, batch.others])
     for await (const [position, fact] of withPauses(list)) {
-      const { actor, content, source, isHiddenIfNew, isHiddenByCompany } = fact;
+      const { actor, content, source, isHiddenIfNew } = fact;
       const { id } = actor;
       const own = held.get(id) ?? new HeldFacts(allReports(stored.facts.get(id)), removed.get(id) ?? []);
       held.set(id, own);
@@ -259,14 +262,16 @@ async function* decideBatch(
       const report = plannedReport(content, source, position);
       const planned = own.plan(report, !content.confidential && store.confidential.has(subject));
       const decision = asCorrection(planned, outdated?.corrected.get(position));
-      yield [position, decision];
+      const isKeptHidden =
+        hiderOf(aboutFact(content, decision.replaces.length > 0), stored.choices?.get(id)) !== null;
+      yield [position, { ...decision, isKeptHidden }];
       if (!isStored(decision.outcome) || !isTotalled(content)) continue;
       for (const one of decision.replaces) replaced.add(one);
       if (!added.has(id)) added.set(id, []);
       added
         .get(id)
         ?.push(
-          isHiddenIfNew || isHiddenByCompany || decision.before?.confidential
+          isHiddenIfNew || isKeptHidden || decision.before?.confidential
             ? { ...report, confidential: true }
             : report,
         );
@@ -299,6 +304,7 @@ export async function decideFacts(
   const dropped: DroppedDeal[] = [];
   const gains = new Gains();
   const codes = new Uint8Array(read.facts.length);
+  const keptHidden = new Uint8Array(read.facts.length);
   const replaced = new Map<number, Decision>();
   const file = new TemporaryFile('facts');
   try {
@@ -306,6 +312,7 @@ export async function decideFacts(
     for (const [rank, batch] of batches.entries()) {
       for await (const [position, decision] of decideBatch(batch, store, read, { gains, dropped })) {
         codes[position] = outcomes.indexOf(decision.outcome);
+        keptHidden[position] = Number(decision.isKeptHidden);
         if (decision.replaces.length > 0) replaced.set(position, decision);
       }
       advance((rank + 1) / batches.length);
@@ -316,6 +323,7 @@ export async function decideFacts(
   const decisionAt = (position: number): Decision => ({
     outcome: present(outcomes[codes[position] ?? -1], 'each fact of the file is decided'),
     replaces: [],
+    isKeptHidden: keptHidden[position] === 1,
     ...replaced.get(position),
   });
   return { decisionAt, gains: gains.list(), dropped };

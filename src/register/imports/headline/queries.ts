@@ -56,11 +56,13 @@ export async function factsGain(
   const forecast = await startForecast(ctx, day);
   for await (const row of withPauses(planned)) forecast.addRow(row, []);
   for (const [id, { counting }] of places) if (counting) forecast.change(id, (one) => ({ ...one, counting }));
-  for await (const { actor, content, outcome } of withPauses(published.has('headcount') ? facts : []))
-    if (content.type === 'headcount' && isStored(outcome) && !staysPrivate(content, actor.id, register))
+  for await (const fact of withPauses(published.has('headcount') ? facts : [])) {
+    const { actor, content, outcome } = fact;
+    if (content.type === 'headcount' && isStored(outcome) && !staysPrivate(fact, register))
       forecast.change(actor.id, (one) =>
         withJobs(one, 'headcounts', Number(content.date), String(content.number)),
       );
+  }
   const gain = forecast.gain();
   const rounds = gains.filter(({ type }) => type === 'round').map(({ local }) => local);
   return { ...gain, cents: gain.cents + sumCents(rounds) };

@@ -1,4 +1,5 @@
 // What a file of facts does to its list's earlier version.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -7,6 +8,7 @@ import { rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { factText } from '../../company-facts/display.rules.ts';
+import { factWords } from '../../company-facts/messages.ts';
 import { Left } from '../changes/summary.component.tsx';
 import { summaryWords } from '../changes/summary.messages.ts';
 import type { PlannedImport } from '../facts.queries.ts';
@@ -51,7 +53,10 @@ export async function versionSummary(
           {
             head: w.after,
             text: true,
-            cell: ({ after }) => (after ? factText(after, lang) : versionWords.withdrawn[lang]),
+            cell: ({ after }) =>
+              after
+                ? factText(after, lang) + (after.confidential ? ` (${factWords.confidential[lang]})` : '')
+                : versionWords.withdrawn[lang],
           },
         ]}
       />

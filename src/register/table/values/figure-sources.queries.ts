@@ -46,7 +46,7 @@ function reports(type: YearlyType, years: readonly number[], those: ActorConditi
     union all
     select f.actor_id, json_build_array(left(f.period, 4)::int, coalesce((${figureValue})::text, ${words}), ${words} is not null)::text
     from register.actor_figure as f join register.indicator as i on i.id = f.indicator_id
-    where ${indicatorType('i.territory_id')} = ${type} and left(f.period, 4) = ${wanted} and ${those('f.actor_id')}
+    where ${indicatorType} = ${type} and left(f.period, 4) = ${wanted} and ${those('f.actor_id')}
       and f.unknown_reason is null and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
       and f.id not in (select c.replaces from register.actor_figure as c where c.replaces is not null
         and not exists (select from register.figure_withdrawal as w where w.figure_id = c.id))`;

@@ -14,7 +14,7 @@ import { figureVisibilityWords } from '../../figures/messages.ts';
 import { listVersions } from '../../open-data/queries.ts';
 import { publishingRefusals, publishingWords } from '../../publishing/messages.ts';
 import { storedFigures } from '../../publishing/queries.ts';
-import { figureGroups, groupOf, type StoredFigure } from '../../publishing/rules.ts';
+import { figureGroups, type StoredFigure } from '../../publishing/rules.ts';
 import { selectionTable } from '../list.page.tsx';
 import { figureGroupNames, selectedFigureRefusals, selectedFigureWords } from './figures.messages.ts';
 import { withLeftHidden } from './left-hidden.page.tsx';
@@ -23,7 +23,7 @@ const choices = ['confidential', 'public'] as const;
 
 function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
   const w = inLang(selectedFigureWords, lang);
-  const byGroup = Map.groupBy(figures, groupOf);
+  const byGroup = Map.groupBy(figures, (one) => one.group);
   const groups = figureGroups.map((value) => {
     const own = byGroup.get(value) ?? [];
     const hidden = own.filter((one) => one.hiddenBy !== null).length;
@@ -52,7 +52,7 @@ function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
 /** Says what was published and cannot be changed. The open data's versions hold the figures of indicators, and no company fact. */
 async function publishedNote({ ctx, lang }: Visit, figures: readonly StoredFigure[]): Promise<Question> {
   const w = inLang(selectedFigureWords, lang);
-  const exported = figures.filter((one) => one.measure !== null && one.hiddenBy === null);
+  const exported = figures.filter((one) => one.code !== null && one.hiddenBy === null);
   const numbers = (await listVersions(ctx))
     .filter(({ at }) => exported.some((one) => one.enteredAt <= at))
     .map((one) => one.number);
