@@ -14,15 +14,15 @@ import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
-import { type FactType, isYearly } from '../figure-data/fact.rules.ts';
+import { allReports, type FactType, isYearly } from '../figure-data/fact.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
 import { recordDecided } from '../publishing/choices.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
 import { type Asked, aboutFact } from '../publishing/rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
-import { factSources, isFactOf, withListedParties } from './facts.queries.ts';
-import { type FactFault, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
+import { factSources, isFactOf, teamFacts, withListedParties } from './facts.queries.ts';
+import { type FactFault, factAsGiven, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
 
 export interface NewFact {
   readonly id: string;
@@ -137,6 +137,7 @@ export async function enterFact(
   if (!read.ok || faults.length > 0) return refuse(...faults);
   const content = await withListedParties(ctx, read.value);
   const id = newId(at);
+  const importId = replaces && (await importOfSameFact(ctx, draft.slug, replaces, content));
   return runAction<string, EnterRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: draft.once,
@@ -155,7 +156,7 @@ export async function enterFact(
       if (replaces === null && (await repeatsLastFigure(tx, fact)))
         return refuse({ field: null, code: 'ALREADY_DONE' });
       const asked = replaces !== null && !content.confidential ? 'public' : null;
-      await storeFacts(tx, [{ ...fact, asked }], { importId: null, mandateId, at });
+      await storeFacts(tx, [{ ...fact, asked }], { importId, mandateId, at });
       if (content.confidential) await hideOtherReports(tx, fact, { mandateId, at });
       return ok(id);
     },
@@ -163,6 +164,19 @@ export async function enterFact(
       company_fact_withdrawn_once: { field: null, code: 'CHANGED_SINCE' },
     },
   });
+}
+
+/** A correction that only hides or publishes a fact leaves it to its import, whose next version and undo then find it. */
+async function importOfSameFact(
+  ctx: Ctx,
+  slug: string,
+  id: string,
+  content: FactContent,
+): Promise<string | null> {
+  const before = allReports(await teamFacts(ctx, slug)).find((one) => one.id === id);
+  if (!before || before.confidential === content.confidential) return null;
+  const text = (fact: FactContent): string => JSON.stringify(factAsGiven({ ...fact, confidential: false }));
+  return text(before) === text(content) ? (before.importId ?? null) : null;
 }
 
 /** Whether the company's latest figure of that type and date says the same, from the same source. A copy would outlive a correction. */

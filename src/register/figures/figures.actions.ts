@@ -14,12 +14,19 @@ import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { keptConfidential } from '../figure-data/figures.queries.ts';
-import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
+import {
+  type ContentColumns,
+  columnsOf,
+  contentOf,
+  type FigureContent,
+  sameFigure,
+} from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { FigureTables, RegisterTables } from '../model/tables.ts';
-import { withdrawFigures } from '../publishing/copies.actions.ts';
 import { recordDecided } from '../publishing/choices.actions.ts';
+import { withdrawFigures } from '../publishing/copies.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
+import { figureStands } from '../publishing/queries.ts';
 import { storeFigureVisibility } from '../publishing/visibility.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
@@ -154,29 +161,50 @@ export async function enterFigure(
       const publishes = replaces !== null && confidential === false;
       const figure = { ...read.value, id, actorId, replaces, line: null, confidential, publishes };
       const origin = { sourceId, mark, readOn, importId: null, mandateId: acting.id, at };
-      await storeFigures(tx, [figure], origin);
-      if (confidential && !before?.confidential) await hideOtherReports(tx, figure, origin);
-      return ok(id);
+      const hides = confidential && before !== null && !before.confidential;
+      // A figure that is only hidden stays its import's, whose next version and undo then find it.
+      const isOnlyHidden = hides && saysTheSame(before, { ...read.value, sourceId, mark });
+      if (isOnlyHidden) await storeFigureVisibility(tx, [before.id], true, origin);
+      else await storeFigures(tx, [figure], origin);
+      const entered = { ...figure, id: isOnlyHidden ? before.id : id };
+      if (hides) await hideOtherReports(tx, entered, origin);
+      return ok(entered.id);
     },
     constraints: { figure_replaced_once: { field: null, code: 'CORRECTED_ALREADY' } },
   });
 }
 
-interface Before {
+interface Before extends ContentColumns {
   readonly id: string;
   readonly indicator_id: string;
   readonly period: string;
+  readonly note: string | null;
+  readonly source_id: string;
+  readonly mark: string;
+  readonly stands: boolean;
   readonly confidential: boolean;
 }
 
 async function figureOf(tx: Tx, id: string, actorId: string): Promise<Before> {
   if (!isId(id)) throw new Stop('NOT_FOUND');
-  const { rows } = await sql<Before>`select id, indicator_id, period, ${keptConfidential} as confidential
+  const { rows } =
+    await sql<Before>`select id, indicator_id, period, number::text, amount_cents, words, unknown_reason, note,
+      source_id, mark, ${figureStands} as stands, ${keptConfidential} as confidential
     from register.own_figure as f
     where id = ${id}::uuid and actor_id = ${actorId}::uuid`.execute(tx);
   const [one] = rows;
   if (one === undefined) throw new Stop('NOT_FOUND');
   return one;
+}
+
+function saysTheSame(before: Before, given: ReadFigure & Pick<ValuesOrigin, 'sourceId' | 'mark'>): boolean {
+  const isSameOrigin = before.source_id === given.sourceId && before.mark === given.mark;
+  return (
+    before.stands &&
+    isSameOrigin &&
+    before.note === given.note &&
+    sameFigure(contentOf(before), given.content)
+  );
 }
 
 /** A correction says the same thing better; another indicator or another year is another figure. */

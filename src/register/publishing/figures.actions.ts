@@ -95,7 +95,9 @@ export async function hideOtherReports(
     .map((fact) => reportsOf(fact).map(({ report }) => report))
     .find((same) => same.some((one) => one.id === id));
   const amounts = new Set(reports?.filter((one) => one.cents !== null).map((one) => one.id));
-  const same = stored.filter((one) => canBeHidden(one) && (one.subject === subject || amounts.has(one.id)));
+  const same = stored.filter(
+    (one) => one.id === id || (canBeHidden(one) && (one.subject === subject || amounts.has(one.id))),
+  );
   await hideFigures(
     tx,
     same.map((figure) => ({ figure, side })),

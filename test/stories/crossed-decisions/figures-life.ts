@@ -42,7 +42,7 @@ const bystanders = [
 const headings = { headcount: `Effectif ${year}`, turnover: `CA ${year}` };
 
 /** The whole list with this value for the company, or its row alone. Both are imported as proposed. */
-export async function importList(life: Life, value: string, isShort = false): Promise<SeenPage> {
+export async function importList(life: Life, value: string, isShort = false): Promise<SeenPage | null> {
   const { team, measure } = life;
   life.files += 1;
   const rows = [['Orvalys', 'orvalys.example', value], ...(isShort ? [] : bystanders)];
@@ -60,10 +60,10 @@ export async function importList(life: Life, value: string, isShort = false): Pr
           ...rows.map(([name, site, number]) => `${name};${site};Meylan;PME;${number}`),
         ];
   const preview = await previewed(team, lines.join('\n'), `liste-${life.files}.csv`, { accounts: 'public' });
-  const isFacts = preview.has('button', factImportWords.apply);
-  return (
-    await (isFacts ? team.send(preview.form(factImportWords.apply)) : confirmImport(team, preview))
-  ).withStatus(200);
+  if (measure !== 'round') return (await confirmImport(team, preview)).withStatus(200);
+  // The correction of a round that the team withdrew is skipped, which may leave nothing to import.
+  if (!preview.has('button', factImportWords.apply)) return null;
+  return (await team.send(preview.form(factImportWords.apply))).withStatus(200);
 }
 
 export function importAsFact(life: Life, name = 'Orvalys'): Promise<SeenPage> {

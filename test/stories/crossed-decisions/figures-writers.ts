@@ -32,7 +32,7 @@ export const writers: Record<string, Move<Undo>> = {
     routes: importRoutes,
     play: async (life) => {
       const done = await importList(life, life.next());
-      return () => undoImport(life.team, done);
+      return done ? () => undoImport(life.team, done) : undefined;
     },
   },
   'a short correction file': {
@@ -40,7 +40,7 @@ export const writers: Record<string, Move<Undo>> = {
     isOffered: (life) => life.isListed && life.measure !== 'round',
     play: async (life) => {
       const done = await importList(life, life.next(), true);
-      return () => undoImport(life.team, done);
+      return done ? () => undoImport(life.team, done) : undefined;
     },
   },
   'a file of facts': {

@@ -38,6 +38,7 @@ async function hide(world: World, lead: Visitor, slug: string, group: string): P
 
 async function assertHidden(world: World, slug: string, ...expected: string[]): Promise<void> {
   assert.deepEqual(await factsOf(world, slug, 'team'), expected);
+  assert.deepEqual(await factsOf(world, slug, 'public'), []);
 }
 
 onPeople('a hidden round that gets another date and amount is still one round', async (world) => {
