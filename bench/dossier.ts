@@ -1,19 +1,27 @@
-// The time and the peak memory of a long dossier's files, beside those of one a tenth of its size, with the heap of a 512 MB host.
-// Option: PICTURES (2,20). Each picture comes with two pages of text and tables.
+// The time and the peak memory of a dossier's files, up to the limit of pictures, with the heap of a 512 MB host.
+// Options: PICTURES (2,20,60). Each picture comes with two pages of text and tables.
+// With DOSSIERS, it files that many dossiers of the first size instead, and gives the size of their files and of a backup.
+
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import sharp from 'sharp';
+import { openServer } from '#kit/db/server-source.ts';
 import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
+import { embedsMax } from '#label/dossier/answers/rules.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { writeAnswer } from '../test/harness/dossier-steps.ts';
 import { uploadPicture } from '../test/harness/rich-answer-steps.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
-import { MeasuredSite } from './job-memory-site.ts';
+import { select } from '../test/upgrade/snapshot.ts';
+import { MeasuredSite, type Measures } from './job-memory-site.ts';
 
-const sizes = (process.env['PICTURES'] ?? '2,20').split(',').map(Number);
+const sizes = (process.env['PICTURES'] ?? `2,20,${embedsMax}`).split(',').map(Number);
+const dossiers = Number(process.env['DOSSIERS'] ?? 0);
 
 /** Enlarged noise compresses no better than a photograph. */
 async function photograph(): Promise<File> {
@@ -48,51 +56,117 @@ async function writeDossier(lead: Visitor, pictures: number): Promise<string> {
   return dossier;
 }
 
-async function measureSize(
-  site: MeasuredSite,
-  pictures: number,
-  say: (line: string) => void,
-): Promise<number> {
-  let dossier = '';
-  const job = { name: 'dossier', size: '', needs: [] };
-  const written = await site.measure({
-    ...job,
+async function fileDossier(lead: Visitor, dossier: string): Promise<void> {
+  (await lead.send((await lead.get(`${dossier}/externe/depot`)).form(externalWords.save), {})).withStatus(
+    200,
+  );
+}
+
+/** Waits until the task has stored each filed version's PDF and DOCX, in both languages. Answers their bytes. */
+async function untilStored(databaseUrl: string): Promise<number> {
+  const source = openServer(databaseUrl, { max: 1 });
+  try {
+    for (let seconds = 0; seconds < 3600; seconds += 1) {
+      const [stored] = await select<{ bytes: number }>(
+        source,
+        `select sum(bytes)::float as bytes from people.issued_document where kind = 'label.dossier'
+        having count(*) = 4 * (select count(*) from label.deposit)`,
+      );
+      if (stored) return stored.bytes;
+      await sleep(1000);
+    }
+    return assert.fail('the files were not stored within an hour');
+  } finally {
+    await source.close();
+  }
+}
+
+type Say = (line: string) => void;
+
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
+
+/** In a process that has just started. */
+async function measure(site: MeasuredSite, work: (lead: Visitor) => Promise<unknown>): Promise<Measures> {
+  const result = await site.measure({
+    name: 'dossier',
+    size: '',
+    needs: [],
+    isCold: true,
     run: async ({ lead }) => {
-      dossier = await writeDossier(lead, pictures);
+      await work(lead);
       return () => {};
     },
   });
-  assert.equal(typeof written, 'object', String(written));
-  let pdfMs = 0;
-  for (const format of ['pdf', 'zip']) {
-    let bytes: Buffer = Buffer.alloc(0);
-    const result = await site.measure({
-      ...job,
-      isCold: true,
-      run: async ({ lead }) => {
-        bytes = await lead.download(`${dossier}/dossier.${format}`);
-        return () => assert.ok(bytes.length > 100_000 * pictures, 'the file holds its pictures');
-      },
-    });
-    if (typeof result === 'string') assert.fail(result);
-    const pages = format === 'pdf' ? bytes.toString('latin1').match(/\/Type ?\/Page\b/g)?.length : '';
-    const megabytes = [bytes.length / 1e6, result.before, result.peak].map((one) => `${one.toFixed(0)} MB`);
-    say(`| ${[pictures, format, pages, ...megabytes, `${(result.ms / 1000).toFixed(1)} s`].join(' | ')} |`);
-    pdfMs ||= result.ms;
-  }
-  return pdfMs;
+  return typeof result === 'string' ? assert.fail(result) : result;
 }
 
-export async function benchDossier(say: (line: string) => void): Promise<void> {
+async function measureSize(
+  site: MeasuredSite,
+  databaseUrl: string,
+  pictures: number,
+  say: Say,
+): Promise<void> {
+  let dossier = '';
+  await measure(site, async (lead) => {
+    dossier = await writeDossier(lead, pictures);
+  });
+  const filedZip = (lead: Visitor): Promise<Buffer> => lead.download(`${dossier}/depots/1/dossier.zip`);
+  const steps: Record<string, (lead: Visitor) => Promise<Buffer>> = {
+    'The draft’s PDF': (lead) => lead.download(`${dossier}/dossier.pdf`),
+    'The draft’s zip': (lead) => lead.download(`${dossier}/dossier.zip`),
+    'Filing, the first zip, and storing all four files': async (lead) => {
+      await fileDossier(lead, dossier);
+      return filedZip(lead).finally(() => untilStored(databaseUrl));
+    },
+    'The zip from stored files': filedZip,
+  };
+  for (const [name, download] of Object.entries(steps)) {
+    let size = 0;
+    const { before, peak, ms } = await measure(site, async (lead) => {
+      size = (await download(lead)).length;
+    });
+    assert.ok(size > 100_000 * pictures, 'the file holds its pictures');
+    const sizes = [size, before * 1e6, peak * 1e6].map(megabytes);
+    say(`| ${[pictures, name, ...sizes, `${(ms / 1000).toFixed(1)} s`].join(' | ')} |`);
+  }
+}
+
+async function measureDisk(site: MeasuredSite, folder: string, databaseUrl: string, say: Say): Promise<void> {
+  const [pictures = 0] = sizes;
+  let issued = 0;
+  await measure(site, async (lead) => {
+    for (let count = 0; count < dossiers; count += 1)
+      await fileDossier(lead, await writeDossier(lead, pictures));
+    issued = await untilStored(databaseUrl);
+  });
+  await site.stop();
+  const stored = readdirSync(join(folder, 'files'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .reduce((sum, entry) => sum + statSync(join(entry.parentPath, entry.name)).size, 0);
+  const backup = join(folder, 'bench.tar.gz');
+  execFileSync(process.execPath, ['bin/totem.mjs', 'backup', '--data', folder, '--out', backup], {
+    env: { DATABASE_URL: databaseUrl },
+  });
+  say(`
+| Dossiers | Pictures in each | Other files | Their PDF and DOCX files | One backup |
+${'|---'.repeat(5)}|`);
+  say(
+    `| ${[dossiers, pictures, ...[stored - issued, issued, statSync(backup).size].map(megabytes)].join(' | ')} |`,
+  );
+}
+
+export async function benchDossier(say: Say): Promise<void> {
   const server = process.platform === 'linux' && (await postgresServer());
   if (!server) return say('dossier: needs Linux and a PostgreSQL server');
   const folder = mkdtempSync(join(tmpdir(), 'totem-dossier-'));
-  const site = await MeasuredSite.setUp(folder, await freshDatabase(server));
+  const databaseUrl = await freshDatabase(server);
+  const site = await MeasuredSite.setUp(folder, databaseUrl);
   try {
-    say(`\n| Pictures | File | Pages | Size | Resident before | Peak | Time |\n${'|---'.repeat(7)}|`);
-    const times: number[] = [];
-    for (const pictures of sizes) times.push(await measureSize(site, pictures, say));
-    say(`The PDF's time, last ÷ first: ${((times.at(-1) ?? 0) / (times[0] ?? 1)).toFixed(1)}`);
+    if (dossiers > 0) return await measureDisk(site, folder, databaseUrl, say);
+    say(`
+| Pictures | Step | Size | Resident before | Peak | Time |
+${'|---'.repeat(6)}|`);
+    for (const pictures of sizes) await measureSize(site, databaseUrl, pictures, say);
   } finally {
     await site.stop();
     await server.stop();

@@ -561,6 +561,7 @@ CREATE TABLE label.deposit (
   pieces jsonb NOT NULL,
   document_version smallint,
   look jsonb,
+  time_zone text,
   PRIMARY KEY (id),
   CONSTRAINT deposit_number UNIQUE (candidature_id, number),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),

@@ -140,6 +140,28 @@ CREATE TABLE people.function (
   CHECK (function IN ('steers', 'operates', 'coordinated', 'supports_acceleration', 'promotes_abroad', 'hosts', 'manages_fund', 'carries', 'decides'))
 );
 
+CREATE TABLE people.issued_document (
+  id uuid NOT NULL,
+  kind text NOT NULL,
+  record text NOT NULL,
+  variant text NOT NULL,
+  lang text NOT NULL,
+  format text NOT NULL,
+  sha256 text,
+  bytes integer NOT NULL,
+  name_ids uuid[] NOT NULL,
+  stored_at timestamptz NOT NULL,
+  discarded_at timestamptz,
+  PRIMARY KEY (id),
+  CHECK (sha256 IS NOT NULL OR discarded_at IS NOT NULL),
+  CHECK (format IN ('pdf', 'docx', 'rtf')),
+  CHECK (lang IN ('fr', 'en', '')),
+  CHECK (sha256 ~ '^[0-9a-f]{64}$')
+);
+CREATE INDEX issued_document_discarded ON people.issued_document (kind, record) WHERE discarded_at IS NOT NULL;
+CREATE UNIQUE INDEX issued_document_once ON people.issued_document (kind, record, variant, lang, format) WHERE discarded_at IS NULL;
+CREATE INDEX issued_document_with_names ON people.issued_document (kind) WHERE name_ids <> '{}'::uuid[];
+
 CREATE TABLE people.letterhead (
   seq bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   organisation_id uuid NOT NULL,

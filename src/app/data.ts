@@ -6,6 +6,7 @@ import { fundingData } from '#funding/data.ts';
 import { intakeData } from '#intake/data.ts';
 import { journalData } from '#journal/data.ts';
 import { juryData } from '#jury/data.ts';
+import { meetingRecord } from '#jury/meetings/file.page.ts';
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { installationData } from '#kit/context/installation.data.ts';
 import { labelData } from '#label/data.ts';
@@ -17,6 +18,7 @@ import { registerData } from '#register/data.ts';
 import { reportsData } from '#reports/data.ts';
 import { sireneData } from '#sirene/data.ts';
 import { siteData } from '#site/data.ts';
+import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
 
 /** Every feature's declaration, lowest module first. Code reads them as `ctx.data`. */
 export const dataDeclarations: readonly DataDeclaration[] = [
@@ -31,6 +33,7 @@ export const dataDeclarations: readonly DataDeclaration[] = [
   ...eventsData,
   ...intakeData,
   ...juryData,
+  { tables: {}, documents: [meetingRecord(juryCallKinds, otherMeetingKinds)] },
   ...labelData,
   ...fundingData,
   ...outreachData,

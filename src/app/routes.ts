@@ -24,7 +24,6 @@ import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { grantSignUps } from '#funding/applicants/sign-up.actions.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
-import { grantCalls } from '#funding/decisions/ranking.page.tsx';
 import { grantDeskKind } from '#funding/desk/kind.page.ts';
 import { signUpLinksPath } from '#funding/model/paths.rules.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
@@ -48,7 +47,6 @@ import { letterRequestRoutes } from '#label/campaign/routes.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
 import { guarded } from '#label/candidatures/route-guards.page.ts';
-import { labelSessions } from '#label/committee/meeting.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
 import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
@@ -67,7 +65,6 @@ import { outdatedTranslations } from '#outreach/missions/checks.page.tsx';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { latestMissionNames } from '#outreach/missions/latest.queries.ts';
 import { missionSection } from '#outreach/parts.tsx';
-import { placeCalls } from '#outreach/review/jury.page.ts';
 import { placeDesk } from '#outreach/review/list.page.tsx';
 import { placeRoutes } from '#outreach/review/routes.ts';
 import { outreachRoutes } from '#outreach/routes.ts';
@@ -109,6 +106,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { showVisitorGuide, withGuides } from '#site/guides/guides.page.tsx';
 import { programmePageRoute } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
+import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
 
 /** A page whose drawing can be kept until the journal moves. */
 const steady = { steady: true } as const;
@@ -155,7 +153,7 @@ const fixedRoutes: readonly Route[] = [
   ...apiRoutes,
   ...fundingRoutes,
   ...deskRoutes(grantDeskKind),
-  ...juryRoutesOf([grantCalls, placeCalls(addNamedActor)], [labelSessions]),
+  ...juryRoutesOf(juryCallKinds, otherMeetingKinds),
   ...signUpRoutes([grantSignUps, labelSignUps, placeSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,

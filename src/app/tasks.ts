@@ -13,6 +13,7 @@ import { closingLabelDrafts } from '#label/public.ts';
 import { awardTerritoriesTask } from '#network/awards/tasks.ts';
 import { networkTask } from '#network/territory/tasks.ts';
 import { closingPlaceDrafts } from '#outreach/public.ts';
+import { documentsTask } from '#people/documents/tasks.ts';
 import { endingsTask } from '#people/endings/tasks.ts';
 import { mailTask } from '#people/outbox/delivery.actions.ts';
 import { declaredRetention } from '#people/privacy/expiry.actions.ts';
@@ -89,6 +90,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     ...(timestampUrl ? [unlessHeld(timestampsTask(timestampUrl))] : []),
     awardTerritoriesTask,
     networkTask(parts),
+    documentsTask({ isDemo: Boolean(parts.demo || parts.example) }),
     ...retentionTasks(declaredRetention(parts.data ?? dataDeclarations), parts.uploadPause),
     ...(parts.hosting ? healthTasks(parts.hosting, parts.hostingProblems) : []),
   ];

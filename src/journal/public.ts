@@ -23,7 +23,7 @@ export {
 } from './changes.queries.ts';
 export { currentCheckpoint, documentCheckpoint } from './checkpoints/checkpoint.queries.ts';
 export { type Checkpoint, checkpointLine, withCheckpoint } from './checkpoints/checkpoint.rules.ts';
-export { keyRing, secretsKey, signedDocument } from './checkpoints/keys.queries.ts';
+export { isKeyOutOfReach, keyRing, secretsKey, signedDocument } from './checkpoints/keys.queries.ts';
 export { type KeyRing, keyIdOf, type PublicKey, type Signer } from './checkpoints/keys.rules.ts';
 export { checkDocument, signedShape } from './checkpoints/signed-document.rules.ts';
 export {

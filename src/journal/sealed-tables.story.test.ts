@@ -22,6 +22,7 @@ const unsealed: Readonly<Record<string, string>> = {
     register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
+  'made from sealed records without a journal entry, and an erasure discards it': 'people.issued_document',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
     events.link jury.link register.introduction_link register.need_link people.closed_link people.api_token people.api_request`,
@@ -148,7 +149,7 @@ test('a sealed table that holds a hash says whether it owns a stored file', asyn
   const owners = declaredTables(dataDeclarations)
     .filter(({ files }) => files?.hashes.some((hash) => hash.endsWith('sha256')))
     .map(({ table }) => table)
-    .filter((table) => !erased.includes(table));
+    .filter((table) => !erased.includes(table) && table !== 'people.issued_document');
   assert.deepEqual(new Set(hashing.map((seal) => seal.table)), new Set([...owners, ...ownNoFile]));
 });
 

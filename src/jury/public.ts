@@ -17,7 +17,7 @@ export { sidesOf } from './deciding/line.rules.ts';
 export { waitingLists } from './deciding/queries.ts';
 export { hasFreedRoom, waitingPositions } from './deciding/rules.ts';
 export { meetingOf } from './meetings/queries.ts';
-export type { MeetingKind } from './meetings/rules.ts';
+export type { MeetingJury, MeetingKind } from './meetings/rules.ts';
 export {
   type CallKind,
   decisionPath,

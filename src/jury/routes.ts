@@ -4,13 +4,8 @@ import { at, everybody, signedIn } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { decisionScreens } from './deciding/decision.page.tsx';
-import {
-  downloadMeeting,
-  type MeetingFile,
-  meetingFile,
-  meetingForm,
-  showMeeting,
-} from './meetings/meeting.page.tsx';
+import { downloadMeeting, meetingRecord } from './meetings/file.page.ts';
+import { type MeetingFile, meetingFile, meetingForm, showMeeting } from './meetings/meeting.page.tsx';
 import type { MeetingKind } from './meetings/rules.ts';
 import type { CallKind } from './model/call.rules.ts';
 import { type Managed, managedCall, managedJury } from './panels/access.page.ts';
@@ -54,11 +49,14 @@ function managerRoutes(kinds: readonly CallKind[]): Route[] {
 function meetingRoutes(kinds: readonly CallKind[], others: readonly MeetingKind[]): Route[] {
   const load = (visit: Visit): Promise<MeetingFile> => meetingFile(kinds, others, visit);
   const form = meetingForm(load);
+  const record = meetingRecord(kinds, others);
   const draw = (visit: Visit, file: MeetingFile): Response => showMeeting(visit, file, form);
   return [
     at('GET', `${base}/reunion`, signedIn(), async (visit) => draw(visit, await load(visit))),
     at('POST', `${base}/reunion`, signedIn(), form.postOn(draw)),
-    at('GET', `${base}/reunion.pdf`, signedIn(), async (visit) => downloadMeeting(visit, await load(visit))),
+    at('GET', `${base}/reunion.pdf`, signedIn(), async (visit) =>
+      downloadMeeting(visit, record, await load(visit)),
+    ),
   ];
 }
 

@@ -11,6 +11,7 @@ import { councilNoteData } from './council-note/data.ts';
 import { decisionsData } from './decisions/data.ts';
 import { dossierData } from './dossier/data.ts';
 import { writingData } from './dossier/writing/data.ts';
+import { downloadsData } from './downloads/data.ts';
 import { draftingData } from './drafting/data.ts';
 import { examinationData } from './examination/data.ts';
 import { externalData } from './external/data.ts';
@@ -33,6 +34,7 @@ export const labelData: readonly DataDeclaration[] = [
   lettersData,
   dossierData,
   filingData,
+  downloadsData,
   openingData,
   councilNoteData,
   teamData,

@@ -2,6 +2,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { accountData } from './account/data.ts';
 import { addressesData } from './addresses/data.ts';
 import { outboxData } from './core/outbox.data.ts';
+import { documentsData } from './documents/data.ts';
 import { endingsData } from './endings/data.ts';
 import { functionsData } from './functions/data.ts';
 import { letterheadData } from './letterhead/data.ts';
@@ -18,6 +19,7 @@ export const peopleData: readonly DataDeclaration[] = [
   outboxData,
   linksData,
   letterheadData,
+  documentsData,
   mandatesData,
   functionsData,
   signInData,

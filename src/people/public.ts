@@ -26,6 +26,8 @@ export {
 export { localPath, openingCookie } from './core/session.rules.ts';
 export type { FactSource } from './core/tables.ts';
 export { hasUnconfirmedAddress } from './core/unconfirmed.queries.ts';
+export { renderSource } from './documents/render.queries.ts';
+export type { IssuedFile } from './documents/rules.ts';
 export {
   type FunctionHeld,
   listFunctions,
@@ -38,6 +40,7 @@ export {
   letterheadAt,
   letterheadOf,
   organisationNameAt,
+  programmeIssuerId,
   programmeLetterhead,
   savedLetterhead,
 } from './letterhead/queries.ts';

@@ -29,6 +29,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'core',
     'links',
     'letterhead',
+    'documents',
     'waiting-mail',
     'mail-status',
     'outbox',

@@ -184,6 +184,7 @@ const writesWithoutRequester = [
   'journal/checkpoints/timestamps.actions.ts',
   'journal/scheduler/states.actions.ts',
   'label/deadlines/actions.ts',
+  'people/documents/rows.actions.ts',
   'people/endings/actions.ts',
   'people/outbox/delivery.actions.ts',
   'people/sign-in/operator.actions.ts',

@@ -19,7 +19,7 @@ export const floors: readonly (readonly string[])[] = [
 
 /** The files of a module that other modules may import. */
 export const entryPoints =
-  /^(\w+\/(public\.ts|writes\.ts|parts\.tsx)|journal\/(action|record|record-together|once)\.ts|kit\/.*)$/;
+  /^(\w+\/(public\.ts|writes\.ts|parts\.tsx)|journal\/(action|record|record-together|once)\.ts|people\/documents\/actions\.ts|kit\/.*)$/;
 
 /** A file is named `subject.kind.ts` or `kind.ts`. In its module, it may import its own kind and these. */
 export const kinds: Readonly<Record<string, readonly string[]>> = {
@@ -34,7 +34,7 @@ export const kinds: Readonly<Record<string, readonly string[]>> = {
   actions: ['rules', 'tables', 'permissions', 'messages', 'writes', 'queries'],
   component: ['rules', 'queries', 'messages', 'permissions'],
   page: ['rules', 'actions', 'queries', 'component', 'messages', 'permissions', 'tables'],
-  data: ['rules', 'messages', 'queries', 'writes', 'actions', 'page'],
+  data: ['rules', 'messages', 'queries', 'writes', 'actions', 'component', 'page'],
   'public-pages': ['rules', 'messages', 'queries', 'component'],
   routes: ['page', 'permissions', 'rules'],
   tasks: ['rules', 'queries', 'actions', 'gateway'],

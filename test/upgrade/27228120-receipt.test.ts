@@ -24,5 +24,6 @@ test('a receipt names its depositor’s role as its release did', { skip: withou
     world.source,
     `update totem.migration set applied_at = (select applied_at from totem.migration order by name limit 1) where name < '0981'`,
   );
+  await select(world.source, 'delete from people.issued_document');
   assert.deepEqual(await roleNames(), [false, true]);
 });

@@ -1,11 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { convocationLinkKind } from '../core/link-kind.rules.ts';
+import { sentConvocation } from './letter.page.ts';
 import { convocationTopic } from './mail-topic.queries.ts';
 
 export const convocationsData: DataDeclaration = {
   purpose: 'council',
   download: { none: 'A council’s records, which have their own exports' },
   mail: [convocationTopic],
+  documents: [sentConvocation],
   tables: {
     'council.attendance_reply': {
       plain: 'answer through',

@@ -1,4 +1,4 @@
-// A notice is written again at each download, so these texts must not change, apart from the link's.
+// The notices from before release 0.9 are rendered with these texts, apart from the link's: see `issuedBefore09`.
 export const letterWords = {
   download: { fr: 'Convocation à imprimer (PDF)', en: 'Notice to print (PDF)' },
   title: { fr: 'Convocation', en: 'Meeting notice' },

@@ -1,10 +1,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { download } from '#kit/http/answers.ts';
-import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { letterheadAt } from '#people/public.ts';
 import { draftOf } from '../agenda/request.page.ts';
 import { citation } from '../core/wording.rules.ts';
@@ -14,16 +13,23 @@ import type { FrozenContent } from './content.rules.ts';
 import { letterWords } from './letter.messages.ts';
 import { type Convocation, findConvocation } from './queries.ts';
 
+export const sentConvocation: IssuedKind = {
+  name: 'council.convocation',
+  issued: `select sitting_id::text, '', sent_at from council.convocation`,
+  formats: ['pdf'],
+  describe: async (ctx, { record, lang }) => {
+    const convocation = await findConvocation(ctx, record);
+    if (!convocation) return null;
+    const head = await letterheadAt(ctx, convocation.organisationId, convocation.sentAt);
+    return { document: convocationLetter(convocation, lang), head };
+  },
+};
+
 /** GET /conseil/seances/:slug/convocation.pdf: what was sent, with its notes, for members who get it on paper. */
 export const downloadConvocation: Screen = async (visit) => {
   const draft = await draftOf(visit);
-  const convocation = found(await findConvocation(visit.ctx, draft.id));
-  const letterhead = await letterheadAt(visit.ctx, convocation.organisationId, convocation.sentAt);
-  return download(
-    await renderPdf(convocationLetter(convocation, visit.lang), letterhead),
-    `convocation-${draft.slug}.pdf`,
-    'application/pdf',
-  );
+  const asked = { record: draft.id, lang: visit.lang, format: 'pdf' } as const;
+  return issuedDownload(visit.ctx, sentConvocation, asked, `convocation-${draft.slug}`);
 };
 
 function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {

@@ -137,6 +137,8 @@ export type DeliberationFilter = {
   readonly value: string | readonly string[];
   /** Also reads withdrawn past resolutions, which are otherwise left out. */
   readonly withdrawn?: boolean;
+  /** Leaves out the versions that were recorded after this moment. */
+  readonly recordedBy?: Date;
 } | null;
 
 /** The kind under which withdrawals of past resolutions are stored. */
@@ -155,12 +157,14 @@ export async function readDeliberations(
   const heads = await readHeads(db, filter, reader);
   if (heads.length === 0) return [];
   const ids = heads.map((head) => head.id);
-  const versions = await readVersions(db, ids);
+  const recordedBy = filter?.recordedBy;
+  const versions = (await readVersions(db, ids)).filter((one) => !recordedBy || one.at <= recordedBy);
   const matters = await readMatters(db, ids);
   const positions = await readPositions(db, ids);
   const quorums = await readQuorums(db, ids);
   const corrections = await readCorrections(db, ...new Set(heads.flatMap((head) => head.sitting_id ?? [])));
   return heads
+    .filter((head) => !recordedBy || versions.some((one) => one.deliberation_id === head.id))
     .map((head) =>
       withCorrections(
         deliberationOf({

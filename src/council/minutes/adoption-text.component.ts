@@ -8,7 +8,7 @@ import { recordWords } from './messages.ts';
 import type { MinutesFound } from './queries.ts';
 import type { MinutesText } from './text.rules.ts';
 
-// Signed minutes are drawn again at each download, so each `wording` must keep its exact words.
+// Minutes that were signed before their files were stored are rendered later, so each `wording` must keep its exact words.
 
 /** Which sitting adopted the minutes, and by what vote. */
 export function adoptionLine({ by, votes }: MinutesAdoption, { wording }: MinutesText, lang: Lang): string {

@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { settledMinutes } from './download.page.ts';
 
 export const minutesData: DataDeclaration = {
   purpose: 'council',
   download: { none: 'A council’s records, which have their own exports' },
+  documents: [settledMinutes],
   tables: {
     'council.item_record': { text: 'report summary', authors: { council: 'edited_by' } },
     'council.minutes_adoption': { text: 'corrections' },

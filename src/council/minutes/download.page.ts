@@ -1,12 +1,15 @@
-import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
+import { documentCheckpoint, isKeyOutOfReach, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import type { DocumentSource } from '#kit/context/issued-shape.ts';
 import { download } from '#kit/http/answers.ts';
 import { found as orNotFound, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { formerNames, letterheadOf } from '#people/public.ts';
 import { sittingOf } from '../sittings/request.page.ts';
 import { adoptionLine, signatureLines } from './adoption-text.component.ts';
@@ -65,50 +68,75 @@ function adoptionBlocks(lang: Lang, text: MinutesText, found: MinutesFound): Pdf
   ];
 }
 
-/** GET …/proces-verbal.pdf?version=2: tagged (PDF/A-2a); one settled version gives the same bytes. */
-export const downloadMinutesPdf: Screen = async (visit) => {
-  const { document, letterhead, name } = await asked(visit);
-  return download(await renderPdf(document, letterhead), `${name}.pdf`, 'application/pdf');
-};
+/** GET …/proces-verbal.pdf?version=2: tagged (PDF/A-2a). */
+export const downloadMinutesPdf: Screen = (visit) => downloadMinutes(visit, 'pdf');
 
 /** GET …/proces-verbal.rtf?version=2: the same text, to be edited in an office suite. */
-export const downloadMinutesRtf: Screen = async (visit) => {
-  const { document, letterhead, name } = await asked(visit);
-  return download(renderRtf(document, letterhead), `${name}.rtf`, 'application/rtf');
-};
+export const downloadMinutesRtf: Screen = (visit) => downloadMinutes(visit, 'rtf');
 
 /**
  * The version asked for, else the adopted one, else, for the desk, the draft as it is now. What is not published exists
  * for the desk only.
  */
-async function asked(visit: Visit): Promise<{ document: PdfDocument; letterhead: PageHead; name: string }> {
+async function downloadMinutes(visit: Visit, format: 'pdf' | 'rtf'): Promise<Response> {
+  const { ctx, lang } = visit;
   const sitting = await sittingOf(visit);
-  const found = await findMinutes(visit.ctx, sitting);
+  const found = await findMinutes(ctx, sitting);
   const keeps = mayKeep(visit, sitting, 'minutes.read');
   if (!keeps && found.state !== 'published') throw new Stop('NOT_FOUND');
   if (found.state !== 'published') await checkDemoAccess(visit, sitting);
   const { adoption } = found.life;
   const text = visit.url.searchParams.get('version');
   const version = text === null ? (adoption?.version ?? null) : Number(text);
-  const w = inLang(recordWords, visit.lang);
   const name = `proces-verbal-${sitting.slug}`;
-  const { organisationId } = sitting.assembly;
-  if (version === null) {
-    const draft = minutesText(minutesOf(await readFullRecord(visit.ctx.db, found.record)), visit.lang);
-    const document = minutesDocument(visit.lang, draft, found, w.notSettled, visit.ctx.now());
-    return { document, letterhead: await letterheadOf(visit.ctx, organisationId), name };
+  if (version !== null) {
+    if (!keeps && version !== adoption?.version) throw new Stop('NOT_FOUND');
+    const asked = { record: minutesRecord(sitting.id, version), lang, format };
+    return issuedDownload(ctx, settledMinutes, asked, `${name}-v${version}`);
   }
-  if (!keeps && version !== adoption?.version) throw new Stop('NOT_FOUND');
-  return { ...(await settledFile(visit.ctx, visit.lang, found, version)), name: `${name}-v${version}` };
+  const draft = minutesText(minutesOf(await readFullRecord(ctx.db, found.record)), lang);
+  const document = minutesDocument(lang, draft, found, recordWords.notSettled[lang], ctx.now());
+  const letterhead = await letterheadOf(ctx, sitting.assembly.organisationId);
+  return format === 'pdf'
+    ? download(await renderPdf(document, letterhead), `${name}.pdf`, 'application/pdf')
+    : download(renderRtf(document, letterhead), `${name}.rtf`, 'application/rtf');
 }
 
-/** One settled version, as it is printed. */
-export async function settledFile(
+export function minutesRecord(sittingId: string, version: number): string {
+  return `${sittingId}/${version}`;
+}
+
+/** A version gets a new file when it is adopted, and with each signature. */
+export const settledMinutes: IssuedKind = {
+  name: 'council.minutes',
+  issued: `select settled.sitting_id || '/' || settled.version,
+      case when adoption.sitting_id is null then ''
+        else 'adopted-' || (select count(*) from council.minutes_signature where sitting_id = settled.sitting_id) end,
+      coalesce(adoption.recorded_at, settled.frozen_at)
+    from council.minutes_version as settled left join council.minutes_adoption as adoption using (sitting_id, version)`,
+  formats: ['pdf', 'rtf'],
+  stillNamed: 'select id from people.person where name is not null',
+  describe: async (ctx, { record, lang }) => {
+    const [id = '', version] = record.split('/');
+    return settledSource(ctx, lang, await findMinutes(ctx, { id }), Number(version));
+  },
+};
+
+/** The text names its people itself, and the law keeps it. Only the signers' names are read from their accounts. */
+function signerIds({ life, record }: MinutesFound): string[] {
+  return record.sitting.seats
+    .filter(
+      ({ id, personId }) => life.signatures.some((one) => one.seatId === id) && record.names.get(personId),
+    )
+    .map((seat) => seat.personId);
+}
+
+async function settledSource(
   ctx: Ctx,
   lang: Lang,
   found: MinutesFound,
   version: number,
-): Promise<{ document: PdfDocument; letterhead: PageHead }> {
+): Promise<DocumentSource> {
   const w = inLang(recordWords, lang);
   const { record } = found;
   const { sitting } = record;
@@ -126,6 +154,10 @@ export async function settledFile(
   const former = found.publishedAt ? await formerNames(ctx.db, [...record.names.keys()], at) : [];
   const issued = { ...found, record: { ...record, names: new Map([...record.names, ...former]) } };
   const document = minutesDocument(lang, kept[lang], issued, footer, at, settled.sha256, adopted);
-  const letterhead = await letterheadOf(ctx, sitting.assembly.organisationId, at);
-  return { document: withCheckpoint(document, checkpoint, settled.siteUrl ?? ''), letterhead };
+  return {
+    document: withCheckpoint(document, checkpoint, settled.siteUrl ?? ''),
+    head: await letterheadOf(ctx, sitting.assembly.organisationId, at),
+    nameIds: adopted ? signerIds(found) : [],
+    isIncomplete: checkpoint === null && (await isKeyOutOfReach(ctx)),
+  };
 }

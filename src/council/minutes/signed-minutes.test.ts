@@ -1,4 +1,4 @@
-// Signed minutes are drawn again from their stored text at each download. The text in the fixture and the checksums
+// Minutes that were signed before release 0.9 are rendered from their stored text. The text in the fixture and the checksums
 // below were made with the first layout of the minutes, and must never be updated.
 
 import assert from 'node:assert/strict';
@@ -60,7 +60,7 @@ test('minutes signed under the first layout keep their bytes', async () => {
   for (const lang of ['fr', 'en'] as const) {
     const footer = recordWords.adoptedFooter[lang](1);
     const document = minutesDocument(lang, stored[lang], found, footer, at(900), 'a'.repeat(64), true);
-    pdfs.push(sha256(await renderPdf(document, letterhead)));
+    pdfs.push(sha256(await renderPdf({ ...document, issuedBefore09: true }, letterhead)));
     rtfs.push(sha256(renderRtf(document, letterhead)));
   }
   assert.deepEqual(rtfs, [

@@ -4,15 +4,15 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { issuedBytes } from '#people/documents/actions.ts';
 import { preparationWords } from '../agenda/messages.ts';
 import { showPreparation } from '../agenda/preparation.page.tsx';
 import { draftOf, preparationPath } from '../agenda/request.page.ts';
 import { refusalsIn } from '../core/form.rules.ts';
 import type { Draft } from '../model/draft.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
-import { settledFile } from './download.page.ts';
+import { minutesRecord, settledMinutes } from './download.page.ts';
 import { recordWords } from './messages.ts';
 import { findMinutes } from './queries.ts';
 import { checkDemoAccess } from './request.page.ts';
@@ -44,8 +44,8 @@ const submissionForm = declareForm({
     const version = found(waiting.version);
     const minutes = await findMinutes(visit.ctx, waiting);
     await checkDemoAccess(visit, minutes.record.sitting);
-    const { document, letterhead } = await settledFile(visit.ctx, 'fr', minutes, version);
-    const pdf = await renderPdf(document, letterhead);
+    const asked = { record: minutesRecord(waiting.id, version), lang: 'fr', format: 'pdf' } as const;
+    const pdf = await issuedBytes(visit.ctx, settledMinutes, asked);
     return submitMinutes(visit.ctx, visit.viewer, {
       slug: draft.slug,
       sittingId: waiting.id,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { laterVoteWords } from '#label/filing/later-votes.messages.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { newAssembly } from '../../../test/harness/real-assembly.ts';
@@ -76,7 +77,7 @@ story('a withdrawn past resolution leaves every list, and its number can be used
 });
 
 story(
-  'an application drops a withdrawn resolution, and a version submitted before marks it',
+  'an application drops a withdrawn resolution, and a version submitted before keeps it and says so beside its files',
   async (world) => {
     const file = '/candidatures/digital-grenoble-repetition';
     const subject = `label/candidature/${exampleId('candidature/digital-grenoble-repetition')}`;
@@ -95,6 +96,9 @@ story(
     lead = await world.enter('mandate/territory-lead');
     assert.doesNotMatch((await lead.get(file)).text, /Halle aux grains/);
     const pdf = new Uint8Array(await (await lead.raw(`${submitted}/dossier.pdf`)).arrayBuffer());
-    assert.match(pdfText(pdf), /Halle aux grains – adopté .* a retiré cette saisie le 24 novembre 2026/);
+    (await lead.get(submitted)).shows('Halle aux grains', () =>
+      laterVoteWords.withdrawn.fr('24 novembre 2026'),
+    );
+    assert.match(pdfText(pdf), /Halle aux grains – adopté/);
   },
 );

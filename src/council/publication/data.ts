@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { examinedDeliberations } from './examined.page.tsx';
 
 export const publicationData: DataDeclaration = {
   download: { none: 'A council’s records, which have their own exports' },
+  documents: [examinedDeliberations],
   tables: {
     'council.act_publication': { text: 'author capacity' },
     'council.act_transmission': { text: 'receipt' },

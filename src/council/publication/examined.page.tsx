@@ -1,14 +1,14 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { letterheadOf } from '#people/public.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
@@ -17,7 +17,9 @@ import { type ExaminedList, examinedList } from '../minutes/examined.rules.ts';
 import { fateWords, recordWords } from '../minutes/messages.ts';
 import { readNumbers } from '../minutes/queries.ts';
 import type { Correction, SittingNow } from '../model/sitting.rules.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
 import { addressOf, sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
+import { readSitting } from '../sittings/sitting.queries.ts';
 import { deadlineOf } from './deadlines.rules.ts';
 import { extractWords } from './messages.ts';
 import { registerWords } from './register.messages.ts';
@@ -61,17 +63,31 @@ export const showExamined: Screen = async (visit) => {
   });
 };
 
+/** A correction of the meeting, or a number given afterwards, makes a new list. */
+export const examinedDeliberations: IssuedKind = {
+  name: 'council.examined',
+  issued: `select id::text,
+      (select count(*) from council.correction where sitting_id = sitting.id) || '-' ||
+      (select count(*) from council.deliberation join council.register_number on deliberation_id = deliberation.id
+        where sitting_id = sitting.id),
+      planned_at
+    from council.sitting where state = 'closed'`,
+  formats: ['pdf'],
+  describe: async (ctx, { record, lang }) => {
+    const sitting = await readSitting(ctx.db.withTables<CouncilTables>(), record, civilDay(ctx.now()));
+    const list = examinedList(sitting);
+    if (!list) return null;
+    const head = await letterheadOf(ctx, sitting.assembly.organisationId, closedOf(sitting));
+    const numbers = head === 'legacy' ? null : await readNumbers(ctx.db, sitting.id);
+    return { document: examinedDocument(sitting, list, lang, numbers), head };
+  },
+};
+
 /** GET …/deliberations-examinees.pdf: the same list, to be displayed. */
 export const downloadExamined: Screen = async (visit) => {
-  const sitting = await sittingOf(visit);
-  const list = found(examinedList(sitting));
-  const letterhead = await letterheadOf(visit.ctx, sitting.assembly.organisationId, closedOf(sitting));
-  const numbers = letterhead === 'legacy' ? null : await readNumbers(visit.ctx.db, sitting.id);
-  return download(
-    await renderPdf(examinedDocument(sitting, list, visit.lang, numbers), letterhead),
-    `deliberations-examinees-${sitting.slug}.pdf`,
-    'application/pdf',
-  );
+  const { id, slug } = await sittingOf(visit);
+  const asked = { record: id, lang: visit.lang, format: 'pdf' } as const;
+  return issuedDownload(visit.ctx, examinedDeliberations, asked, `deliberations-examinees-${slug}`);
 };
 
 function Lines({

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { awardDocument } from './queries.ts';
 
 export const agreementsData: DataDeclaration = {
   download: 'financements/',
+  documents: [awardDocument],
   tables: {
     'funding.agreement': {},
     'funding.document': { plain: 'kind', text: 'content' },

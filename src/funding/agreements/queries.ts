@@ -1,10 +1,9 @@
 import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { renderDocx } from '#kit/pdf/docx.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { letterheadOf } from '#people/public.ts';
-import type { DocumentFormat, DocumentKind } from '../model/document.rules.ts';
+import type { DocumentKind } from '../model/document.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -28,21 +27,22 @@ export function documentsOf({ db }: Db, applicationId: string): Promise<IssuedDo
     .execute();
 }
 
-/** Drawn from the stored text, under the letterhead of the day of issue: the PDF has the same bytes each time. */
-export async function documentFile(
-  ctx: Pick<Ctx, 'db' | 'files'>,
-  id: string,
-  format: DocumentFormat,
-): Promise<Uint8Array> {
-  const { content, organisation_id, at } = await ctx.db
-    .withTables<FundingTables>()
-    .selectFrom('funding.document')
-    .select(['content', 'organisation_id', 'at'])
-    .where('id', '=', id)
-    .executeTakeFirstOrThrow();
-  const render = format === 'pdf' ? renderPdf : renderDocx;
-  return render({ ...content, at }, await letterheadOf(ctx, organisation_id, at));
-}
+/** Letters, agreements, amendments and statements: each has its stored text, and the letterhead of its day. */
+export const awardDocument: IssuedKind = {
+  name: 'funding.document',
+  issued: `select id::text, '', at from funding.document`,
+  formats: ['pdf', 'docx'],
+  hasOwnLanguage: true,
+  describe: async (ctx, { record }) => {
+    const { content, organisation_id, at } = await ctx.db
+      .withTables<FundingTables>()
+      .selectFrom('funding.document')
+      .select(['content', 'organisation_id', 'at'])
+      .where('id', '=', record)
+      .executeTakeFirstOrThrow();
+    return { document: { ...content, at }, head: await letterheadOf(ctx, organisation_id, at) };
+  },
+};
 
 /** The language of the last agreement, or else of the last letter. French for an award that has neither. */
 export async function agreementLang({ db }: Db, applicationId: string): Promise<Lang> {

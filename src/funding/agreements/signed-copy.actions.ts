@@ -1,10 +1,10 @@
 import { buffer } from 'node:stream/consumers';
-import { sha256 } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { issuedChecksum } from '#people/documents/actions.ts';
 import {
   type StepAction,
   type StepResult,
@@ -16,18 +16,16 @@ import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { advancePostings, tranchesNow } from '../model/application-state.rules.ts';
 import { type CopyReview, copySlot, copyVersion } from '../model/signed-copy.rules.ts';
-import { documentFile, documentsOf } from './queries.ts';
+import { awardDocument, documentsOf } from './queries.ts';
 
 type Fault = Objection<FundingRefusal>;
 
-/** The PDFs that Totem offered for signature, drawn one at a time. */
-type UnsignedPdfs = (hand: ActionContext, application: Application) => AsyncIterable<Uint8Array>;
+/** The hashes of the PDFs that Totem offered for signature, one at a time. */
+type UnsignedPdfs = (hand: ActionContext, application: Application) => AsyncIterable<string>;
 
-export async function* issuedPdfs(
-  { ctx }: ActionContext,
-  application: Application,
-): AsyncGenerator<Uint8Array> {
-  for (const { id } of await documentsOf(ctx, application.id)) yield documentFile(ctx, id, 'pdf');
+export async function* issuedPdfs({ ctx }: ActionContext, application: Application): AsyncGenerator<string> {
+  for (const { id } of await documentsOf(ctx, application.id))
+    yield issuedChecksum(ctx, awardDocument, { record: id, format: 'pdf' });
 }
 
 /** No legible picture of a page is smaller. */
@@ -36,7 +34,7 @@ const pictureBytesMin = 2000;
 /** Why one of these files cannot be a signed agreement or amendment. Whether it is signed is for the manager to see. */
 async function copyFault(
   files: readonly IncomingFile[],
-  unsigned: () => AsyncIterable<Uint8Array>,
+  unsigned: () => AsyncIterable<string>,
 ): Promise<Fault | null> {
   for (const file of files) {
     const code = await fileFault(file, unsigned);
@@ -52,7 +50,7 @@ export function isDamagedPdf(bytes: Buffer): boolean {
 
 async function fileFault(
   file: IncomingFile,
-  unsigned: () => AsyncIterable<Uint8Array>,
+  unsigned: () => AsyncIterable<string>,
 ): Promise<FundingRefusal | null> {
   if (file.type === 'png' || file.type === 'jpeg')
     return file.size < pictureBytesMin ? 'COPY_TOO_SMALL' : null;
@@ -61,7 +59,7 @@ async function fileFault(
   if (isDamagedPdf(bytes)) return 'COPY_DAMAGED';
   // Only a file from Totem's own PDF compiler can be a document as it was downloaded, so others need no drawing.
   if (!bytes.includes('Typst')) return null;
-  for await (const pdf of unsigned()) if (sha256(pdf) === file.sha256) return 'COPY_UNSIGNED';
+  for await (const hash of unsigned()) if (hash === file.sha256) return 'COPY_UNSIGNED';
   return null;
 }
 

@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
@@ -6,7 +7,7 @@ import { type AmendmentText, amendmentContent } from '../agreements/content.acti
 import { withOwnDetails } from '../agreements/parties.queries.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import { issuedPdfs } from '../agreements/signed-copy.actions.ts';
-import { renderIssued } from '../applications/issued.queries.ts';
+import { renderDraft } from '../applications/issued.queries.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, type Application, type Award, isAward } from '../model/application.rules.ts';
 import { changesOf } from './changes.messages.ts';
@@ -48,8 +49,8 @@ export async function draftDocument(
 export async function* draftAndIssuedPdfs(
   hand: ActionContext,
   application: Application,
-): AsyncGenerator<Uint8Array> {
+): AsyncGenerator<string> {
   const draft = await draftDocument(hand.ctx, application);
-  if (draft) yield renderIssued(hand, application, draft, 'pdf');
+  if (draft) yield sha256(await renderDraft(hand.ctx, application, draft, 'pdf'));
   yield* issuedPdfs(hand, application);
 }

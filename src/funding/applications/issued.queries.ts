@@ -1,20 +1,26 @@
-import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { renderDocx } from '#kit/pdf/docx.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
+import type { PageHead, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf, renderSource } from '#people/public.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { DocumentFormat } from '../model/document.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 
-/** Under the letterhead of the manager on the document's day. */
-export async function renderIssued(
-  { ctx }: Pick<ActionContext, 'ctx'>,
-  { call }: Application,
+/** The letterhead of the manager on the document's day. */
+export function managerLetterhead(ctx: Ctx, { call }: Application, at: Date): Promise<PageHead> {
+  return letterheadOf(ctx, managerOn(call.envelope, civilDay(at))?.organisationId ?? null, at);
+}
+
+/** A draft is not stored. One that an earlier release gave out for signature keeps its bytes. */
+export async function renderDraft(
+  ctx: Ctx,
+  application: Application,
   document: PdfDocument,
   format: DocumentFormat,
 ): Promise<Uint8Array> {
-  const issuer = managerOn(call.envelope, civilDay(document.at))?.organisationId ?? null;
-  return (format === 'pdf' ? renderPdf : renderDocx)(document, await letterheadOf(ctx, issuer, document.at));
+  return renderSource(
+    ctx,
+    { document, head: await managerLetterhead(ctx, application, document.at) },
+    format,
+  );
 }

@@ -1,19 +1,16 @@
-// What the sections of an award's page share: their own buttons, and the documents that they issue.
+// What the sections of an award's page share: their own buttons, and the links to their documents.
+
 import type { VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
-import { download } from '#kit/http/answers.ts';
-import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
+import type { DocumentFormat } from '../model/document.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
-import { renderIssued } from './issued.queries.ts';
 import type { Reading } from './list.component.tsx';
 import { editTitles, stepTitles } from './messages.ts';
 
@@ -70,21 +67,8 @@ export function DocumentLinks({ visit, path, name }: DocumentLinksProps): VNode 
   );
 }
 
-export interface NamedDocument {
-  /** Without its extension. */
-  readonly fileName: string;
-  readonly write: () => PdfDocument;
-}
-
-/** Answers the document that the parameter `file` names, such as `courrier-1.pdf`. */
-export async function downloadNamed(
-  visit: Visit,
-  application: Application,
-  documents: ReadonlyMap<string, NamedDocument>,
-): Promise<Response> {
-  const [, name = '', extension] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
-  const format = extension === 'pdf' ? 'pdf' : 'docx';
-  const { fileName, write } = found(documents.get(name));
-  const bytes = await renderIssued(visit, application, write(), format);
-  return download(bytes, `${fileName}.${format}`, mediaTypes[format]);
+/** The parameter `file`, such as `courrier-1.pdf`. */
+export function askedFile({ params }: Visit): { name: string; format: DocumentFormat } {
+  const [, name = '', extension] = /^([\w-]+)\.(pdf|docx)$/.exec(params['file'] ?? '') ?? [];
+  return { name, format: extension === 'pdf' ? 'pdf' : 'docx' };
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
+import { issuedBytes } from '#people/documents/actions.ts';
 import { linkTo } from '../../../test/harness/bank-steps.ts';
 import { anotherFile, events, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
@@ -10,7 +11,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { crowdVerbs } from '../../../test/ledger/crowd.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
-import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { awardDocument, documentsOf } from '../agreements/queries.ts';
 import { costNames } from '../applications/costs.messages.ts';
 import { stepTitles, stepWords } from '../applications/messages.ts';
 import { scheduleWords } from '../calls/schedule.messages.ts';
@@ -57,7 +58,9 @@ async function scheduledCall(
 
 async function lastStatement(world: World, file: string): Promise<string> {
   const letter = (await documentsOf(world.ctx, idOf(file))).findLast((one) => one.kind === 'cost_statement');
-  return pdfText(await documentFile(world.ctx, letter?.id ?? '', 'pdf')).replace(/(\d)\s(\d)/g, '$1$2');
+  return pdfText(
+    await issuedBytes(world.ctx, awardDocument, { record: letter?.id ?? '', format: 'pdf' }),
+  ).replace(/(\d)\s(\d)/g, '$1$2');
 }
 
 onPeople('one final report pays the rest on the accepted costs, which every paper shows', async (world) => {

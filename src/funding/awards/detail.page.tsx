@@ -15,9 +15,10 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
 import { partiesParts } from '../agreements/parties.component.tsx';
-import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { awardDocument, documentsOf } from '../agreements/queries.ts';
 import { draftDocument } from '../amendments/document.actions.ts';
 import { Amendments } from '../amendments/section.component.tsx';
 import { contactNotice } from '../applicants/contact.page.tsx';
@@ -25,11 +26,12 @@ import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
 import { withoutHiddenFiles } from '../applications/filling.component.ts';
+import { renderDraft } from '../applications/issued.queries.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepDone } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
-import { downloadNamed, StepLinks } from '../applications/section.component.tsx';
+import { askedFile, StepLinks } from '../applications/section.component.tsx';
 import { CompanyNotice } from '../beneficiaries/beneficiary.component.tsx';
 import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -76,7 +78,7 @@ import { copySlot } from '../model/signed-copy.rules.ts';
 import { acceptedStartups } from '../model/startups.rules.ts';
 import { AccountNotice } from '../payments/account.component.tsx';
 import type { Accounts } from '../payments/account.queries.ts';
-import { recoveryDocuments } from '../recoveries/documents.component.ts';
+import { recoveryLetter, recoveryLetters } from '../recoveries/documents.component.ts';
 import { Recoveries, RecoveryNotice } from '../recoveries/section.component.tsx';
 import { WithdrawnRefusals } from '../refusal-withdrawals/section.component.tsx';
 import { startupWords } from '../startups/messages.ts';
@@ -401,7 +403,7 @@ export function downloadDocument(format: DocumentFormat): Screen {
     const { id, kind, number, day } = document;
     const name = [documentFileNames[kind], number, day, application.id.slice(-6)].filter(Boolean).join('-');
     const marked = markedFileName(name, documentEnd(application, document, documents));
-    return download(await documentFile(visit.ctx, id, format), `${marked}.${format}`, mediaTypes[format]);
+    return issuedDownload(visit.ctx, awardDocument, { record: id, format }, marked);
   };
 }
 
@@ -409,13 +411,18 @@ export function downloadDocument(format: DocumentFormat): Screen {
 export const downloadDraftAmendment: Screen = async (visit) => {
   const { application, reader } = await readingOf(visit);
   const draft = found(reader === 'overseer' ? await draftDocument(visit.ctx, application) : null);
-  return downloadNamed(visit, application, new Map([['projet', { fileName: 'projet', write: () => draft }]]));
+  const { name, format } = askedFile(visit);
+  const bytes = await renderDraft(visit.ctx, application, found(name === 'projet' ? draft : null), format);
+  return download(bytes, `projet.${format}`, mediaTypes[format]);
 };
 
 /** GET /financements/dossiers/:id/recouvrements/:file */
 export const downloadRecoveryLetter: Screen = async (visit) => {
-  const reading = await readingOf(visit);
-  return downloadNamed(visit, reading.application, await recoveryDocuments(reading));
+  const { application, reader } = await readingOf(visit);
+  const { name, format } = askedFile(visit);
+  const letters = reader === 'public' ? [] : recoveryLetters(application);
+  const { record, fileName } = found(letters.find((one) => one.name === name));
+  return issuedDownload(visit.ctx, recoveryLetter, { record, format }, fileName);
 };
 
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */

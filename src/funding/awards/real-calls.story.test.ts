@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { answerRefusals } from '#kit/questionnaire/messages.ts';
+import { issuedBytes } from '#people/documents/actions.ts';
 import { call, form, openCall, request } from '../../../test/harness/applying-steps.ts';
 import { acceptsCopy, fills, says } from '../../../test/harness/funding-steps.ts';
 import { applicant } from '../../../test/harness/grant-jury-steps.ts';
@@ -16,7 +17,7 @@ import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { documentWords } from '../agreements/documents.messages.ts';
-import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { awardDocument, documentsOf } from '../agreements/queries.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { callValues } from '../calls/form.rules.ts';
 import { callWords } from '../calls/messages.ts';
@@ -130,7 +131,11 @@ onEmpty(
     const agreements = (await documentsOf(world.ctx, id)).filter((one) => one.kind === 'agreement');
     assert.equal(agreements.length, 2);
     const squeezed = (text: string): string => text.replace(/\s/g, '');
-    const text = squeezed(pdfText(await documentFile(world.ctx, agreements[1]?.id ?? '', 'pdf')));
+    const text = squeezed(
+      pdfText(
+        await issuedBytes(world.ctx, awardDocument, { record: agreements[1]?.id ?? '', format: 'pdf' }),
+      ),
+    );
     assert.match(text, /LéaFictive.*24000€÷43000€.*Annexe.*Fraisexternes.*35000€.*Fondspropres.*13000€/);
     assert.equal(text.split(squeezed(documentWords.forBeneficiary.fr)).length, 2);
 

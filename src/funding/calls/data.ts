@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { callRules } from './rules-document.component.ts';
 
 export const callsData: DataDeclaration = {
   download: { none: 'The fund’s records' },
+  documents: [callRules],
   tables: {
     'funding.call': {
       page: "'/financements/appels/' || slug",

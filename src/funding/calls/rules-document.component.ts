@@ -1,18 +1,33 @@
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import type { DocumentSource } from '#kit/context/issued-shape.ts';
 import { ranReleaseAt } from '#kit/context/releases.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterheadAt } from '#people/public.ts';
-import type { Call } from '../model/call.rules.ts';
+import { findCall } from '../ledger/envelopes.queries.ts';
+import { type Call, callAt } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { boundSaid, callFacts, preparationOf } from './call.component.tsx';
 import { rulesDocumentWords, documentRuleTexts as texts } from './rules-document.messages.ts';
 
+export const callRules: IssuedKind = {
+  name: 'funding.rules',
+  issued: `select slug || '/1', '', at from funding.call
+    union select slug || '/' || version, '', later.at from funding.call_version as later
+    join funding.call on call.id = call_id where version > 1`,
+  formats: ['pdf'],
+  describe: async (ctx, { record, lang }) => {
+    const [slug, version] = record.split('/');
+    const call = await findCall(ctx, slug);
+    return call && rulesSource(ctx, callAt(call, Number(version)), lang);
+  },
+};
+
 /** One version of a call, with the texts, the manager and the letterhead of its publication. */
-export async function rulesPdf(ctx: Ctx, call: Call, lang: Lang): Promise<Uint8Array> {
+async function rulesSource(ctx: Ctx, call: Call, lang: Lang): Promise<DocumentSource> {
   const w = inLang(rulesDocumentWords, lang);
   const { envelope, publishedAt } = call;
   const preparation = preparationOf(call, lang, texts);
@@ -41,7 +56,7 @@ export async function rulesPdf(ctx: Ctx, call: Call, lang: Lang): Promise<Uint8A
     footer: call.title[lang],
   };
   const manager = managerOn(envelope, civilDay(publishedAt)) ?? envelope.managements[0];
-  return renderPdf(document, await letterheadAt(ctx, manager?.organisationId ?? null, publishedAt));
+  return { document, head: await letterheadAt(ctx, manager?.organisationId ?? null, publishedAt) };
 }
 
 function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {

@@ -1,4 +1,4 @@
-// A published call's PDF is written again at each download, so these texts must not change.
+// The calls published before release 0.9 are rendered with these texts: see `issuedBefore09`.
 
 export const rulesDocumentWords = {
   rulesFile: { fr: 'Règlement', en: 'Rules document' },

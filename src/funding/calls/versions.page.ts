@@ -6,9 +6,9 @@ import { actScreens } from '#kit/forms/act-screens.tsx';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
@@ -19,7 +19,7 @@ import { callValues, keepsQuestions } from './form.rules.ts';
 import { toWaiting } from './mailed.component.ts';
 import { callWords } from './messages.ts';
 import { callQuestions } from './questions.component.ts';
-import { rulesPdf } from './rules-document.component.ts';
+import { callRules } from './rules-document.component.ts';
 import { addRulesFile, correctCall } from './versions.actions.ts';
 import { mayAddRules, rulesFile } from './versions.queries.ts';
 
@@ -113,6 +113,6 @@ export const downloadRules: Screen = async (visit) => {
   const call = await askedVersion(visit);
   const uploaded = await rulesFile(ctx, call);
   if (uploaded) return found(await pieceStream(ctx, uploaded));
-  const pdf = await rulesPdf(ctx, call, lang);
-  return download(pdf, `reglement-${call.slug}-${call.version}.pdf`, 'application/pdf');
+  const asked = { record: `${call.slug}/${call.version}`, lang, format: 'pdf' } as const;
+  return issuedDownload(ctx, callRules, asked, `reglement-${call.slug}-${call.version}`);
 };

@@ -3,7 +3,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { documentsOf, type IssuedDocument } from '../agreements/queries.ts';
 import { readOrders } from '../applications/orders.queries.ts';
-import { findApplication } from '../applications/queries.ts';
+import { applicationsById, findApplication } from '../applications/queries.ts';
 import { findEntry } from '../ledger/entries.queries.ts';
 import { statementOf } from '../model/account-check.rules.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
@@ -32,6 +32,24 @@ export async function findCertificate(hand: ActionContext, orderId = ''): Promis
   const { ctx } = hand;
   const award = await findApplication(hand, (await findEntry(ctx, orderId))?.awardId ?? '');
   if (!award || !oversees(hand, award.call.envelope)) return null;
+  return lastCertificate(ctx, award, orderId);
+}
+
+/** The same for the file that is stored. Checks no right. */
+export async function certificateOf(
+  ctx: Pick<Ctx, 'db'>,
+  orderId: string,
+): Promise<IssuedCertificate | null> {
+  const awardId = (await findEntry(ctx, orderId))?.awardId;
+  const [award] = await applicationsById(ctx, awardId ? [awardId] : []);
+  return award ? lastCertificate(ctx, award, orderId) : null;
+}
+
+async function lastCertificate(
+  ctx: Pick<Ctx, 'db'>,
+  award: Application,
+  orderId: string,
+): Promise<IssuedCertificate | null> {
   const order = (await readOrders(ctx, [award])).find((one) => one.id === orderId);
   if (!order || !hasCertificate(order)) return null;
   const row = await ctx.db

@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { applicationReceipt } from './receipt.page.ts';
 
 export const exchangesData: DataDeclaration = {
   purpose: 'funding',
   download: 'financements/',
+  documents: [applicationReceipt],
   tables: {
     'funding.application_version': {
       text: 'previous content',

@@ -2,23 +2,24 @@
 
 import type { Piece } from '#evidence/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { jsonText } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { issuedBytes } from '#people/documents/actions.ts';
+import { awardDocument, documentsOf } from '../agreements/queries.ts';
 import { attachedFiles, draftsOf } from '../applications/drafts.queries.ts';
 import { withoutHiddenFiles } from '../applications/filling.component.ts';
-import { renderIssued } from '../applications/issued.queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { ownApplications } from '../applications/queries.ts';
 import { requestsOf } from '../exchanges/queries.ts';
-import { receiptPdf } from '../exchanges/receipt.page.ts';
+import { applicationReceipt } from '../exchanges/receipt.page.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { documentEnd, documentFileNames, markedFileName } from '../model/document.rules.ts';
 import { applicantMandates } from '../model/rights.rules.ts';
-import { recoveryDocuments } from '../recoveries/documents.component.ts';
+import { recoveryLetter, recoveryLetters } from '../recoveries/documents.component.ts';
 
 export async function* fundingFiles(visit: Visit): AsyncGenerator<ZipEntry> {
   const { ctx, viewer } = visit;
@@ -40,7 +41,9 @@ export async function* fundingFiles(visit: Visit): AsyncGenerator<ZipEntry> {
 
 async function* applicationFiles(reading: Reading): AsyncGenerator<ZipEntry> {
   const { visit, application, pieces } = reading;
-  const { ctx } = visit;
+  const { ctx, lang } = visit;
+  const pdfOf = (kind: IssuedKind, record: string): Promise<Uint8Array> =>
+    issuedBytes(ctx, kind, { record, lang, format: 'pdf' });
   yield { path: ['demande.json'], content: jsonText(applicantView(application)) };
   const requests = (await requestsOf(ctx, application.id)).map(({ number, reason, state, turns }) => ({
     number,
@@ -49,17 +52,18 @@ async function* applicationFiles(reading: Reading): AsyncGenerator<ZipEntry> {
     messages: turns.map(({ kind, said, due, at }) => ({ kind, said, due, at })),
   }));
   if (requests.length > 0) yield { path: ['echanges.json'], content: jsonText(requests) };
-  if (!isImported(application)) yield { path: ['recepisse.pdf'], content: await receiptPdf(reading) };
+  if (!isImported(application))
+    yield { path: ['recepisse.pdf'], content: await pdfOf(applicationReceipt, application.id) };
   const documents = await documentsOf(ctx, application.id);
   for (const [rank, document] of documents.entries()) {
     const name = `${rank + 1}-${documentFileNames[document.kind]}-${document.day}`;
     yield {
       path: [`${markedFileName(name, documentEnd(application, document, documents))}.pdf`],
-      content: await documentFile(ctx, document.id, 'pdf'),
+      content: await pdfOf(awardDocument, document.id),
     };
   }
-  for (const { fileName, write } of (await recoveryDocuments(reading)).values())
-    yield { path: [`${fileName}.pdf`], content: await renderIssued(visit, application, write(), 'pdf') };
+  for (const { fileName, record } of recoveryLetters(application))
+    yield { path: [`${fileName}.pdf`], content: await pdfOf(recoveryLetter, record) };
   yield* attachments(visit, withoutHiddenFiles(application, pieces));
 }
 

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { recoveryLetter } from './documents.component.ts';
 
 export const recoveriesData: DataDeclaration = {
   download: 'financements/',
+  documents: [recoveryLetter],
   tables: {
     'funding.insolvency': {},
     'funding.recovery': {

@@ -1,4 +1,4 @@
-// The text of a recovery's notice and decision. Both are written again at each download, so what was issued must keep its wording.
+// The text of a recovery's notice and decision. Those from before release 0.9 must keep their wording: see `issuedBefore09`.
 
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';

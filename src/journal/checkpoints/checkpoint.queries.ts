@@ -19,7 +19,7 @@ export async function currentCheckpoint(ctx: KeysCtx): Promise<Checkpoint | null
   return signer && signCheckpoint(signer, await journalPosition(ctx));
 }
 
-/** The rows whose checkpoint stands on a document that is drawn again at each download. */
+/** The rows whose checkpoint stands on a document that may be rendered long after its issue. */
 const printedEvents = [
   'candidature.filed',
   'deliberation.recorded',
@@ -42,7 +42,7 @@ interface PrintedRow extends JournalPosition {
 const firstKeyRow = sql`coalesce((select min(seq) from journal.entry where subject = ${keysSubject}), 0)`;
 
 /**
- * For a document that is drawn at each download: the checkpoint of the row that records it, the last one unless `pick` chooses
+ * For a document that may be rendered long after its issue: the checkpoint of the row that records it, the last one unless `pick` chooses
  * (among rows, oldest first). It stays the same when the journal grows and when the key is rotated.
  */
 export async function documentCheckpoint(

@@ -53,3 +53,9 @@ export async function signedDocument<Content extends object>(
   const rotations = rows.flatMap((row) => rotationShape.safeParse(row).data ?? []);
   return signDocument(content, await keyRing(ctx), rotations);
 }
+
+/** The site has a signing key, and cannot read it now: a document would lack its checkpoint. */
+export async function isKeyOutOfReach(ctx: KeysCtx): Promise<boolean> {
+  const { keys, signer } = await keyRing(ctx);
+  return keys.length > 0 && signer === null;
+}

@@ -4,25 +4,19 @@ import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { download } from '#kit/http/answers.ts';
-import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { PdfFact } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { letterheadOf } from '#people/public.ts';
 import { type CallKind, meetingPath } from '../model/call.rules.ts';
 import { type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame, managedJury } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { rank } from '../ranking/ranking.rules.ts';
-import { scoreText } from '../ranking/reviews.component.tsx';
 import { recordMeeting } from './actions.ts';
 import { meetingFields } from './fields.component.ts';
 import { callOutcomes, meetingRefusals, meetingWords } from './messages.ts';
@@ -38,7 +32,7 @@ export interface MeetingFile {
 }
 
 /** A call's jury hears the applications in the order of the ranking. */
-function meetingJuryOf(jury: Jury): MeetingJury {
+export function meetingJuryOf(jury: Jury): MeetingJury {
   const conflicts = Map.groupBy(jury.conflicts, (one) => one.applicationId);
   return {
     ...jury.call,
@@ -46,6 +40,7 @@ function meetingJuryOf(jury: Jury): MeetingJury {
     jurors: jury.jurors.map((one) => ({
       id: one.id,
       name: jurorName(one),
+      hasName: (one.name ?? one.email) !== null,
       isSeated: one.removedAt === null,
     })),
     applications: rank(jury).map(({ application: { id, title, applicant }, rank, mean, scored }) => ({
@@ -73,7 +68,7 @@ export async function meetingFile(
 }
 
 /** The record's own texts, for its page and its PDF. */
-function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting, noAdvice: string) {
+export function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting, noAdvice: string) {
   const w = inLang(recordWords, lang);
   const names = (keeps: (juror: MeetingJury['jurors'][number]) => boolean): string =>
     jury.jurors
@@ -207,47 +202,4 @@ export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<
       </>
     ),
   });
-}
-
-function rankingBlocks(lang: Lang, jury: MeetingJury, day: string): PdfBlock[] {
-  const w = inLang(recordWords, lang);
-  const rows = jury.applications.flatMap(({ name, placing }) =>
-    placing ? [[name, String(placing.rank), scoreText(placing.mean, lang), String(placing.reviews)]] : [],
-  );
-  const caption = w.rankingOn(formatPartialDate(day, lang));
-  const head = [w.application, w.rank, w.mean, w.reviews];
-  return rows.length > 0 ? [{ kind: 'table', caption, head, rows }] : [];
-}
-
-/** GET /jurys/:kind/:call/reunion.pdf */
-export async function downloadMeeting({ ctx, lang }: Visit, file: MeetingFile): Promise<Response> {
-  const w = inLang(recordWords, lang);
-  const meeting = found(file.meeting);
-  const jury = recordedJury(file.jury, meeting);
-  const { facts, rows, version } = recordOf(lang, jury, meeting, w.noAdvice);
-  const table = {
-    kind: 'table',
-    caption: w.advices,
-    head: [w.application, w.advice, w.withdrawn, w.reasons],
-    rows: rows.map((one) => [one.name, one.advice, one.withdrawn || '–', one.reasons || '–']),
-  } as const;
-  const pdf = await renderPdf(
-    {
-      standard: 'ua-1',
-      lang,
-      title: w.title,
-      subtitle: jury.title[lang],
-      meta: [],
-      blocks: [
-        { kind: 'facts', rows: facts },
-        ...(rows.length > 0 ? [table] : []),
-        ...rankingBlocks(lang, jury, civilDay(meeting.juryState ? meeting.at : ctx.now())),
-        { kind: 'signatures', text: w.signed, signers: [{ capacity: w.signer, name: '' }] },
-      ],
-      footer: version,
-      at: meeting.at,
-    },
-    await letterheadOf(ctx, jury.office.organisationId ?? null, meeting.at),
-  );
-  return download(pdf, `reunion-${jury.slug}.pdf`, mediaTypes.pdf);
 }

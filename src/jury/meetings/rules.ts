@@ -1,4 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { JuryCall } from '../model/call.rules.ts';
@@ -7,7 +8,15 @@ import type { JuryCall } from '../model/call.rules.ts';
 export interface MeetingJury
   extends Pick<JuryCall, 'kind' | 'slug' | 'subject' | 'title' | 'path' | 'office'> {
   /** One who is not seated is offered only where the record already names them. */
-  readonly jurors: readonly { readonly id: string; readonly name: string; readonly isSeated: boolean }[];
+  readonly jurors: readonly {
+    readonly id: string;
+    readonly name: string;
+    /** False where `name` stands for an erased one. */
+    readonly hasName: boolean;
+    readonly isSeated: boolean;
+  }[];
+  /** Some names are hidden from this visitor of a demonstration, who is not given the stored file. */
+  readonly hidesNames?: boolean;
   readonly applications: readonly {
     readonly id: string;
     readonly name: string;
@@ -39,6 +48,8 @@ export interface MeetingKind {
   readonly key: string;
   /** Throws `Stop` for whoever may not keep this record. */
   find(visit: Visit, slug: string): Promise<MeetingJury>;
+  /** For the record's file. Null if the subject is not of this kind. Checks no right. */
+  read(ctx: Ctx, subject: string, lang: Lang): Promise<MeetingJury | null>;
 }
 
 export interface MeetingItem {

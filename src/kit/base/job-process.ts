@@ -17,6 +17,8 @@ export interface JobLimits {
   readonly idleMs: number;
   /** About what the process takes for its largest job. */
   readonly megabytes: number;
+  /** Its only variables. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** The jobs that wait for one another, and how to end the process that ran the last of them. */
@@ -40,6 +42,11 @@ export function beforeEachProcess(make: MakeRoom): void {
   makeRoom = make;
 }
 
+/** For work of the program itself that takes much memory outside the heap. */
+export async function makeRoomFor(megabytes: number): Promise<void> {
+  await makeRoom?.(megabytes);
+}
+
 /** One job at a time, so that a crash has one cause. `entry` answers each message with one message, and is listed in bin/bundle.mjs. */
 export class JobProcess<Job extends object, Answer> {
   readonly #entry: URL;
@@ -59,15 +66,18 @@ export class JobProcess<Job extends object, Answer> {
     return this.#pending;
   }
 
-  /** Rejects with `JobFailed`. The next job then gets a new process. */
-  run(job: Job): Promise<Answer> {
+  /**
+   * Rejects with `JobFailed`. The next job then gets a new process. So does the one after a job with `moreMegabytes`, which is
+   * what it takes beyond the usual: a process does not give that back.
+   */
+  run(job: Job, moreMegabytes = 0): Promise<Answer> {
     this.#pending += 1;
     const queue = sharedQueue ?? this.#queue;
     const answer = queue.last
       .then(() => {
         if (queue.holder?.owner !== this) queue.holder?.kill();
         queue.holder = { owner: this, kill: () => this.#kill() };
-        return this.#send(job);
+        return this.#send(job, moreMegabytes);
       })
       .finally(() => {
         this.#pending -= 1;
@@ -76,9 +86,10 @@ export class JobProcess<Job extends object, Answer> {
     return answer;
   }
 
-  async #send(job: Job): Promise<Answer> {
+  async #send(job: Job, moreMegabytes: number): Promise<Answer> {
     clearTimeout(this.#idleTimer);
-    if (makeRoom && !this.#child?.connected) await makeRoom(this.#limits.megabytes);
+    if (makeRoom && (moreMegabytes > 0 || !this.#child?.connected))
+      await makeRoom(this.#limits.megabytes + moreMegabytes);
     const child = this.#child?.connected ? this.#child : this.#start();
     this.#child = child;
     const { promise, resolve, reject } = Promise.withResolvers<Answer>();
@@ -90,7 +101,8 @@ export class JobProcess<Job extends object, Answer> {
     child.send(job, (error) => error && crashed());
     try {
       const answer = await promise;
-      this.#idleTimer = setTimeout(() => this.#kill(), this.#limits.idleMs).unref();
+      if (moreMegabytes > 0) this.#kill();
+      else this.#idleTimer = setTimeout(() => this.#kill(), this.#limits.idleMs).unref();
       return answer;
     } catch (error) {
       this.#kill();
@@ -104,7 +116,7 @@ export class JobProcess<Job extends object, Answer> {
   #start(): ChildProcess {
     const child = fork(fileURLToPath(this.#entry), {
       // Nothing of the program's secrets, test runner or loaders goes with it.
-      env: {},
+      env: { ...this.#limits.env },
       execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],

@@ -5,6 +5,7 @@ import type { Lang, Said } from '../base/i18n.ts';
 import type { Clock } from '../dates/clock.ts';
 import type { ReadDb, Tx } from '../db/database.ts';
 import type { ColumnPath } from '../db/refers-to.ts';
+import type { IssuedShape } from './issued-shape.ts';
 import type { LinkKind } from './link-kind.ts';
 import type { MailTopic } from './mail-topic.ts';
 import type { Purpose } from './purposes.ts';
@@ -241,6 +242,8 @@ export interface Declaration<Ctx> {
   readonly download?: DownloadPlace;
   /** The personal links that its tables hold. An erasure revokes them. */
   readonly links?: readonly LinkKind[];
+  /** The documents that it issues, which are stored once and never change. */
+  readonly documents?: readonly IssuedShape<Ctx>[];
   /** The kinds of its mail that are checked again when they leave. */
   readonly mail?: readonly MailTopic[];
   /** Reads the mission that a lower module's row names by its slug. */

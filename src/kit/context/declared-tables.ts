@@ -1,6 +1,6 @@
 // The lists that are derived from the features' declarations.
 
-import type { DataDeclaration } from './data-declaration.ts';
+import type { DataDeclaration, IssuedKind } from './data-declaration.ts';
 import { type Columns, keptKinds, type PersonColumn, type TableData } from './declaration-shape.ts';
 import type { LinkKind } from './link-kind.ts';
 
@@ -43,4 +43,8 @@ export function ownedFileQueries({ table, files }: DeclaredTable): string[] {
 
 export function declaredLinks(data: readonly DataDeclaration[]): LinkKind[] {
   return data.flatMap((one) => one.links ?? []);
+}
+
+export function declaredDocuments(data: readonly DataDeclaration[]): IssuedKind[] {
+  return data.flatMap((one) => one.documents ?? []);
 }

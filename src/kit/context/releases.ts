@@ -1,9 +1,9 @@
-// Which release was running when something was written, for documents that are drawn again at each download.
+// Which release was running when something was written, for the documents that earlier releases issued without storing them.
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from './ctx.ts';
 
 /** The number of each release's last migration. */
-const lastMigration = { '27228120': 730, b8768ae6: 980 } as const;
+const lastMigration = { '27228120': 730, b8768ae6: 980, dca61ab00: 1935 } as const;
 
 /** Whether this instance ran that release, or an earlier one, at that moment. Never true on an instance that began later. */
 export async function ranReleaseAt(
@@ -20,6 +20,14 @@ export async function ranReleaseAt(
     db,
   );
   return rows.length > 0;
+}
+
+/**
+ * Whether a document of that date was issued before release 0.9, which began to store them. It must then keep the wording and the
+ * layout of 0.8. Later documents are stored when they are issued, so no other release needs such a test.
+ */
+export function issuedBefore09(ctx: Pick<Ctx, 'db'>, at: Date): Promise<boolean> {
+  return ranReleaseAt(ctx, 'dca61ab00', at);
 }
 
 const appliedAt = (number: string): RawBuilder<Date> =>

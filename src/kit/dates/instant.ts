@@ -13,6 +13,17 @@ export function setTimeZone(name: string): void {
 /** Another IANA zone than the instance's, for a record that has its own. */
 export type OwnZone = string | null | undefined;
 
+/** Runs synchronous work whose days and hours are those of a record's own zone. */
+export function inTimeZone<Value>(own: OwnZone, work: () => Value): Value {
+  const instanceZone = zone;
+  zone = own ?? zone;
+  try {
+    return work();
+  } finally {
+    zone = instanceZone;
+  }
+}
+
 // Kept by zone: making one costs a hundred times what using it does, and every request asks for the day.
 function formatter(
   locale: string,

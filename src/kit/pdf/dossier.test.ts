@@ -28,7 +28,7 @@ const text = [
   ...Object.keys(contents).map((id) => `![](block:${id})`),
 ].join('\n\n');
 
-// Filed dossiers are drawn again at each download. A change of layout needs a new `documentVersion`.
+// Dossiers filed before release 0.9 are rendered after the upgrade. A change of layout must leave those with `issuedBefore09` as they are.
 test('a dossier keeps its bytes', async () => {
   const dossier = {
     layout: 'dossier',
@@ -57,6 +57,7 @@ test('a dossier keeps its bytes', async () => {
     ],
     footer: '',
     at: new Date('2027-01-02T09:00:00Z'),
+    issuedBefore09: true,
   };
   const head = { logo: null, above: '', name: 'Armor', address: '', contact: '', footer: '' };
   assert.deepEqual(

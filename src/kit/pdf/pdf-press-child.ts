@@ -53,10 +53,8 @@ function print(job: PrintJob): Printed {
     });
     if (!compiled.result)
       return { ok: false, message: JSON.stringify(compiled.takeError()?.shortDiagnostics) };
-    const inStandard = (pdfStandard: PdfStandard) =>
-      new Uint8Array(
-        compiler.pdf(compiled.result as NodeTypstDocument, { pdfStandard, creationTimestamp: job.at }),
-      );
+    const inStandard = (pdfStandard: PdfStandard): Uint8Array =>
+      compiler.pdf(compiled.result as NodeTypstDocument, { pdfStandard, creationTimestamp: job.at });
     // Always tried, because it refuses what a reader who does not see would lack; then written as it is kept.
     const accessible = inStandard('ua-1');
     return { ok: true, bytes: job.standard === 'ua-1' ? accessible : titleShown(inStandard('a-2a')) };

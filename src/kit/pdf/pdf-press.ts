@@ -1,7 +1,9 @@
+import { fileURLToPath } from 'node:url';
 import { sha256 } from '../base/ids.ts';
 import { JobProcess } from '../base/job-process.ts';
 import { checkRoomForPdf, isVisitorWork } from '../base/visitor-work.ts';
 import { createCache } from '../cache/cache.ts';
+import { pictureMegabytes } from './large-documents.ts';
 import type { Printed, PrintJob } from './pdf-press-child.ts';
 
 /** The compiler ended its process, or thought for half a minute, on this document. */
@@ -11,6 +13,8 @@ const compiler = new JobProcess<PrintJob, Printed>(new URL('./pdf-press-child.ts
   timeMaxMs: 30_000,
   idleMs: 60_000,
   megabytes: 80,
+  // On Linux, the compiler then finds none of the host's fonts.
+  env: { FONTCONFIG_FILE: fileURLToPath(new URL('./no-host-fonts.conf', import.meta.url)) },
 });
 
 /** A process keeps the fonts that it has read, so the host's go to one that soon ends. */
@@ -53,8 +57,13 @@ async function compileForVisitor(job: PrintJob): Promise<Printed> {
   return printed;
 }
 
+/** About how many times the two processes hold a picture while it is set. */
+const copiesOfPictures = 10;
+
 function compile(job: PrintJob): Promise<Printed> {
-  return (job.usesHostFonts ? hostFontCompiler : compiler).run(job).catch((cause: unknown) => {
-    throw new PressFell('the PDF compiler fell on this document', { cause });
-  });
+  return (job.usesHostFonts ? hostFontCompiler : compiler)
+    .run(job, copiesOfPictures * pictureMegabytes(job.files))
+    .catch((cause: unknown) => {
+      throw new PressFell('the PDF compiler fell on this document', { cause });
+    });
 }

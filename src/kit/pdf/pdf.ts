@@ -285,7 +285,7 @@ export async function printPdf(
         files,
         standard: document.standard,
         at,
-        usesHostFonts: !!hostFonts,
+        usesHostFonts: !!hostFonts || wasSetWithHostFonts(document, head),
       });
       if (printed.ok) return { bytes: printed.bytes, settle };
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
@@ -299,6 +299,11 @@ export async function printPdf(
       care = 'utmost';
     }
   }
+}
+
+/** Before 0.9 the compiler preferred the host's copies of Totem's fonts. With them, such a document has the bytes that were given out. */
+function wasSetWithHostFonts(document: PdfDocument | Brochure | Dossier, head: PageHead): boolean {
+  return head === 'legacy' || ('issuedBefore09' in document && document.issuedBefore09 === true);
 }
 
 /**

@@ -1,14 +1,15 @@
 import { DocumentBlocks } from '#council/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { unbreakable } from '#kit/http/typography.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { programmeLetterhead } from '#people/public.ts';
+import { noCallSlug } from '../model/no-call.rules.ts';
 import { type CallArticle, callArticles } from './articles.component.ts';
 import { editionWords } from './edition-words.messages.ts';
 import { callWords } from './messages.ts';
@@ -52,20 +53,24 @@ export const printCall: Screen = async (visit) => {
   });
 };
 
-/** GET /appels/:slug/edition.pdf?version=…: the same articles as a paper, the same bytes each time. */
-export const downloadCall: Screen = async (visit) => {
-  const { lang } = visit;
-  const call = await askedCall(visit);
-  const at = await publishedAt(visit.ctx, call.id);
-  const head = await programmeLetterhead(visit.ctx, at);
-  const texts = editionWords(lang, { isLegacy: head === 'legacy' });
-  const w = texts.print;
-  const blocks = spaced(lang, callArticles(call, lang, texts)).flatMap((one, rank): PdfBlock[] => [
-    { kind: 'heading', level: 1, text: w.article(rank + 1, one.title) },
-    ...one.blocks.map(below),
-  ]);
-  const pdf = await renderPdf(
-    {
+export const callEdition: IssuedKind = {
+  name: 'label.edition',
+  issued: `select slug || '/' || version, '', added_at from label.edition
+    where organisation_id is null and slug <> '${noCallSlug}'`,
+  formats: ['pdf'],
+  describe: async (ctx, { record, lang }) => {
+    const [slug = '', version] = record.split('/');
+    const call = (await findCall(ctx, slug, Number(version)))?.call;
+    if (!call) return null;
+    const at = await publishedAt(ctx, call.id);
+    const head = await programmeLetterhead(ctx, at);
+    const texts = editionWords(lang, { isLegacy: head === 'legacy' });
+    const w = texts.print;
+    const blocks = spaced(lang, callArticles(call, lang, texts)).flatMap((one, rank): PdfBlock[] => [
+      { kind: 'heading', level: 1, text: w.article(rank + 1, one.title) },
+      ...one.blocks.map(below),
+    ]);
+    const document: PdfDocument = {
       standard: 'ua-1',
       lang,
       title: call.name[lang],
@@ -75,10 +80,16 @@ export const downloadCall: Screen = async (visit) => {
       blocks,
       footer: w.footer(call.name[lang], call.version),
       at,
-    },
-    head,
-  );
-  return download(pdf, `${call.slug}-${call.version}.pdf`, 'application/pdf');
+    };
+    return { document, head };
+  },
+};
+
+/** GET /appels/:slug/edition.pdf?version=…: the same articles as a paper. */
+export const downloadCall: Screen = async (visit) => {
+  const { slug, version } = await askedCall(visit);
+  const asked = { record: `${slug}/${version}`, lang: visit.lang, format: 'pdf' } as const;
+  return issuedDownload(visit.ctx, callEdition, asked, `${slug}-${version}`);
 };
 
 /** Pages space their French by themselves, papers do not. Compact JSON has no space outside its texts: they alone are changed. */

@@ -23,6 +23,8 @@ export interface Deposit extends DepositStub, IssuedDocument {
   readonly storedContent: DepositContent;
   readonly pieces: readonly DepositPiece[];
   readonly look: Look | null;
+  /** The site's zone when it was filed. Null before release 0.9. */
+  readonly timeZone: string | null;
 }
 
 /** The filed versions of a candidature, first to last. */
@@ -45,7 +47,7 @@ export async function findDeposit(
   const row = await ctx.db
     .withTables<LabelTables>()
     .selectFrom('label.deposit')
-    .select(['id', 'number', 'at', 'sha256', 'content', 'pieces', 'look'])
+    .select(['id', 'number', 'at', 'sha256', 'content', 'pieces', 'look', 'time_zone as timeZone'])
     .select(['person_id as personId', 'mandate_id as mandateId', 'document_version as documentVersion'])
     .select(plainParts('deposit', 'id').as('plain'))
     .where('candidature_id', '=', candidatureId)

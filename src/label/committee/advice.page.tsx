@@ -6,16 +6,14 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { hasRefusedForm, wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import { download } from '#kit/http/answers.ts';
 import type { FormState } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
-import { programmeLetterhead } from '#people/public.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
@@ -28,7 +26,7 @@ import type { CallCriterion } from '../model/call-content.rules.ts';
 import { reasonsFor } from '../scoring/results.queries.ts';
 import { expertScores } from '../scoring/reviews.queries.ts';
 import { writeAdvice } from './advice.actions.ts';
-import { AdviceDecided, AdviceRead, adviceDocument } from './advice.component.tsx';
+import { AdviceDecided, AdviceRead } from './advice.component.tsx';
 import { adviceRefusals, adviceWords, outcomeNames } from './advice.messages.ts';
 import {
   type AdviceDraft,
@@ -38,6 +36,7 @@ import {
   givenAdvices,
   openedAdvice,
 } from './advice.queries.ts';
+import { committeeOpinion } from './advice-file.component.ts';
 import { adviceValues, firstValues, pointMax, readAdvice, synthesisMax } from './advice-form.rules.ts';
 import { hearingSaid, hearingTones } from './messages.ts';
 
@@ -179,10 +178,8 @@ async function adviceEyes(ctx: Pick<Ctx, 'db'>, viewer: Viewer): Promise<AdviceE
 /** GET /jury/:session/avis/:slug/avis.pdf: the advice to hand to the applicant with the decision; « introuvable » before it is final. */
 export const downloadAdvice: Screen = async (visit) => {
   const { dossier } = await adviceOfVisit(visit);
-  const given = found((await givenAdvices(visit.ctx, { placeId: dossier.placeId }))[0]);
-  const head = await programmeLetterhead(visit.ctx, given.at);
-  const bytes = await renderPdf(adviceDocument(visit.lang, given, head), head);
-  return download(bytes, `avis-${dossier.slug}.pdf`, 'application/pdf');
+  const asked = { record: dossier.placeId, lang: visit.lang, format: 'pdf' } as const;
+  return issuedDownload(visit.ctx, committeeOpinion, asked, `avis-${dossier.slug}`);
 };
 
 /** GET /jury/:session/avis/:slug: the advice on one dossier, written by the office, then read by those who may. */

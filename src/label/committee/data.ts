@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { committeeOpinion } from './advice-file.component.ts';
 
 export const committeeData: DataDeclaration = {
   purpose: 'jury',
   download: { none: 'The programme office’s or a jury’s records' },
+  documents: [committeeOpinion],
   tables: {
     'label.advice': { plain: 'sha256', text: 'content', authors: { jury: 'person_id mandate_id' } },
     'label.advice_version': {

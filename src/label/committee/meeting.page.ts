@@ -1,8 +1,10 @@
-import type { MeetingKind } from '#jury/public.ts';
+import type { MeetingJury, MeetingKind } from '#jury/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { hiddenFromDemo } from '#people/public.ts';
+import { hiddenFromDemo, programmeIssuerId } from '#people/public.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { stepPath } from '../candidatures/selection.component.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -22,43 +24,65 @@ export const labelSessions: MeetingKind = {
     if (!may(viewer, officePermissions, 'jury.keep')) throw new Stop('NOT_FOUND');
     const conflict = (await sessionConflicts(ctx, viewer)).get(slug);
     if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
-    const { id, title, dossiers, content } = found(await findJury(ctx, 'slug', slug));
-    const conflicts = await activeConflicts(
-      ctx,
-      dossiers.map((one) => one.id),
-    );
+    const session = found(await findJury(ctx, 'slug', slug));
+    const jury = await meetingJury(ctx, session, viewer.acting?.organisationId, lang);
     const hidden = await hiddenFromDemo(visit);
-    const isAllowed = content.parameters.outsideAdvice !== false;
     return {
-      kind: meetingKind,
-      slug,
-      title,
-      subject: sessionSubject(id),
-      path: `/jury/${slug}`,
-      office: { role: 'programme_office', organisationId: viewer.acting?.organisationId },
-      next: { path: `${stepPath('avis', slug)}?selection=tout`, label: selectionStepNames.avis[lang] },
-      meetingName: outsideAdviceWords.meeting[lang],
-      outcomes: outcomeNames,
-      reasonsHint: outsideAdviceWords.meetingReasons[lang],
-      warning: isAllowed ? undefined : outsideAdviceWords.notAllowed[lang],
-      jurors: (await sessionDesk(ctx, id, 'with former experts')).experts
-        .filter((one) => one.state !== 'free')
-        .map(({ expert, state }) => ({
-          id: expert.id,
-          name: (!hidden.has(expert.id) && expert.name) || '–',
-          isSeated: state === 'invited' || state === 'accepted',
-        })),
-      applications: dossiers.map((one) => ({
-        id: one.id,
-        name: one.title[lang],
-        conflicts: conflicts
-          .filter((conflict) => conflict.candidatureId === one.id)
-          .map((conflict) => conflict.expertId),
-        next:
-          isAllowed && one.state === 'proposed'
-            ? { path: `/instruction/${one.slug}/avis`, label: outsideAdviceWords.title[lang] }
-            : undefined,
-      })),
+      ...jury,
+      jurors: jury.jurors.map((one) => (hidden.has(one.id) ? { ...one, name: '–' } : one)),
+      hidesNames: jury.jurors.some((one) => hidden.has(one.id)),
     };
   },
+  read: async (ctx, subject, lang) => {
+    const prefix = sessionSubject('');
+    const session = subject.startsWith(prefix)
+      ? await findJury(ctx, 'id', subject.slice(prefix.length))
+      : null;
+    return session && meetingJury(ctx, session, (await programmeIssuerId(ctx)) ?? undefined, lang);
+  },
 };
+
+async function meetingJury(
+  ctx: Ctx,
+  { id, slug, title, dossiers, content }: NonNullable<Awaited<ReturnType<typeof findJury>>>,
+  officeId: string | undefined,
+  lang: Lang,
+): Promise<MeetingJury> {
+  const conflicts = await activeConflicts(
+    ctx,
+    dossiers.map((one) => one.id),
+  );
+  const isAllowed = content.parameters.outsideAdvice !== false;
+  return {
+    kind: meetingKind,
+    slug,
+    title,
+    subject: sessionSubject(id),
+    path: `/jury/${slug}`,
+    office: { role: 'programme_office', organisationId: officeId },
+    next: { path: `${stepPath('avis', slug)}?selection=tout`, label: selectionStepNames.avis[lang] },
+    meetingName: outsideAdviceWords.meeting[lang],
+    outcomes: outcomeNames,
+    reasonsHint: outsideAdviceWords.meetingReasons[lang],
+    warning: isAllowed ? undefined : outsideAdviceWords.notAllowed[lang],
+    jurors: (await sessionDesk(ctx, id, 'with former experts')).experts
+      .filter((one) => one.state !== 'free')
+      .map(({ expert, state }) => ({
+        id: expert.id,
+        name: expert.name || '–',
+        hasName: Boolean(expert.name),
+        isSeated: state === 'invited' || state === 'accepted',
+      })),
+    applications: dossiers.map((one) => ({
+      id: one.id,
+      name: one.title[lang],
+      conflicts: conflicts
+        .filter((conflict) => conflict.candidatureId === one.id)
+        .map((conflict) => conflict.expertId),
+      next:
+        isAllowed && one.state === 'proposed'
+          ? { path: `/instruction/${one.slug}/avis`, label: outsideAdviceWords.title[lang] }
+          : undefined,
+    })),
+  };
+}

@@ -281,16 +281,10 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
   ];
 }
 
-function resolutionBlocks({ deliberations, withdrawn }: PrintedDossier, lang: Lang): PdfBlock[] {
+function resolutionBlocks({ deliberations }: PrintedDossier, lang: Lang): PdfBlock[] {
   const cited = ({ assembly, date, title, wording }: CitedDeliberation): string =>
     `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`;
-  const items = [
-    ...deliberations.map(cited),
-    ...withdrawn.map(
-      ({ deliberation, withdrawal }) =>
-        `${cited(deliberation)}\n${downloadWords.resolutionWithdrawn[lang](formatDay(withdrawal.at, lang))}`,
-    ),
-  ];
+  const items = deliberations.map(cited);
   return items.length === 0 ? [] : [{ kind: 'list', items }];
 }
 

@@ -1,4 +1,3 @@
-import { deliberationsOf, outsideVotes } from '#council/public.ts';
 import { type CitedFigure, type CommitmentKind, findFigures, findPiece } from '#evidence/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -159,9 +158,8 @@ function letterOf({
   };
 }
 
-async function readVotes(ctx: Ctx, { candidature, deliberations }: PrintedDossier): Promise<FileVote[]> {
-  const subject = `label/candidature/${candidature.id}`;
-  const votes = (await deliberationsOf(ctx, subject)).map(
+async function readVotes(ctx: Ctx, { votes: recorded, deliberations }: PrintedDossier): Promise<FileVote[]> {
+  const votes = recorded.held.map(
     (one): FileVote => ({
       id: one.id,
       assembly: one.assembly.name,
@@ -176,7 +174,7 @@ async function readVotes(ctx: Ctx, { candidature, deliberations }: PrintedDossie
       file: null,
     }),
   );
-  for (const { id, content, pieceId } of await outsideVotes(ctx, 'subject', subject)) {
+  for (const { id, content, pieceId } of recorded.outside) {
     const piece = pieceId === null ? null : await findPiece(ctx, pieceId);
     votes.push({
       ...content,

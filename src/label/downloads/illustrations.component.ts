@@ -2,15 +2,19 @@
 
 import { sourceMax } from '../dossier/answers/rules.ts';
 import type { Frozen } from '../model/deposit-content.rules.ts';
-import { blocksOf, type LogoFile, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
+import { blocksOf, type LogoFile, type Look, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
-import { mapImage, type Printing } from './answer-blocks.component.ts';
+import { mapImage } from './answer-blocks.component.ts';
 import type { Attachment, DossierFile } from './dossier-file.rules.ts';
 import { type FilePicture, type Illustrations, picturesIn, typesetKey } from './illustrations.rules.ts';
 import { downloadWords } from './messages.ts';
 
-/** Undefined for a dossier of plain answers without a cover. */
-export function illustrationsOf(content: Frozen, { look, files }: Printing): Illustrations | undefined {
+/** Undefined for a dossier of plain answers without a cover. `files` are the hashes of the pictures that are not lost. */
+export function illustrationsOf(
+  content: Frozen,
+  look: Look,
+  files: ReadonlySet<string>,
+): Illustrations | undefined {
   const answers = content.answers.flatMap(({ question, rich }) => (rich ? { key: question, ...rich } : []));
   const { cover } = content;
   if (answers.length === 0 && !cover) return undefined;

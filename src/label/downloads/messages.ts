@@ -40,11 +40,6 @@ export const downloadWords = {
   },
   composition: { fr: 'Composition', en: 'Members' },
   resolutions: { fr: 'Délibérations', en: 'Council resolutions' },
-  resolutionWithdrawn: {
-    fr: (day: string) => `Le secrétariat de l’assemblée a retiré cette saisie le ${day}, après le dépôt.`,
-    en: (day: string) =>
-      `The council’s clerk withdrew this entry on ${day}, after the application was submitted.`,
-  },
   commitments: { fr: 'Engagements', en: 'Commitments' },
   commitmentsCaption: {
     fr: 'Engagements pris pour cette candidature',

@@ -1,11 +1,6 @@
-import {
-  type CitedDeliberation,
-  citedDeliberations,
-  type WithdrawnDeliberation,
-  withdrawnDeliberations,
-} from '#council/public.ts';
+import { type CitedDeliberation, type RecordedVotes, recordedVotes } from '#council/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDayIn } from '#kit/dates/instant.ts';
 import { answeredCall, type Call } from '../calls/queries.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
@@ -21,36 +16,37 @@ export interface DossierVersion {
   readonly deposit: Deposit | null;
 }
 
+/** A filed version as an expert reads it: without the steering body. */
+export function expertVersion(candidature: Candidature, deposit: Deposit): DossierVersion {
+  const { governance: _governance, ...content } = deposit.content;
+  return { candidature, content, deposit };
+}
+
 export interface PrintedDossier extends DossierVersion {
   readonly call: Call;
   readonly external: ExternalRecord | null;
   readonly letters: readonly SignedLetter[];
   readonly deliberations: readonly CitedDeliberation[];
-  /** Resolutions that this version cited when it was submitted, and that the council's clerk has withdrawn since. */
-  readonly withdrawn: readonly WithdrawnDeliberation[];
+  readonly votes: RecordedVotes;
   readonly at: Date;
 }
 
-/** Adds what the version only refers to: its questions, the texts of its letters, and the council votes held by then. */
+/** Adds what the version only refers to: its questions, the texts of its letters, and the council votes recorded by then. */
 export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Promise<PrintedDossier> {
   const { candidature, content, deposit } = version;
   const at = deposit?.at ?? ctx.now();
   const letters: SignedLetter[] = [];
   for (const { id } of content.letters)
     letters.push(...(await letterVersions(ctx, id)).filter((one) => one.id === id));
-  const subject = `label/candidature/${candidature.id}`;
-  const deliberations = await citedDeliberations(ctx, subject);
-  const withdrawn = deposit ? await withdrawnDeliberations(ctx, 'subject', subject) : [];
+  const votes = await recordedVotes(ctx, `label/candidature/${candidature.id}`, deposit?.at);
+  const day = civilDayIn(at, deposit?.timeZone);
   return {
     ...version,
     call: await answeredCall(ctx, content.call),
     external: candidature.isExternal ? await externalCall(ctx, candidature.id) : null,
     letters,
-    deliberations: deliberations.filter(({ date }) => date === null || date <= civilDay(at)),
-    withdrawn: withdrawn.filter(
-      ({ deliberation, withdrawal }) =>
-        withdrawal.at > at && deliberation.versions.some((one) => one.at <= at),
-    ),
+    deliberations: votes.cited.filter(({ date }) => date === null || date <= day),
+    votes,
     at,
   };
 }

@@ -4,6 +4,7 @@ import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { timeZone } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -69,6 +70,7 @@ export async function storeDeposit(
       content: JSON.stringify(content),
       look: look ? JSON.stringify(look) : null,
       document_version: documentVersion,
+      time_zone: timeZone(),
       pieces: JSON.stringify(content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []))),
     })
     .execute();

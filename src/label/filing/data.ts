@@ -1,11 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { depositReceipt } from './receipt.page.ts';
 
 export const filingData: DataDeclaration = {
   purpose: 'labels',
   download: 'candidatures/',
+  documents: [depositReceipt],
   tables: {
     'label.deposit': {
-      plain: 'sha256 look',
+      plain: 'sha256 look time_zone',
       text: 'content pieces',
       authors: { label: 'person_id mandate_id' },
       files: {

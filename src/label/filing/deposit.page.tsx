@@ -7,7 +7,6 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { personName } from '#people/public.ts';
 import { answeredCall } from '../calls/queries.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
@@ -22,6 +21,8 @@ import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { ReceiptLink } from './deposit-list.component.tsx';
+import { nameAsFiled } from './filed-version.queries.ts';
+import { laterVotes } from './later-votes.component.tsx';
 import { comparisonWords, filingWords } from './messages.ts';
 
 /** The submitted version at this address, for its team and for those who examine it. */
@@ -50,7 +51,7 @@ export const showDeposit: Screen = async (visit) => {
   }
   const { slug, title, isExternal } = candidature;
   const call = isExternal ? await answeredCall(ctx, deposit.content.call) : candidature.call;
-  const filedBy = (await personName(ctx, [deposit.personId])).get(deposit.personId) ?? null;
+  const filedBy = await nameAsFiled(ctx, deposit);
   const corrections = (await commitmentCorrections(ctx, slug, ['filed', 'published'])).filter(({ id }) =>
     deposit.content.commitments.some((one) => one.id === id),
   );
@@ -75,6 +76,7 @@ export const showDeposit: Screen = async (visit) => {
           </>
         )}
         {await originNotice(visit, candidature, deposit.at)}
+        {await laterVotes(visit, candidature.id, deposit.at)}
         <FrozenAnswers
           images={`/candidatures/${slug}/depots/${number}/images`}
           visit={visit}

@@ -168,7 +168,7 @@ export const comparisonWords = {
   },
 } as const;
 
-/** What the receipt of a deposit says, on paper. It is rebuilt at each download, so rewording it changes receipts already issued. */
+/** What the receipt of a deposit says, on paper. Those from before release 0.9 are rendered with these texts: see `issuedBefore09`. */
 export const receiptWords = {
   title: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },
   subtitle: {

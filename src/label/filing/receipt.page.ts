@@ -1,18 +1,19 @@
-import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
+import { documentCheckpoint, isKeyOutOfReach, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { ranReleaseAt } from '#kit/context/releases.ts';
 import { roleNames } from '#kit/context/viewer.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { download } from '#kit/http/answers.ts';
+import { formatDay, formatInstant, inTimeZone } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { findMandate, organisationNameAt, personName, programmeLetterhead } from '#people/public.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
+import { findMandate, organisationNameAt, programmeLetterhead } from '#people/public.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
 import { readableDeposit } from './deposit.page.tsx';
+import { depositorErasedAt, filedVersion, nameAsFiled } from './filed-version.queries.ts';
 import { firstReceiptWords, legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
 import { firstReceiptRoles, receiptRoles } from './receipt-roles.messages.ts';
@@ -116,32 +117,40 @@ async function mandateAsFiled(ctx: Ctx, { mandateId, at }: Deposit, lang: Lang):
   return `${role[lang]}, ${await organisationNameAt(ctx, mandate.organisationId, at)}`;
 }
 
-/**
- * GET /candidatures/:slug/depots/:number/recepisse.pdf: the receipt of a deposit, in the reader's language, for the team and
- * for those who examine. Drawn from what was frozen, so the same bytes whenever it is asked for.
- */
+/** A version that was sent to an outside call has none. */
+export const depositReceipt: IssuedKind = {
+  name: 'label.receipt',
+  issued: `select deposit.id::text, '', deposit.at from label.deposit
+    join label.candidature on candidature.id = candidature_id where known_from <> 'never'`,
+  formats: ['pdf'],
+  stillNamed: 'select id from people.person where name is not null',
+  describe: async (ctx, { record, lang }) => {
+    const version = await filedVersion(ctx, record);
+    if (!version) return null;
+    const { candidature, deposit } = version;
+    const head = await programmeLetterhead(ctx, deposit.at);
+    const filedBy = await nameAsFiled(ctx, deposit);
+    const facts = { ...version, head, filedBy, mandate: await mandateAsFiled(ctx, deposit, lang) };
+    const document = inTimeZone(deposit.timeZone, () => receiptDocument(lang, facts));
+    const checkpoint = await documentCheckpoint(
+      ctx,
+      `label/candidature/${candidature.id}`,
+      ['candidature.filed'],
+      (rows) => rows.find((row) => row.data['number'] === deposit.number),
+    );
+    return {
+      document: withCheckpoint(document, checkpoint),
+      head,
+      nameIds: filedBy === null ? [] : [deposit.personId],
+      erasedAt: await depositorErasedAt(ctx, deposit),
+      isIncomplete: checkpoint === null && (await isKeyOutOfReach(ctx)),
+    };
+  },
+};
+
+/** GET /candidatures/:slug/depots/:number/recepisse.pdf: in the reader's language, for the team and for those who examine. */
 export const downloadReceipt: Screen = async (visit) => {
-  const { ctx, lang } = visit;
   const { candidature, deposit } = await readableDeposit(visit);
-  const { number } = deposit;
-  const names = await personName(ctx, [deposit.personId]);
-  const head = await programmeLetterhead(ctx, deposit.at);
-  const document = receiptDocument(lang, {
-    head,
-    candidature,
-    deposit,
-    filedBy: names.get(deposit.personId) ?? null,
-    mandate: await mandateAsFiled(ctx, deposit, lang),
-  });
-  const checkpoint = await documentCheckpoint(
-    ctx,
-    `label/candidature/${candidature.id}`,
-    ['candidature.filed'],
-    (rows) => rows.find((row) => row.data['number'] === number),
-  );
-  return download(
-    await renderPdf(withCheckpoint(document, checkpoint), head),
-    `recepisse-${candidature.slug}-${number}.pdf`,
-    'application/pdf',
-  );
+  const asked = { record: deposit.id, lang: visit.lang, format: 'pdf' } as const;
+  return issuedDownload(visit.ctx, depositReceipt, asked, `recepisse-${candidature.slug}-${deposit.number}`);
 };

@@ -162,6 +162,7 @@ else
     assert.match(stdout.toString(), /Attestation du déposant/);
 
     await sqlOn(world, "insert into people.letterhead_start values ('2100-01-01')");
+    await sqlOn(world, 'delete from people.issued_document');
     const old = Buffer.from(await (await lead.raw(receipt)).arrayBuffer());
     assert.match(
       spawnSync('pdftotext', ['-', '-'], { input: old }).stdout.toString(),

@@ -137,6 +137,7 @@ export type LabelTables = {
     pieces: Jsonb<readonly DepositPiece[]>;
     document_version: number | null;
     look: Jsonb<Look> | null;
+    time_zone: string | null;
   };
   'label.dossier_asset': {
     candidature_id: string;

@@ -6,7 +6,7 @@ import { page } from '#kit/ui/page.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
-import type { DossierVersion } from '../downloads/queries.ts';
+import { type DossierVersion, expertVersion } from '../downloads/queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -99,6 +99,5 @@ export const downloadEntrustedPiece: Screen = async (visit) => {
 /** The version that this expert reads, to download. As on their page, it leaves out the steering body. */
 export async function entrustedVersion(visit: Visit): Promise<DossierVersion> {
   const { candidature, deposit } = await entrustedFile(visit);
-  const { governance: _governance, ...content } = found(deposit).content;
-  return { candidature, content, deposit };
+  return expertVersion(candidature, found(deposit));
 }

@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { placeDraftTopic } from './closing-drafts.queries.ts';
+import { placeReceipt } from './downloads.page.ts';
 import { activeApplicants, applicationEnd, callEnds } from './retention.queries.ts';
 import { applicationSeries } from './series.queries.ts';
 
@@ -10,6 +11,7 @@ export const applicationsData: DataDeclaration = {
   activeApplicants,
   callEnds,
   numbers: [applicationSeries],
+  documents: [placeReceipt],
   tables: {
     'outreach.application': {
       page: "(select '/places/' || slug from outreach.call where id = call_id) || '/dossiers/' || id",

@@ -1,4 +1,4 @@
-// A receipt is written again at each download, so these texts must not change.
+// The receipts from before release 0.9 are rendered with these texts: see `issuedBefore09`.
 export const receiptWords = {
   receipt: { fr: 'Récépissé', en: 'Receipt' },
   receiptNote: {

@@ -64,14 +64,14 @@ export async function lockCall(tx: Tx, id: string): Promise<CallWithQuestions | 
 }
 
 /** The jury keeps the waiting list. */
-const stateNow = sql`case when a.state = 'filed' and exists (
+export const stateNow = `case when a.state = 'filed' and exists (
   select from jury.waiting where subject = 'outreach/call/' || a.call_id and application_id = a.id) then 'waiting' else a.state end`;
 
 /** `a` is the application. In the order of filing. */
 async function applicationsWhere({ db }: Reader, condition: RawBuilder<boolean>): Promise<Application[]> {
   const { rows } = await sql<Application>`
     select a.id, a.call_id as "callId", a.organisation_id as "organisationId", a.contact_email as "contactEmail",
-      a.is_outside as "isOutside", ${stateNow} as state, a.number, a.name, a.siret, a.version, a.answers, a.draft, a.filed_at as "filedAt",
+      a.is_outside as "isOutside", ${sql.raw(stateNow)} as state, a.number, a.name, a.siret, a.version, a.answers, a.draft, a.filed_at as "filedAt",
       a.changed_at as "changedAt", a.reason, a.seat, (a.earlier -> -1 ->> 'replacedAt')::timestamptz as "correctedAt",
       case when a.country is not null then jsonb_build_object('country', a.country, 'registration', a.registration) end as abroad,
       (select max((filing ->> 'replacedAt')::timestamptz) from jsonb_array_elements(a.earlier) as filing
@@ -144,7 +144,7 @@ export async function stateCounts(
   if (calls.length === 0) return new Map();
   const { rows } = await sql<{ id: string; counts: StateCounts }>`
     select call_id as id, jsonb_object_agg(state, count) as counts from (
-      select call_id, ${stateNow} as state, count(*) from outreach.application as a
+      select call_id, ${sql.raw(stateNow)} as state, count(*) from outreach.application as a
       where call_id = any(${calls.map((one) => one.id)}::uuid[]) and state <> 'draft' group by 1, 2) as counted
     group by call_id`.execute(db);
   return new Map(rows.map(({ id, counts }) => [id, counts]));

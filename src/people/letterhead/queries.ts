@@ -24,8 +24,8 @@ export async function savedLetterhead(
 }
 
 /**
- * The letterhead of a document that this organisation issues. Give `issuedAt` for a document that is drawn again at each
- * download and must keep its bytes: it gets the letterhead and the name of that moment.
+ * The letterhead of a document that this organisation issues. Give `issuedAt` for an issued document, which may be
+ * rendered later: it gets the letterhead and the name of that moment.
  */
 export async function letterheadOf(
   ctx: Reader,
@@ -51,6 +51,10 @@ export async function letterheadAt(
 
 /** The same for a document of the programme as a whole, which its office issues, or else the instance. */
 export async function programmeLetterhead(ctx: Reader, issuedAt?: Date): Promise<PageHead> {
+  return letterheadOf(ctx, await programmeIssuerId(ctx), issuedAt);
+}
+
+export async function programmeIssuerId(ctx: Pick<Ctx, 'db'>): Promise<string | null> {
   const issuer = await ctx.db
     .withTables<LetterheadTables>()
     .selectFrom('people.organisation')
@@ -59,7 +63,7 @@ export async function programmeLetterhead(ctx: Reader, issuedAt?: Date): Promise
     .orderBy((eb) => eb('kind', '=', 'instance'))
     .orderBy('id')
     .executeTakeFirst();
-  return letterheadOf(ctx, issuer?.id ?? null, issuedAt);
+  return issuer?.id ?? null;
 }
 
 export async function readLetterhead(ctx: Reader, organisationId: string, at?: Date): Promise<Letterhead> {

@@ -1,5 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderSource } from '../documents/render.queries.ts';
 import { letterheadOf } from '../letterhead/queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 
@@ -9,8 +9,6 @@ export async function attachmentPdf(
   attachment: MailAttachment,
 ): Promise<Uint8Array> {
   const at = new Date(attachment.at);
-  return renderPdf(
-    { ...JSON.parse(attachment.content), at },
-    await letterheadOf(ctx, attachment.issuerId, at),
-  );
+  const head = await letterheadOf(ctx, attachment.issuerId, at);
+  return renderSource(ctx, { document: { ...JSON.parse(attachment.content), at }, head }, 'pdf');
 }

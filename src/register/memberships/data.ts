@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredMembers, erasePaymentReferences } from './actions.ts';
 import { duesTopic } from './mail-topics.queries.ts';
-import { receiptSeries } from './receipt.queries.ts';
+import { duesReceipt, receiptSeries } from './receipt.queries.ts';
 
 const membershipAddresses = `(select own.id, other.email from register.membership as own
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
@@ -10,6 +10,7 @@ export const membershipsData: DataDeclaration = {
   purpose: 'members',
   download: 'adherents.xlsx',
   numbers: [receiptSeries],
+  documents: [duesReceipt],
   tables: {
     'register.dues_receipt': {
       page: "'/territoire/adherents/' || membership_id",

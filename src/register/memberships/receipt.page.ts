@@ -3,19 +3,18 @@ import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { issuedDownload } from '#people/documents/actions.ts';
 import { letterheadOf } from '#people/public.ts';
 import { readPaymentRequest } from './payment-request.queries.ts';
 import { hasAmountDue, requestDocument, requestFileName } from './payment-request.rules.ts';
-import { readReceipts } from './receipt.queries.ts';
+import { duesReceipt, readReceipts } from './receipt.queries.ts';
 import { currentReceipt, receiptFileName } from './receipt.rules.ts';
 import type { Membership } from './rules.ts';
 
-/** Drawn from its stored content, under the letterhead of its day, so it keeps its bytes. */
 async function receiptDownload(ctx: Ctx, membership: Membership): Promise<Response> {
   const receipt = found(currentReceipt(membership, await readReceipts(ctx.db, [membership.id])));
-  const { document, territoryId, at } = receipt;
-  const pdf = await renderPdf({ ...JSON.parse(document), at }, await letterheadOf(ctx, territoryId, at));
-  return download(pdf, receiptFileName(receipt), 'application/pdf');
+  const asked = { record: `${receipt.territoryId}/${receipt.number}`, format: 'pdf' } as const;
+  return issuedDownload(ctx, duesReceipt, asked, receiptFileName(receipt).replace(/[.]pdf$/, ''));
 }
 
 /** The receipt or, with `?document=appel`, the request for payment. */

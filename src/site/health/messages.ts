@@ -156,6 +156,7 @@ const taskLabels: Readonly<Record<string, Said>> = {
   'followed-searches': { fr: 'Recherches suivies', en: 'Followed searches' },
   'page-views': { fr: 'Comptage des pages vues', en: 'Counting page views' },
   obligations: { fr: 'Sauvegarde des effacements et des refus', en: 'Backing up erasures and refusals' },
+  documents: { fr: 'Conservation des documents émis', en: 'Storing issued documents' },
   credentials: { fr: 'Attestations', en: 'Credentials' },
   timestamps: { fr: 'Horodatage', en: 'Timestamps' },
   'award-territories': { fr: 'Territoires des aides', en: 'Territories of awards' },

@@ -12,7 +12,6 @@ import type { StoredLetter } from '../letter.rules.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { readSignatories } from '../signatory.queries.ts';
 import { reachedLetters, wasSentTo } from './erasure.queries.ts';
-import { removeUnusedPdfs } from './retention.actions.ts';
 
 /** Clears these versions' signatories, and with them their own request and accepted offer. Answers how many. */
 async function eraseVersions(tx: Tx, letterIds: readonly string[], at: Date): Promise<number> {
@@ -101,6 +100,6 @@ export async function eraseSignatory(
       return ok(null);
     },
   });
-  await removeUnusedPdfs(ctx);
+  for (const { afterErasure } of ctx.data) await afterErasure?.(ctx, ctx.now());
   return done;
 }

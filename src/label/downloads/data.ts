@@ -1,0 +1,4 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { filedDossier } from './source.component.ts';
+
+export const downloadsData: DataDeclaration = { tables: {}, documents: [filedDossier] };

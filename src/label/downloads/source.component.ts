@@ -1,0 +1,85 @@
+// What a version of a dossier is rendered from.
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import type { DocumentSource } from '#kit/context/issued-shape.ts';
+import { inTimeZone } from '#kit/dates/instant.ts';
+import { letterheadAt } from '#people/public.ts';
+import { logoBytes } from '#register/public.ts';
+import type { Deposit } from '../candidatures/deposits.queries.ts';
+import { filedVersion } from '../filing/filed-version.queries.ts';
+import type { Frozen } from '../model/deposit-content.rules.ts';
+import { filesOf, type Look } from '../model/rich-answer.rules.ts';
+import { dossierDocument, plainDocument } from './document.component.ts';
+import { type DossierVersion, expertVersion, type PrintedDossier, readPrintedDossier } from './queries.ts';
+
+/** A version's look, with the pictures that were made for it and are not stored. */
+export interface Pictures {
+  readonly look: Look;
+  readonly made: ReadonlyMap<string, Buffer>;
+}
+
+export function filedPictures({ look }: Deposit): Pictures {
+  return { look: look ?? { colour: null, logo: null, maps: [] }, made: new Map() };
+}
+
+export function pictureHashes(content: Frozen, { maps, logo }: Look): Set<string> {
+  return new Set([...filesOf(content), ...maps, ...(logo ? [logo] : [])].map((one) => one.sha256));
+}
+
+/** It holds all the pictures in memory. */
+export async function dossierSource(
+  ctx: Ctx,
+  printed: PrintedDossier,
+  { look, made }: Pictures,
+  lang: Lang,
+): Promise<DocumentSource> {
+  const { candidature, content, deposit, letters } = printed;
+  const files = new Map<string, Buffer>();
+  const hashes = pictureHashes(content, look);
+  for (const hash of hashes) {
+    const bytes = made.get(hash) ?? (await logoBytes(ctx, hash));
+    if (bytes) files.set(hash, bytes);
+  }
+  const isPlain = deposit !== null && (deposit.documentVersion ?? 1) < 3;
+  const erasures = letters.flatMap(({ erasedAt }) =>
+    deposit && erasedAt && erasedAt >= deposit.at ? erasedAt : [],
+  );
+  const head = await letterheadAt(ctx, candidature.organisationId, deposit?.at);
+  const siteLogo = isPlain ? null : (files.get(look.logo?.sha256 ?? '') ?? null);
+  return {
+    document: inTimeZone(deposit?.timeZone, () =>
+      isPlain ? plainDocument(printed, lang) : dossierDocument(printed, { lang, look, files }),
+    ),
+    head: { ...head, logo: head.logo ?? siteLogo },
+    nameIds: letters.filter((one) => one.signatoryName !== null).map((one) => one.id),
+    erasedAt: erasures.sort((a, b) => a.getTime() - b.getTime()).at(-1),
+    isIncomplete: files.size < hashes.size,
+  };
+}
+
+const forExperts = 'expert';
+
+/** Without a steering body, experts get the same files as the others. */
+export function variantOf({ content, deposit }: DossierVersion): string {
+  return deposit?.content.governance && !content.governance ? forExperts : '';
+}
+
+export const filedDossier: IssuedKind = {
+  name: 'label.dossier',
+  issued: `select id::text, '', at from label.deposit
+    union all select id::text, '${forExperts}', at from label.deposit
+    where jsonb_typeof(content -> 'governance') = 'object'
+      and exists (select from label.assignment where candidature_id = deposit.candidature_id)`,
+  formats: ['pdf', 'docx'],
+  isLarge: true,
+  stillNamed: 'select letter_id from label.letter_signatory where name is not null',
+  describe: async (ctx, { record, variant, lang }) => {
+    const filed = await filedVersion(ctx, record);
+    if (!filed) return null;
+    const { candidature, deposit } = filed;
+    const version =
+      variant === forExperts ? expertVersion(candidature, deposit) : { ...filed, content: deposit.content };
+    return dossierSource(ctx, await readPrintedDossier(ctx, version), filedPictures(deposit), lang);
+  },
+};

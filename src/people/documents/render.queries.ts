@@ -1,0 +1,29 @@
+import { assert } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { DocumentSource, IssuedFormat } from '#kit/context/issued-shape.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
+import { renderDocx } from '#kit/pdf/docx.ts';
+import { isDossier } from '#kit/pdf/dossier.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import { renderRtf } from '#kit/pdf/rtf.ts';
+
+/** Renders an issued document, in the layout of its day. `note` comes before its text. */
+export async function renderSource(
+  ctx: Pick<Ctx, 'db'>,
+  source: DocumentSource,
+  format: IssuedFormat,
+  note?: string,
+): Promise<Uint8Array> {
+  const given = note === undefined ? source.document : withNote(source.document, note);
+  const document = { ...given, issuedBefore09: await issuedBefore09(ctx, given.at) };
+  if (format === 'pdf') return renderPdf(document, source.head);
+  if (format === 'docx') return renderDocx(document, source.head);
+  assert(!isDossier(document), 'a dossier has no RTF file');
+  return Buffer.from(renderRtf(document, source.head));
+}
+
+function withNote(document: DocumentSource['document'], text: string): DocumentSource['document'] {
+  const note = { kind: 'note', text } as const;
+  if (isDossier(document)) return { ...document, opening: [note, ...document.opening] };
+  return { ...document, blocks: [note, ...document.blocks] };
+}

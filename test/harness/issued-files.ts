@@ -1,0 +1,67 @@
+// The stored files of issued documents, taken from the declarations.
+import assert from 'node:assert/strict';
+import { languages } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { declaredDocuments } from '#kit/context/declared-tables.ts';
+import { setTimeZone, timeZone } from '#kit/dates/instant.ts';
+import { issuedBytes } from '#people/documents/actions.ts';
+import { missingFiles } from '#people/documents/queries.ts';
+import { sqlOn } from './other-file.ts';
+import { runTask } from './scheduler.ts';
+import type { World } from './world.ts';
+
+/** Runs the task until nothing is missing: a run stops after a while. */
+export async function storeIssuedDocuments(world: World): Promise<void> {
+  const countMissing = async (): Promise<number> => {
+    let count = 0;
+    for (const kind of declaredDocuments(world.ctx.data))
+      count += (await missingFiles(world.ctx, kind, 10_000)).length;
+    return count;
+  };
+  for (let missing = await countMissing(); missing > 0; ) {
+    await runTask(world, 'documents');
+    const left = await countMissing();
+    assert.ok(left < missing, `${left} files cannot be stored`);
+    missing = left;
+  }
+}
+
+/** The hash of every file that can be downloaded, by kind, record, variant, language and format. It fails if one has to be rendered. */
+export async function issuedHashes(world: World): Promise<Record<string, string>> {
+  const hashes: Record<string, string> = {};
+  for (const declared of declaredDocuments(world.ctx.data)) {
+    const kind = { ...declared, describe: () => assert.fail(`a ${declared.name} was rendered again`) };
+    const issued = await sqlOn<{ record: string; variant: string }>(
+      world,
+      `select record, variant from (${kind.issued}) as issued (record, variant, at)`,
+    );
+    for (const { record, variant } of issued)
+      for (const lang of languages)
+        for (const format of kind.formats)
+          hashes[[kind.name, record, variant, lang, format].join(' ')] = sha256(
+            await issuedBytes(world.ctx, kind, { record, variant, lang, format }),
+          );
+  }
+  return hashes;
+}
+
+/**
+ * Runs the work in another time zone, after every person and organisation was renamed and every letterhead replaced. That is
+ * done behind the journal's back and backdated, so that no history can give the former values. It breaks their seals.
+ */
+export async function withOtherSurroundings(world: World, work: () => Promise<void>): Promise<void> {
+  for (const statement of [
+    'set session_replication_role = replica',
+    `update people.person set name = 'Successeur ' || left(md5(id::text), 6) where name is not null`,
+    `update people.organisation set name = 'Renommée ' || left(md5(id::text), 6)`,
+    'delete from people.former_name',
+    'delete from people.former_title',
+    'delete from people.letterhead',
+    'delete from people.letterhead_start',
+    'set session_replication_role = origin',
+  ])
+    await sqlOn(world, statement);
+  const zone = timeZone();
+  setTimeZone('Pacific/Kiritimati');
+  await work().finally(() => setTimeZone(zone));
+}

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { verifyFiles } from '#journal/stored-files.queries.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
+import { canCheck } from '../current-test.ts';
+import { filesFolder } from '../harness/files-folder.ts';
+import { withoutDejaVu } from '../harness/host-fonts.ts';
+import { issuedHashes, storeIssuedDocuments, withOtherSurroundings } from '../harness/issued-files.ts';
+import { readRecording } from './requests/recording.ts';
+import { fixture, readSnapshot } from './snapshot.ts';
+import { upgraded } from './upgraded.ts';
+
+/** These are stored by their own features. */
+const storedElsewhere = /\/(acte|extrait)\.pdf/;
+
+for (const release of ['7153cd828'])
+  test(`${release}: the task stores the documents as that release gave them, and they no longer change`, async (t) => {
+    const name = `${release}-example`;
+    const snapshot = readSnapshot(fixture(`${name}.json.br`));
+    const world = await upgraded(snapshot, filesFolder());
+    t.after(() => world.source.close());
+    const upgradedAt = new Date(snapshot.takenAt).getTime();
+    const isEarlier = (ms: number) => issuedBefore09(world.ctx, new Date(upgradedAt + ms));
+    assert.deepEqual([await isEarlier(-1), await isEarlier(1)], [true, false]);
+
+    await storeIssuedDocuments(world);
+    const issued = await issuedHashes(world);
+    assert.deepEqual((await verifyFiles(world.ctx)).faults, []);
+    await withOtherSurroundings(world, async () => assert.deepEqual(await issuedHashes(world), issued));
+
+    const recorded = readRecording(release).fixtures.find((one) => one.fixture === name)?.documents ?? [];
+    const given = recorded.filter(({ path }) => !storedElsewhere.test(path));
+    assert.ok(given.length > 10);
+    const stored = new Set(Object.values(issued));
+    if (canCheck(withoutDejaVu))
+      assert.deepEqual(
+        given.filter(({ sha256 }) => !stored.has(sha256)).map(({ path }) => path),
+        [],
+      );
+  });
