@@ -73,3 +73,59 @@ export const editorDocument: fc.Arbitrary<Node> = some(
 ).map((blocks) =>
   nodes.doc.createChecked(null, [nodes.heading.create(null, schema.text('Titre')), ...blocks]),
 );
+
+const lines = (min: number, max: number): fc.Arbitrary<Node[]> =>
+  fc.array(
+    word.map((one) => paragraphOf([schema.text(one)])),
+    { minLength: min, maxLength: max },
+  );
+const short = lines(1, 1);
+/** Taller than a page, as many lines or as one paragraph. */
+const tall = fc.oneof(
+  lines(70, 90),
+  fc
+    .array(word, { minLength: 600, maxLength: 700 })
+    .map((words) => [paragraphOf([schema.text(words.join(' '))])]),
+);
+
+function tableOf(rows: readonly Node[][][], hasHeader: boolean): Node {
+  const content = rows.map((cells, y) => {
+    const type = hasHeader && y === 0 ? nodes.table_header : nodes.table_cell;
+    return nodes.table_row.create(
+      null,
+      cells.map((cell) => type.create(null, cell)),
+    );
+  });
+  return nodes.table.create({ hasHeader }, content);
+}
+
+const shortRow = fc.tuple(short, short);
+const tallRow = fc.tuple(short, tall);
+const tallTables = fc.tuple(
+  fc.tuple(shortRow, tallRow, shortRow).map((rows) => tableOf(rows, true)),
+  fc.tuple(fc.tuple(tallRow, shortRow), fc.boolean()).map(([rows, hasHeader]) => tableOf(rows, hasHeader)),
+  // A tall cell merged down two rows, and a first cell merged down 46.
+  fc.tuple(shortRow, tallRow, shortRow).map((rows) => merged(tableOf(rows, true), [3, 5])),
+  fc.array(shortRow, { minLength: 47, maxLength: 47 }).map((rows) => merged(tableOf(rows, true), [0, 90])),
+);
+
+/** Typed in the text area, since the editor stops at nine levels. */
+export const deepList: fc.Arbitrary<string> = fc
+  .array(fc.tuple(fc.constantFrom('- ', '1. '), word), { minLength: 10, maxLength: 30 })
+  .map((items) => {
+    let indent = '';
+    const typed = items.map(([marker, text]) => {
+      const line = indent + marker + text;
+      indent += ' '.repeat(marker.length);
+      return line;
+    });
+    return typed.join('\n');
+  });
+
+/** Tables whose rows or header do not fit on a page. */
+export const largeDocument: fc.Arbitrary<Node> = tallTables.map((tables) =>
+  nodes.doc.createChecked(
+    null,
+    tables.flatMap((table) => [nodes.heading.create(null, schema.text('Titre')), table]),
+  ),
+);

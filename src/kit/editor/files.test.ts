@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Node } from 'prosemirror-model';
-import { editorDocument } from '../../../test/harness/editor-documents.ts';
+import { deepList, editorDocument, largeDocument } from '../../../test/harness/editor-documents.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { renderDocx } from '../pdf/docx.ts';
@@ -13,10 +13,14 @@ import { richTextBlocks } from '../pdf/rich-text-blocks.ts';
 import { nodes } from './schema.ts';
 import { writeText } from './write-text.ts';
 
-const documents = fc.sample(editorDocument, {
-  seed: Number(process.env['TOTEM_TEST_SEED'] ?? 1),
-  numRuns: 60,
-});
+const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
+const documents = [
+  ...fc.sample(largeDocument, { seed, numRuns: 2 }),
+  ...fc.sample(editorDocument, { seed, numRuns: 60 }),
+];
+const typed = [...fc.sample(deepList, { seed, numRuns: 3 }), 'w000001 🚀 **w000002** ✅ 中文'].join(
+  '\n\nw000003\n\n',
+);
 const dossier: Dossier = {
   layout: 'dossier',
   standard: 'ua-1',
@@ -24,6 +28,7 @@ const dossier: Dossier = {
   title: 'Dossier fictif',
   subtitle: 'Textes aléatoires',
   coverText: '',
+  contents: 'Sommaire',
   coverPicture: null,
   meta: [],
   opening: [],
@@ -32,6 +37,7 @@ const dossier: Dossier = {
   blocks: [
     { kind: 'heading', level: 1, text: 'Critère' },
     { kind: 'heading', level: 2, text: 'Question' },
+    ...richTextBlocks(typed, assert.fail),
     ...documents.flatMap((doc) =>
       richTextBlocks(writeText(doc, 2), ({ label }) => ({ kind: 'paragraph', text: label })),
     ),
@@ -50,7 +56,7 @@ const paragraphs = textsOf((node) => node.isTextblock);
 
 test('every word of random documents is in the PDF, and no code', { skip: withoutPdftotext }, async () => {
   const printed = compact(pdfText(await renderPdf(dossier, sampleLetterhead)));
-  const words = paragraphs.join(' ').match(/w\d{6}/g) ?? [];
+  const words = [typed, ...paragraphs].join(' ').match(/w\d{6}/g) ?? [];
   assert.ok(words.length > 300);
   assert.deepEqual(
     words.filter((word) => !printed.includes(word)),
@@ -65,6 +71,11 @@ test('every paragraph and every cell of random documents is in the DOCX', async 
   const textIn = (part: string): string =>
     compact(part.replace(/<[^>]*>/g, '').replace(/&(\w+);/g, (_, name) => entities[name]));
   const whole = textIn(xml);
+  assert.deepEqual(
+    typed.match(/w\d{6}/g)?.filter((word) => !whole.includes(word)),
+    [],
+  );
+  assert.doesNotMatch(xml, /PAGEREF/);
   assert.deepEqual(
     paragraphs.filter((text) => !whole.includes(text)),
     [],

@@ -8,7 +8,7 @@ import type { Node } from 'prosemirror-model';
 import { liftListItem, sinkListItem, splitListItem } from 'prosemirror-schema-list';
 import { type Command, type EditorState, Plugin, type Transaction } from 'prosemirror-state';
 import { goToNextCell, isInTable, TableMap, tableEditing } from 'prosemirror-tables';
-import { listDepthMax } from '../formats/clean-text.ts';
+import { listDepthMax } from '../formats/markdown.ts';
 import { columnsMax } from '../formats/rich-table.ts';
 import { breakLine } from './commands.ts';
 import { needsLastParagraph } from './read-text.ts';

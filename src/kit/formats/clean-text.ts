@@ -1,12 +1,10 @@
 // Turns the plain text that a word processor or a spreadsheet gives into Markdown with the same meaning.
 // Cleaning twice changes nothing more, and the editor's own output is left as it is. The browser uses this file too.
+
 import { cleanCharacters, hiddenBreaks } from './clean-characters.ts';
-import { literalMark } from './markdown.ts';
+import { listDepthMax, literalMark } from './markdown.ts';
 import { columnsMax, isTableRow, tableAsList, tableSource } from './rich-table.ts';
 import type { Syntax } from './rich-text.ts';
-
-/** The parser reads nothing below this level of a list. */
-export const listDepthMax = 9;
 
 const pastedItem =
   /^([ \t]*)(?:([•◦▪■□●○◆‣·➢➤►✓\uf020-\uf0ff])[ \t\u00a0]|([-–*o§Øü→]|\d{1,3}[.)])\t)\s*(\S.*)$/;

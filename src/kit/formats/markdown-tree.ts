@@ -22,9 +22,18 @@ export type MarkdownNode =
   /** `start` is null for a list of bullets. */
   | { readonly kind: 'list'; readonly start: number | null; readonly items: readonly MarkdownNode[][] };
 
-/** `highestOfWhole`: the `highestHeading` of the whole text, where this is only a part of it. */
-export function markdownTree(text: string, highestOfWhole?: string): MarkdownNode[] {
-  const tokens = markdownTokens(text);
+export interface MarkdownReading {
+  /** The `highestHeading` of the whole text, where this is only a part of it. */
+  readonly highestOfWhole?: string;
+  /** For a document issued before release 0.9, whose text stopped at a tenth level of list. */
+  readonly cutsDeepLists?: boolean;
+}
+
+export function markdownTree(
+  text: string,
+  { highestOfWhole, cutsDeepLists }: MarkdownReading = {},
+): MarkdownNode[] {
+  const tokens = markdownTokens(text, cutsDeepLists);
   const highest = highestOfWhole ?? highestHeading(tokens);
   const root: MarkdownNode[] = [];
   const containers = [root];

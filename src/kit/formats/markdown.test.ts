@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { firstParagraph, markdownHtml } from './markdown.ts';
+import { markdownTree } from './markdown-tree.ts';
 
 test('written and pasted links become links, without the sentence’s punctuation', () => {
   assert.equal(
@@ -35,4 +36,11 @@ test('an excerpt is the first paragraph as plain text', () => {
     firstParagraph('# Titre\nLire **vite** [ceci](https://a.example).\n\nSuite'),
     'Lire vite ceci.',
   );
+});
+
+test('a list deeper than nine levels loses no word, except in a document issued before 0.9', () => {
+  const text = `${Array.from({ length: 14 }, (_, level) => `${'  '.repeat(level)}- w${level}`).join('\n')}\n\nw14`;
+  const words = (cutsDeepLists: boolean) =>
+    JSON.stringify(markdownTree(text, { cutsDeepLists })).match(/w\d+/g)?.length;
+  assert.deepEqual([words(false), words(true)], [15, 9]);
 });

@@ -11,10 +11,25 @@ export function isLinkAddress(address: string): boolean {
   return isWebAddress(address) || /^(\/(?![/\\])|mailto:|tel:)\S*$/.test(address);
 }
 
+/** The parser reads no list below this level. */
+export const listDepthMax = 9;
+
 const parser = new MarkdownIt('zero', { breaks: true, linkify: true });
 parser.enable(['heading', 'emphasis', 'list', 'link', 'linkify', 'newline']);
 parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false }).add('//', null);
 parser.validateLink = isLinkAddress;
+
+// The parser would drop a tenth level of list, and all that follows. Deeper items become paragraphs of the ninth.
+parser.block.ruler.before('list', 'deep_item', (state, line) => {
+  if (state.level < 2 * listDepthMax || state.env['cutsDeepLists']) return false;
+  const content = state.getLines(line, line + 1, state.blkIndent, false).trim();
+  if (!/^([-+*]|\d{1,9}[.)])(\s|$)/.test(content)) return false;
+  state.line = line + 1;
+  state.push('paragraph_open', 'p', 1);
+  Object.assign(state.push('inline', '', 0), { content, children: [] });
+  state.push('paragraph_close', 'p', -1);
+  return true;
+});
 
 /**
  * Follows a sign that is to be shown as it is, or precedes an indent that is to be kept. It is invisible (U+034F), so a
@@ -39,8 +54,8 @@ parser.core.ruler.push('literal', ({ tokens }) => {
 
 export type MarkdownToken = ReturnType<typeof parser.parse>[number];
 
-export function markdownTokens(text: string): MarkdownToken[] {
-  return parser.parse(text, {});
+export function markdownTokens(text: string, cutsDeepLists = false): MarkdownToken[] {
+  return parser.parse(text, { cutsDeepLists });
 }
 
 /** One `inline` token: a table's cell has no heading or list. */

@@ -4,10 +4,11 @@ import { sha256 } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import { type FileFields, isMultipart, readUpload } from '../files/multipart.ts';
+import { readPdfFault } from '../files/pdf-fault.ts';
 import { json, redirect } from '../http/answers.ts';
 import { sameProcessCookie } from '../http/expired-sign-in.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
-import { markSaved } from '../http/just-saved.ts';
+import { markSaved, replaceConfirmation } from '../http/just-saved.ts';
 import { retrySentence, secondsUntil } from '../http/retry.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
@@ -177,10 +178,24 @@ async function receiveUpload<Thing, Done>(
     const sent = uploads.get(fileField) ?? [];
     const bytes = sent.reduce((sum, file) => sum + file.size, 0);
     await uploadArrived(visit.ctx, posted, bytes);
-    return await answerUpload(received, sent);
+    return await withPdfWarning(visit, await answerUpload(received, sent), [...uploads.values()].flat());
   } finally {
     await Promise.all([...uploads.values()].flat().map((file) => file.discard()));
   }
+}
+
+/** The page that follows an accepted upload says that one of its PDFs may not open. */
+async function withPdfWarning(
+  visit: Visit,
+  response: Response,
+  files: readonly IncomingFile[],
+): Promise<Response> {
+  if (response.status !== 303) return response;
+  for (const file of files.filter(({ type }) => type === 'pdf')) {
+    const { fault } = await readPdfFault(await file.open());
+    if (fault) return replaceConfirmation(visit, response, fault);
+  }
+  return response;
 }
 
 export function acceptsJson({ request }: Visit): boolean {

@@ -7,14 +7,20 @@ const keptSeconds = 30;
 /** Ends the value when the form was on a working page. */
 const fromWork = '.work';
 
-/** Keys of `frameWords`. `saved` is for an edited record, `recorded` for any other form. */
-const confirmations = ['saved', 'recorded', 'signedOut'] as const;
+/** Keys of `frameWords`. `saved` is for an edited record, `recorded` for any other form, and the last two for an upload. */
+const confirmations = ['saved', 'recorded', 'signedOut', 'pdfCut', 'pdfEncrypted'] as const;
 export type Confirmation = (typeof confirmations)[number];
 
 /** Has the page to which this redirect leads confirm the form. The first confirmation given is kept. */
 export function markSaved(visit: Visit, redirection: Response, kind: Confirmation = 'saved'): Response {
   const { headers } = redirection;
   if (headers.getSetCookie().some((one) => one.startsWith(`${cookieName}=`))) return redirection;
+  return replaceConfirmation(visit, redirection, kind);
+}
+
+/** A browser keeps the last cookie of a name. */
+export function replaceConfirmation(visit: Visit, redirection: Response, kind: Confirmation): Response {
+  const { headers } = redirection;
   const { pathname } = new URL(headers.get('location') ?? '', visit.url);
   const value = valueFor(pathname, kind) + (visit.site.menu ? fromWork : '');
   headers.append('set-cookie', cookie(visit, value, keptSeconds));

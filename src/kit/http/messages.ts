@@ -47,6 +47,14 @@ export const frameWords = {
   saved: { fr: 'Vos modifications sont enregistrées.', en: 'Your changes have been saved.' },
   recorded: { fr: 'C’est enregistré.', en: 'Saved.' },
   signedOut: { fr: 'Votre session est fermée.', en: 'You have signed out.' },
+  pdfCut: {
+    fr: 'Le fichier est enregistré, mais ce PDF est incomplet et risque de ne pas s’ouvrir. Remplacez-le.',
+    en: 'The file is saved, but this PDF is incomplete and may not open. Replace it.',
+  },
+  pdfEncrypted: {
+    fr: 'Le fichier est enregistré, mais ce PDF est protégé. S’il demande un mot de passe, remplacez-le.',
+    en: 'The file is saved, but this PDF is protected. If it asks for a password, replace it.',
+  },
   faultsTitle: { fr: 'À corriger avant de continuer', en: 'There is a problem' },
   errorPrefix: { fr: 'Erreur :', en: 'Error:' },
   NOT_FOUND: {

@@ -2,6 +2,7 @@
 
 import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
+import { markdownTree } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
 import {
   type DocxBlock,
@@ -23,10 +24,10 @@ import {
 } from './dossier.ts';
 import type { Letterhead } from './pdf-document.ts';
 import { settable } from './pdf-text.ts';
-import { withStyledTable } from './rich-text-blocks.ts';
+import { laidOut } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
-  const blocks = [...dossier.opening, ...dossier.blocks].map(withStyledTable).flatMap(docxBlocks);
+  const blocks = laidOut([...dossier.opening, ...dossier.blocks], dossier.issuedBefore09).flatMap(docxBlocks);
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
   return packDocx(
     { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier) },
@@ -37,7 +38,7 @@ export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Pr
 function docxBlocks(block: DossierBlock): DocxBlock[] {
   switch (block.kind) {
     case 'writtenText':
-      return block.nodes.map(textBlock);
+      return markdownTree(block.text, block.reading).map(textBlock);
     case 'writtenTable':
       return [
         ...titleBlocks(block.caption),

@@ -166,21 +166,20 @@ function chapterHeading(text: string, rank: number, colours: DocumentColours): P
   });
 }
 
-/** Each line links to its heading. The word processor fills in the page numbers. */
+/** Each line links to its heading. It has no page number, which Word would leave blank until the reader updates it. */
 function contentsParts(
-  { contents, cover = false, blocks }: DocxDocument,
+  { contents, cover = false, blocks, issuedBefore09 }: DocxDocument,
   { deep }: DocumentColours,
 ): Paragraph[] {
   if (contents === undefined) return [];
-  const line = (text: string, rank: number): Paragraph =>
-    new Paragraph({
+  const line = (text: string, rank: number): Paragraph => {
+    const link = new InternalHyperlink({ anchor: `chapter${rank}`, children: runs(text) });
+    if (!issuedBefore09) return new Paragraph({ children: [link] });
+    return new Paragraph({
       tabStops: [{ type: 'right', position: textWidth, leader: 'dot' }],
-      children: [
-        new InternalHyperlink({ anchor: `chapter${rank}`, children: runs(text) }),
-        new TextRun({ children: [new Tab()] }),
-        new SimpleField(`PAGEREF chapter${rank} \\h`),
-      ],
+      children: [link, new TextRun({ children: [new Tab()] }), new SimpleField(`PAGEREF chapter${rank} \\h`)],
     });
+  };
   return [
     paragraph(contents, { pageBreakBefore: cover }, { size: 27, bold: true, color: deep }),
     ...blocks.flatMap((block, rank) => (isChapter(block) ? line(block.text, rank) : [])),
@@ -436,7 +435,7 @@ function partsOf(block: PdfBlock, numberings: Numberings, colours: DocumentColou
         ),
       ];
     case 'markdown':
-      return markdownTree(block.text).flatMap((node) =>
+      return markdownTree(block.text, block.reading).flatMap((node) =>
         markdownParts(
           block.under && node.kind === 'heading' ? { ...node, level: 2 } : node,
           numberings,

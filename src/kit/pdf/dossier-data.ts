@@ -3,17 +3,14 @@ import type { BrochureBlock, Picture } from './brochure.ts';
 import { asSvg } from './brochure-data.ts';
 import { type DataContent, pictureFileName, type WrittenTable } from './dossier.ts';
 import type { PdfBlock } from './pdf-document.ts';
-import { cellPadding, charactersPerLine } from './rich-text-blocks.ts';
+import { cellSize } from './rich-text-blocks.ts';
 
 /** A longer cell may be split between two pages. */
 const unbrokenLinesMax = 6;
 
 export function writtenTableData(table: WrittenTable, set: (text: string, limit: number) => string): object {
   const cells = table.cells.map((cell) => {
-    const share = table.widths.slice(cell.x, cell.x + cell.colspan).reduce((sum, width) => sum + width, 0);
-    const limit = Math.max(1, Math.round((share * charactersPerLine) / table.fontSize - cellPadding));
-    const text = cell.runs.map((run) => run.text).join('');
-    const lines = text.split('\n').reduce((sum, line) => sum + Math.ceil((line.length + 1) / limit), 0);
+    const { limit, lines } = cellSize(table, cell);
     return {
       ...cell,
       runs: cell.runs.map((run) => ({ ...run, text: set(run.text, limit) })),

@@ -1,6 +1,7 @@
 // A long document that people wrote, with their tables and pictures, in the style of a brochure.
+
 import { sha256 } from '../base/ids.ts';
-import type { MarkdownNode, MarkdownRun } from '../formats/markdown-tree.ts';
+import type { MarkdownReading, MarkdownRun } from '../formats/markdown-tree.ts';
 import type { Picture, Profile } from './brochure.ts';
 import type { PdfBar, PdfBlock, PdfDocument } from './pdf-document.ts';
 
@@ -44,7 +45,7 @@ export type DataContent =
 export type DossierBlock =
   | PdfBlock
   /** Its headings come below the second level. */
-  | { readonly kind: 'writtenText'; readonly nodes: readonly MarkdownNode[] }
+  | { readonly kind: 'writtenText'; readonly text: string; readonly reading?: MarkdownReading }
   | WrittenTable
   | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }
   | { readonly kind: 'data'; readonly title: string; readonly content: DataContent; readonly source: string };

@@ -38,8 +38,13 @@
 #let written-table(it) = {
   set text(size: it.fontSize * 1pt)
   set par(leading: 0.5em)
+  // One cell that cannot be split keeps its whole row on one page.
+  let long-rows = (:)
+  for each in it.cells.filter(each => each.isLong and data.splitsRows) {
+    for y in range(each.y, each.y + each.rowspan) { long-rows.insert(str(y), true) }
+  }
   let cell(each) = table.cell(
-    x: each.x, y: each.y, colspan: each.colspan, rowspan: each.rowspan, breakable: each.isLong,
+    x: each.x, y: each.y, colspan: each.colspan, rowspan: each.rowspan, breakable: each.isLong or str(each.y) in long-rows,
     align: top + if each.isNumber { right } else { left },
     fill: if each.y < it.headerRows { deep },
     {

@@ -1,4 +1,4 @@
-// The text of a booklet or a link preview. Unlike an act's, it never shows a character's code.
+// The text of a new PDF or of a link preview. It never shows a character's code.
 import { type Care, isDrawn, settable } from './pdf-text.ts';
 
 const emoji =
@@ -23,12 +23,12 @@ export function handoutText(
     return /[\p{L}\p{N}]/u.test(sign) ? '…' : '';
   });
   if (drawn === given) return given;
-  // A title may not be blank.
+  // A title may not be blank. A text that ends with a space leads to another, such as a bold one.
   return (
     drawn
       .replace(/…( ?…)+/g, '…')
       .replace(/ {2,}/g, ' ')
-      .replace(given.startsWith(' ') ? '' : /^ /, '') || '…'
+      .replace(given.startsWith(' ') ? '' : /^ /, '') || (given.endsWith(' ') ? '' : '…')
   );
 }
 

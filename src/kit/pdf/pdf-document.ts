@@ -1,4 +1,5 @@
 import type { Lang } from '../base/i18n.ts';
+import type { MarkdownReading } from '../formats/markdown-tree.ts';
 
 export interface PdfFact {
   readonly label: string;
@@ -31,7 +32,13 @@ export type PdfBlock =
       readonly lang?: Lang | undefined;
     }
   /** A text that somebody wrote in Totem's Markdown. Its headings come below the first level, or below `under`. */
-  | { readonly kind: 'markdown'; readonly text: string; readonly under?: 2; readonly lang?: Lang | undefined }
+  | {
+      readonly kind: 'markdown';
+      readonly text: string;
+      readonly under?: 2;
+      readonly lang?: Lang | undefined;
+      readonly reading?: MarkdownReading;
+    }
   /** Key figures as cards, three to a row. `note` is for the date and the source. */
   | { readonly kind: 'figures'; readonly items: readonly (PdfFact & { readonly note: string })[] }
   /** Horizontal bars that start at zero. */

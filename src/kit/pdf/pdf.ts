@@ -5,6 +5,7 @@ import { brochureData, pictureData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
 import { contentBlock, linkedPicture, writtenTableData } from './dossier-data.ts';
+import { handoutText } from './handout-text.ts';
 import {
   barLengths,
   columnWeight,
@@ -18,7 +19,7 @@ import {
 } from './pdf-document.ts';
 import { PressFell, press } from './pdf-press.ts';
 import { breakable, type Care, settable } from './pdf-text.ts';
-import { withStyledTable } from './rich-text-blocks.ts';
+import { laidOut } from './rich-text-blocks.ts';
 
 /**
  * What the layout (`pdf-document.typ`, `brochure.typ` or `dossier.typ`) reads, every text through `settle` first. Long runs get places to break: a line
@@ -54,7 +55,10 @@ export function pageData(
     onePage: document.onePage,
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
-    blocks: blocksData(isDossier(document) ? document.blocks.map(withStyledTable) : document.blocks, set),
+    blocks: blocksData(
+      isDossier(document) ? laidOut(document.blocks, document.issuedBefore09) : document.blocks,
+      set,
+    ),
     ...(isDossier(document) && dossierData(document, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
     footer: set(document.footer.slice(0, 300)),
@@ -71,9 +75,10 @@ export function pageData(
 
 type SetText = (text: string, limit?: number) => string;
 
-function dossierData({ lang, coverText, opening, meta }: Dossier, set: SetText): object {
+function dossierData({ lang, coverText, opening, meta, issuedBefore09 }: Dossier, set: SetText): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
+    splitsRows: !issuedBefore09,
     coverText: set(coverText),
     opening: blocksData(opening, set),
     meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),
@@ -128,11 +133,11 @@ function blocksData(blocks: readonly (DossierBlock | BrochureBlock)[], set: SetT
       case 'heading':
         return heading(block.text, block.level).map((part) => ({ ...part, lang: block.lang }));
       case 'markdown':
-        return markdownTree(block.text)
+        return markdownTree(block.text, block.reading)
           .flatMap((node) => markdown(node, block.under ?? 1))
           .map((part) => ({ ...part, lang: block.lang }));
       case 'writtenText':
-        return block.nodes.flatMap((node) => markdown(node, 2));
+        return markdownTree(block.text, block.reading).flatMap((node) => markdown(node, 2));
       case 'writtenTable':
       case 'writtenPicture':
       case 'data':
@@ -242,7 +247,7 @@ function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): obj
 /**
  * A document as an accessible PDF (tagged, titled, in its language) in the standard it asks for, A4. Every text is data:
  * none of it is read as markup. In a text, a line feed breaks the line and two begin a paragraph. Same document, same bytes.
- * A sign that no font here can draw is shown as its code, `[U+1F680]`; heading levels that skip one are drawn one below
+ * A sign that no font here can draw is left out, or shown as its code in a document issued before 0.9. Heading levels that skip one are drawn one below
  * the last, since the standard refuses the jump.
  * Rejects on an empty title or a table without a head: those are defects of the caller.
  */
@@ -250,7 +255,8 @@ export async function renderPdf(
   document: PdfDocument | Brochure | Dossier,
   head: PageHead,
 ): Promise<Uint8Array> {
-  return (await printPdf(document, head, { settle: settable })).bytes;
+  const settle = isEarlier(document, head) ? settable : handoutText;
+  return (await printPdf(document, head, { settle })).bytes;
 }
 
 /** How a kind of PDF treats the signs that Totem's own fonts lack. */
@@ -285,7 +291,7 @@ export async function printPdf(
         files,
         standard: document.standard,
         at,
-        usesHostFonts: !!hostFonts || wasSetWithHostFonts(document, head),
+        usesHostFonts: !!hostFonts || isEarlier(document, head),
       });
       if (printed.ok) return { bytes: printed.bytes, settle };
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
@@ -301,8 +307,8 @@ export async function printPdf(
   }
 }
 
-/** Before 0.9 the compiler preferred the host's copies of Totem's fonts. With them, such a document has the bytes that were given out. */
-function wasSetWithHostFonts(document: PdfDocument | Brochure | Dossier, head: PageHead): boolean {
+/** Issued before 0.9, when the compiler preferred the host's copies of Totem's fonts. With them, it has the bytes that were given out. */
+function isEarlier(document: PdfDocument | Brochure | Dossier, head: PageHead): boolean {
   return head === 'legacy' || ('issuedBefore09' in document && document.issuedBefore09 === true);
 }
 

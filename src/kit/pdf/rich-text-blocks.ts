@@ -1,5 +1,5 @@
 // A text of syntax 2 as the blocks of a dossier.
-import { inlineRuns, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
+import { inlineRuns, type MarkdownRun } from '../formats/markdown-tree.ts';
 import { headerRows, type RichTable } from '../formats/rich-table.ts';
 import { type Embed, richParts } from '../formats/rich-text.ts';
 import { alignedCells, highestHeadingOf } from '../formats/rich-text-layout.ts';
@@ -9,13 +9,14 @@ export function richTextBlocks(text: string, embedded: (embed: Embed) => Dossier
   const parts = richParts(text);
   const highest = highestHeadingOf(parts);
   return parts.map((part) => {
-    if (part.kind === 'text') return { kind: 'writtenText', nodes: markdownTree(part.source, highest) };
+    if (part.kind === 'text')
+      return { kind: 'writtenText', text: part.source, reading: { highestOfWhole: highest } };
     return part.kind === 'table' ? writtenTable(part, inlineRuns) : embedded(part);
   });
 }
 
 /** Gives a table of plain texts the look of a written one. */
-export function withStyledTable(block: DossierBlock): DossierBlock {
+function withStyledTable(block: DossierBlock): DossierBlock {
   if (block.kind !== 'table') return block;
   const rows = [block.head, ...block.rows].map((row) =>
     row.map((text) => ({ text, colspan: 1, rowspan: 1 })),
@@ -31,9 +32,9 @@ export function printedFontSize(table: RichTable): number {
 }
 
 /** How many characters fit across the page at a size of one point. */
-export const charactersPerLine = 900;
+const charactersPerLine = 900;
 /** A cell's margins, in characters. */
-export const cellPadding = 2.5;
+const cellPadding = 2.5;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -63,4 +64,37 @@ function writtenTable(table: RichTable, runsOf: (text: string) => MarkdownRun[])
     fontSize,
     cells,
   };
+}
+
+/** About how many characters a line of this cell holds, and how many lines it takes. */
+export function cellSize(
+  table: WrittenTable,
+  cell: WrittenCell,
+): { readonly limit: number; readonly lines: number } {
+  const share = sum(table.widths.slice(cell.x, cell.x + cell.colspan));
+  const limit = Math.max(1, Math.round((share * charactersPerLine) / table.fontSize - cellPadding));
+  const text = cell.runs.map((run) => run.text).join('');
+  return { limit, lines: sum(text.split('\n').map((line) => Math.ceil((line.length + 1) / limit))) };
+}
+
+/** A header cannot be split between two pages. */
+const headerLinesMax = 15;
+
+/** Makes ordinary rows of a header that is too tall. */
+function withShortHeader(block: DossierBlock): DossierBlock {
+  if (block.kind !== 'writtenTable') return block;
+  const rows = Map.groupBy(
+    block.cells.filter(({ y }) => y < block.headerRows),
+    ({ y }) => y,
+  );
+  const lines = [...rows.values()].map((cells) =>
+    Math.max(...cells.map((cell) => cellSize(block, cell).lines)),
+  );
+  return Math.max(sum(lines), block.headerRows) > headerLinesMax ? { ...block, headerRows: 0 } : block;
+}
+
+/** A dossier's blocks as they are laid out. */
+export function laidOut(blocks: readonly DossierBlock[], issuedBefore09 = false): DossierBlock[] {
+  const styled = blocks.map(withStyledTable);
+  return issuedBefore09 ? styled : styled.map(withShortHeader);
 }

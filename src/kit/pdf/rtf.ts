@@ -95,7 +95,7 @@ function blockLines(block: PdfBlock): string[] {
     case 'signatures':
       return [block.text, ...block.signers.map((one) => `${one.capacity}\n${one.name}`)].map(paragraph);
     case 'markdown':
-      return markdownTree(block.text).flatMap((node) => markdownLines(node));
+      return markdownTree(block.text, block.reading).flatMap((node) => markdownLines(node));
     case 'paragraph':
     case 'note':
       return block.text.split(/\n{2,}/).map(paragraph);

@@ -122,6 +122,8 @@ function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmatio
     );
   if (!confirmation || status !== 200) return markup;
   const text = frameWords[confirmation][lang];
+  if (confirmation === 'pdfCut' || confirmation === 'pdfEncrypted')
+    return withConfirmationFocused(draw({ text, isShown: true, kind: 'warning' }), false);
   // A notice would move a live desk's buttons at each act, and leave at the next refresh.
   if (live && confirmation === 'recorded')
     return withConfirmationFocused(draw({ text, isShown: false }), true);
@@ -132,6 +134,7 @@ function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmatio
 interface Confirmed {
   readonly text: string;
   readonly isShown: boolean;
+  readonly kind?: 'warning';
 }
 
 interface DrawnOptions extends PageOptions {
@@ -252,7 +255,9 @@ function Main({ visit, options }: { visit: Visit; options: DrawnOptions }): VNod
         {...{ visit, title, heading, actions, tabs, head }}
         breadcrumb={crumbs?.length ? breadcrumb : null}
       />
-      {options.confirmed?.isShown && <Notice kind="success" text={options.confirmed.text} />}
+      {options.confirmed?.isShown && (
+        <Notice kind={options.confirmed.kind ?? 'success'} text={options.confirmed.text} />
+      )}
       {notice && <Notice {...notice} />}
       <listLead.Provider value={leadsFromTop(heading, head) ? null : heading.lead}>
         <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
@@ -270,7 +275,9 @@ function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): V
       )}
       {heading && visit.site.record?.bar}
       {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
-      {options.confirmed?.isShown && <Notice kind="success" text={options.confirmed.text} />}
+      {options.confirmed?.isShown && (
+        <Notice kind={options.confirmed.kind ?? 'success'} text={options.confirmed.text} />
+      )}
       {notice && <Notice {...notice} />}
       <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
     </>

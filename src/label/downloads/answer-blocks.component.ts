@@ -2,7 +2,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
-import { markdownTree } from '#kit/formats/markdown-tree.ts';
 import type { Picture } from '#kit/pdf/brochure.ts';
 import type { DataContent, DossierBlock } from '#kit/pdf/dossier.ts';
 import { richTextBlocks } from '#kit/pdf/rich-text-blocks.ts';
@@ -35,7 +34,7 @@ export function writtenBlocks(
   rich: RichAnswer | undefined,
   printing: Printing,
 ): DossierBlock[] {
-  if (!rich) return [{ kind: 'writtenText', nodes: markdownTree(text) }];
+  if (!rich) return [{ kind: 'writtenText', text }];
   const { lang } = printing;
   return richTextBlocks(rich.text, (embed): DossierBlock => {
     const { kind, id, label } = embed;

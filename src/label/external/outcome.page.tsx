@@ -34,6 +34,7 @@ import { oldFigures } from '../filing/old-figures.queries.ts';
 import { printWarningList } from '../filing/print-warnings.component.tsx';
 import { showFollowUp } from '../follow-up/list.page.tsx';
 import { sharingForm } from '../follow-up/sharing.page.tsx';
+import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { pieceLimits } from '../model/completeness.rules.ts';
 import { deletion } from './list.page.tsx';
 import { externalRefusals, externalWords } from './messages.ts';
@@ -78,6 +79,7 @@ export const filingForm: ActScreens = actScreens({
     const { id, slug, call } = external.candidature;
     const warnings = (
       <>
+        {await attachmentWarnings(visit, external.candidature)}
         {await printWarningList(visit, external.candidature)}
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(visit.ctx, external.candidature)} />
       </>

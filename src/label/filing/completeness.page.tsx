@@ -10,6 +10,7 @@ import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
+import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { MissingList } from './missing-items.component.tsx';
 import { oldFigureWords } from './old-figures.messages.ts';
 import { OldFigures } from './old-figures.page.tsx';
@@ -57,6 +58,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
+        {await attachmentWarnings(visit, candidature)}
         {warnings}
         <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />
         <Listed

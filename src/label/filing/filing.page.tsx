@@ -18,6 +18,7 @@ import { draftImages } from '../dossier/answers/rules.ts';
 import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
+import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { draftFingerprint, frozenFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { fileCandidature } from './actions.ts';
@@ -91,6 +92,7 @@ export const showFiling: Screen = async (visit) => {
       <>
         <MissingList visit={visit} slug={slug} missing={missing} />
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
+        {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature)}
         <FrozenAnswers
           images={draftImages(slug)}

@@ -1,12 +1,13 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
+import { lostWords, wordsOf } from '#kit/pdf/lost-words.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readAnswers } from '../dossier/draft.queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { letterVersions } from '../letters/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { printWarningWords as words } from './print-warnings.messages.ts';
-import { printWarnings, unprintableTexts } from './print-warnings.rules.ts';
+import { printWarnings, textsIn } from './print-warnings.rules.ts';
 import { readFiling } from './queries.ts';
 
 /** What the PDF cannot print outside the written answers: in letters, commitments, the steering body or files' names. */
@@ -14,14 +15,19 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
   const { toFreeze } = await readFiling(ctx, candidature);
   const { answers, letters, ...others } = frozenPart(toFreeze);
   const blocks = answers.map((one) => one.rich?.blocks);
-  const items = unprintableTexts([toFreeze.title, toFreeze.carrier, blocks, others]).map((text) => (
+  const texts = textsIn([toFreeze.title, toFreeze.carrier, blocks, others]);
+  const letterTexts = new Map<string, string[]>();
+  for (const { id } of letters)
+    letterTexts.set(id, textsIn((await letterVersions(ctx, id)).find((one) => one.id === id)));
+  const lost = await lostWords([...texts, ...[...letterTexts.values()].flat()]);
+  const losesSigns = (text: string): boolean => wordsOf(text).some((word) => lost.has(word));
+  const items = texts.filter(losesSigns).map((text) => (
     <li key={text}>
       {words.SIGNS_UNPRINTABLE[lang]} <q>{text.slice(0, 80).toWellFormed()}</q>
     </li>
   ));
   for (const { id, structure } of letters) {
-    const letter = (await letterVersions(ctx, id)).find((one) => one.id === id);
-    if (unprintableTexts(letter).length === 0) continue;
+    if (!letterTexts.get(id)?.some(losesSigns)) continue;
     items.push(
       <li key={id}>
         <a href={href(`/candidatures/${candidature.slug}/dossier/lettres`)}>{structure}</a>
@@ -36,10 +42,13 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
 export async function printWarningList(visit: Visit, candidature: Candidature): Promise<VNode | null> {
   const { ctx, lang, href } = visit;
   const answers = await withEmbeds(ctx, candidature, await readAnswers(ctx, candidature.id));
+  const lost = await lostWords(answers.map((one) => one.text));
   const items = candidature.call.content.criteria
     .flatMap((one) => one.questions)
     .flatMap(({ key, ask }) => {
-      const warnings = answers.filter((one) => one.question === key).flatMap(printWarnings);
+      const warnings = answers
+        .filter((one) => one.question === key)
+        .flatMap((one) => printWarnings(one, lost));
       if (warnings.length === 0) return [];
       return (
         <li key={key}>

@@ -8,12 +8,12 @@ export const printWarningWords = {
   IMAGE_UNDESCRIBED: { fr: 'Une image n’a pas de description.', en: 'A picture has no description.' },
   BLOCK_EMPTY: { fr: 'Un bloc de données est vide.', en: 'A data block is empty.' },
   SIGNS_UNPRINTABLE: {
-    fr: 'Le PDF ne peut pas imprimer certains caractères. Remplacez-les, ou collez de nouveau ce passage.',
-    en: 'The PDF cannot print some characters. Replace them, or paste the passage again.',
+    fr: 'Le PDF omettra des caractères qu’il ne peut pas imprimer. Remplacez-les, ou collez de nouveau ce passage.',
+    en: 'The PDF will leave out characters that it cannot print. Replace them, or paste the passage again.',
   },
   letter: {
-    fr: 'Le PDF imprimera des codes à la place de certains caractères de cette lettre ou de sa signature. Demandez au signataire une version en alphabet latin, ou joignez le fichier Word, qui les garde.',
-    en: 'The PDF will print codes in place of some characters of this letter or its signature. Ask the signatory for a version in the Latin alphabet, or send the Word file too, which keeps them.',
+    fr: 'Le PDF omettra certains caractères de cette lettre ou de sa signature. Demandez au signataire une version en alphabet latin, ou joignez le fichier Word, qui les garde.',
+    en: 'The PDF will leave out some characters of this letter or its signature. Ask the signatory for a version in the Latin alphabet, or send the Word file too, which keeps them.',
   },
   TABLE_TOO_WIDE: {
     fr: 'Un tableau très large s’imprimerait en petits caractères. Divisez-le, ou abrégez ses cellules.',

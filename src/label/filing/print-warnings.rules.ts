@@ -16,16 +16,16 @@ export interface PrintWarning {
   readonly text: string;
 }
 
-/** Symbol fonts' bullets, hidden breaks, ligatures, emoji, styled letters, and scripts that the PDF's fonts lack. */
-const unprintable =
-  /[\p{Co}\p{Emoji_Presentation}\ufb00-\ufb06\u{1d400}-\u{1d7ff}]|[^\P{Cc}\t\r\n]|[^\P{L}\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Hebrew}\p{sc=Common}]/u;
 const fontSizeMin = 7;
 const tabbedCells = /[\p{L}\d]{2}\t+\S/u;
 
-export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer }): PrintWarning[] {
+/** `lost` has the words of which the PDF would leave out a character. */
+export function printWarnings(
+  answer: WrittenText & { readonly rich?: RichAnswer },
+  lost: ReadonlySet<string>,
+): PrintWarning[] {
   const { text, rich } = answer;
-  const around = (code: PrintWarning['code'], pattern: RegExp): PrintWarning[] => {
-    const at = text.search(pattern);
+  const around = (code: PrintWarning['code'], at: number): PrintWarning[] => {
     const start = Math.max(at - 20, text.lastIndexOf('\n', at) + 1);
     const [words = ''] = text.slice(start, at + 30).split('\n');
     return at < 0 ? [] : [{ code, text: words.replace(/\p{Cc}/gu, ' ').toWellFormed() }];
@@ -43,15 +43,15 @@ export function printWarnings(answer: WrittenText & { readonly rich?: RichAnswer
   return [
     ...ofEmbeds,
     ...wideTables,
-    ...around('SIGNS_UNPRINTABLE', unprintable),
-    ...around('TABLE_FLATTENED', tabbedCells),
+    ...around('SIGNS_UNPRINTABLE', [...text.matchAll(/\S+/g)].find(([word]) => lost.has(word))?.index ?? -1),
+    ...around('TABLE_FLATTENED', text.search(tabbedCells)),
   ];
 }
 
-/** The texts anywhere in a record that the PDF cannot print in full. */
-export function unprintableTexts(value: unknown): string[] {
-  if (typeof value === 'string') return unprintable.test(value) ? [value] : [];
+/** The texts anywhere in a record. */
+export function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
   return typeof value === 'object' && value !== null
-    ? [...new Set(Object.values(value).flatMap(unprintableTexts))]
+    ? [...new Set(Object.values(value).flatMap(textsIn))]
     : [];
 }

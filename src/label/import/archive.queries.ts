@@ -1,4 +1,5 @@
 // Reads dossier.zip, even after it was unpacked and zipped again: in a folder, with other names and with the system's own files.
+
 import { createHash } from 'node:crypto';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,10 +8,9 @@ import type { ByteSource } from '#kit/tables/byte-source.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { type Archive, isZip, openZip } from '#kit/tables/zip.ts';
 import { type Attachment, attachmentsIn, dossierFileName } from '../downloads/dossier-file.rules.ts';
-import { pieceLimits } from '../model/completeness.rules.ts';
+import { archiveBytesMax, pieceLimits } from '../model/completeness.rules.ts';
 import { type FileFault, readSignedFile, type SignedFile } from './signed-file.rules.ts';
 
-export const archiveBytesMax = 250_000_000;
 const jsonBytesMax = 10_000_000;
 const attachmentsMax = 1000;
 

@@ -5,8 +5,8 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { importPath } from '../candidatures/navigation.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { originWords } from '../core/origin.messages.ts';
+import { archiveBytesMax } from '../model/completeness.rules.ts';
 import { forTerritory } from '../opening/new.page.tsx';
-import { archiveBytesMax } from './archive.queries.ts';
 import { fileRefusals, importWords as w } from './messages.ts';
 import { uploadDossier } from './upload.actions.ts';
 

@@ -23,6 +23,7 @@ import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { invitationFields } from './fields.component.ts';
+import { attachmentWarnings } from './files/attachments.component.tsx';
 import { fileWords } from './files/messages.ts';
 import { inviteLetter, remindLetter, revokeLetter } from './invitation.actions.ts';
 import { AlsoSupports } from './letter.component.tsx';
@@ -344,6 +345,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
             <a href={visit.href(`${path}/modele.docx`)}>{modelWords.download[lang]}</a>
           </p>
         </MissingMail>
+        {await attachmentWarnings(visit, candidature)}
         {link && <DemoLink visit={visit} secret={link.secret} />}
         {offers > 0 && (
           <Notice kind="info">

@@ -28,6 +28,9 @@ export const pieceLimits = {
   allowed: documentTypes,
 } as const satisfies FileLimits;
 
+/** The largest zip that an office imports. */
+export const archiveBytesMax = 250_000_000;
+
 /** An explanation for an empty slot, signed and dated; the latest one counts. */
 export interface PieceBlank {
   readonly slot: string;

@@ -3,7 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { DocumentSource, IssuedFormat } from '#kit/context/issued-shape.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
-import { isDossier } from '#kit/pdf/dossier.ts';
+import { type DossierBlock, isDossier } from '#kit/pdf/dossier.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
 
@@ -15,11 +15,20 @@ export async function renderSource(
   note?: string,
 ): Promise<Uint8Array> {
   const given = note === undefined ? source.document : withNote(source.document, note);
-  const document = { ...given, issuedBefore09: await issuedBefore09(ctx, given.at) };
+  const document = (await issuedBefore09(ctx, given.at)) ? asBefore09(given) : given;
   if (format === 'pdf') return renderPdf(document, source.head);
   if (format === 'docx') return renderDocx(document, source.head);
   assert(!isDossier(document), 'a dossier has no RTF file');
   return Buffer.from(renderRtf(document, source.head));
+}
+
+function asBefore09(document: DocumentSource['document']): DocumentSource['document'] {
+  const cut = <Block extends DossierBlock>(block: Block): Block =>
+    block.kind === 'markdown' || block.kind === 'writtenText'
+      ? { ...block, reading: { ...block.reading, cutsDeepLists: true } }
+      : block;
+  if (isDossier(document)) return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };
+  return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };
 }
 
 function withNote(document: DocumentSource['document'], text: string): DocumentSource['document'] {

@@ -7,6 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { examinerPermissions, supportPermissions } from '../../core/permissions.ts';
+import { attachmentWarnings } from '../../letters/files/attachments.component.tsx';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { managedCandidature, pieceBlank, pieceUpload, pieceWithdrawal } from './forms.page.ts';
 import { pieceWords } from './messages.ts';
@@ -30,6 +31,7 @@ export const showPieces: Screen = async (visit) => {
     notice: changes === 'closed' && { kind: 'info', text: w.closed },
     body: (
       <>
+        {await attachmentWarnings(visit, candidature)}
         {pieces.slots.map((slot) => (
           <PieceSlotRow key={slot.call.slot} {...common} slot={slot} />
         ))}

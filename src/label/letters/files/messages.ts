@@ -117,3 +117,21 @@ export const teamFileRefusals: Readonly<Record<string, Said>> = {
     en: 'This PDF is already recorded for this organisation.',
   },
 };
+
+export const attachmentWords = {
+  title: { fr: 'Fichiers à vérifier', en: 'Files to check' },
+  pdfCut: {
+    fr: (name: string) => `${name} : le PDF est incomplet. Remplacez-le.`,
+    en: (name: string) => `${name}: the PDF is incomplete. Replace it.`,
+  },
+  pdfEncrypted: {
+    fr: (name: string) => `${name} : le PDF est protégé. Vérifiez qu’il s’ouvre sans mot de passe.`,
+    en: (name: string) => `${name}: the PDF is protected. Check that it opens without a password.`,
+  },
+  tooLarge: {
+    fr: (size: string, max: string) =>
+      `Les pièces et les lettres pèsent déjà ${size}. Le site du programme accepte un zip de ${max} au plus, dossier et images compris. Numérisez les plus lourdes à une résolution plus basse.`,
+    en: (size: string, max: string) =>
+      `The documents and letters already take ${size}. The programme’s site accepts a zip of ${max} at most, with the application and its pictures. Scan the largest at a lower resolution.`,
+  },
+} as const;

@@ -1,0 +1,46 @@
+// Asks the compiler which words a new dossier cannot print whole.
+import { sha256 } from '../base/ids.ts';
+import { createCache } from '../cache/cache.ts';
+import type { Dossier } from './dossier.ts';
+import { handoutText } from './handout-text.ts';
+import { printPdf } from './pdf.ts';
+import { settable } from './pdf-text.ts';
+
+/** Words with only French and English letters and punctuation do not need the compiler. */
+const needsTrial = /[^ -~À-ÿŒœ«»‘’“”–—…•°€]/u;
+
+const trials = createCache<ReadonlySet<string>>(500_000, (words) => 100 + [...words].join('').length);
+
+/** Styled letters are printed as plain ones, and invisible signs are not missed. */
+function visible(text: string): string {
+  return text.normalize('NFKC').replace(/\p{Default_Ignorable_Code_Point}/gu, '');
+}
+
+export function wordsOf(text: string): string[] {
+  return text.split(/\s+/);
+}
+
+/** The words of these texts that would lose a character. */
+export async function lostWords(texts: readonly string[]): Promise<ReadonlySet<string>> {
+  const words = [...new Set(texts.flatMap(wordsOf))].filter((word) => needsTrial.test(word)).sort();
+  if (words.length === 0) return new Set();
+  return trials.get(sha256(words.join(' ')), '', async () => {
+    const trial: Dossier = {
+      layout: 'dossier',
+      standard: 'ua-1',
+      lang: 'fr',
+      title: 'Trial',
+      subtitle: 'Trial',
+      coverText: '',
+      coverPicture: null,
+      meta: [],
+      opening: [],
+      blocks: [{ kind: 'paragraph', text: words.join(' ') }],
+      footer: '',
+      at: new Date(0),
+    };
+    const head = { logo: null, above: '', name: 'Trial', address: '', contact: '', footer: '' };
+    const { settle } = await printPdf(trial, head, { settle: handoutText });
+    return new Set(words.filter((word) => visible(settle(word)) !== visible(settable(word, new Set()))));
+  });
+}
