@@ -26,7 +26,14 @@ export function correctName(
     apply: async (tx, { content }) => {
       const { groups } = await lockAssembly(tx, viewer);
       const others = groups.filter((group) => group.id !== id);
-      if (isGroup && content && isGroupNameTaken(content.name, others))
+      // Before release 0.3, two groups' names could differ only by their spaces or accents.
+      const own = groups.filter((group) => group.id === id);
+      if (
+        isGroup &&
+        content &&
+        isGroupNameTaken(content.name, others) &&
+        !isGroupNameTaken(content.name, own)
+      )
         return { field: 'name', code: 'GROUP_NAME_TAKEN' };
       const table = sql.table(isGroup ? 'council.political_group' : 'council.assembly');
       if (content) await sql`update ${table} set name = ${content.name} where id = ${id}`.execute(tx);

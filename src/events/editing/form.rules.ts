@@ -89,6 +89,7 @@ export function eventChanges(
   return {
     values: { ...sent.values, ...schedule.values, place: chosen && sent.values[chosen] },
     faults: [...faults, ...schedule.faults],
+    unread: { ...sent.unread, place: (chosen && sent.unread?.[chosen]) ?? '' },
   };
 }
 
@@ -107,11 +108,11 @@ function readSchedule(before: EventValues | null, sent: Changes<EventFormValues>
 /** An empty tick box sends nothing. So does a program written before these two existed, which must not clear them. */
 export function withoutUntickedOptions({
   values,
-  faults,
+  ...others
 }: Changes<EventFormValues>): Changes<EventFormValues> {
   const { membersOnly, sendsReminder, ...released } = values;
   return {
     values: { ...released, ...(membersOnly && { membersOnly }), ...(sendsReminder && { sendsReminder }) },
-    faults,
+    ...others,
   };
 }

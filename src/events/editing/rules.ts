@@ -33,12 +33,12 @@ function withDaysKept(
 /** The event after these changes. `before` is null for a new one. */
 export function changedEvent(
   before: EventValues | null,
-  { values: given, faults }: Changes<EventValues>,
+  { values: given, ...others }: Changes<EventValues>,
 ): Result<EventValues, EventRefusal> {
   const values = withDaysKept(before, given);
   // A place belongs to its venue: a private link must not become a public address.
   const keepsPlace = values.venue === undefined || values.venue === before?.venue;
-  const changes = { values: keepsPlace ? values : { ...values, place: values.place ?? '' }, faults };
+  const changes = { values: keepsPlace ? values : { ...values, place: values.place ?? '' }, ...others };
   const read = applyChanges(eventFields, before, changes, ({ startsAt, endsAt, venue, place }) => {
     const found: Exclude<EventRefusal, FaultAt>[] = [];
     if (startsAt && endsAt && endsAt <= startsAt) found.push({ field: 'endsAt', code: 'END_BEFORE_START' });

@@ -95,6 +95,16 @@ test('what is absent is untouched, what is blank is cleared, and an empty tick b
   });
 });
 
+test('a form may send back a stored text that it would refuse as new', () => {
+  const stored = { ...full, title: 'x'.repeat(30), email: 'zoé@exemple.invalid' };
+  const after = (typed: Record<string, string>) =>
+    applyChanges(fields, stored, formChanges(fields, sent({ title: stored.title, ...typed }), 'fr'));
+  assert.partialDeepStrictEqual(after({ email: stored.email }), {
+    value: { title: stored.title, email: stored.email },
+  });
+  assert.partialDeepStrictEqual(after({ email: 'léa@exemple.invalid' }), { refusals: [{ field: 'email' }] });
+});
+
 test('every fault is named at once, one a field, with the rules across fields', () => {
   const typed = { email: 'ana', seats: '0', ratio: '5001', price: '1.234', dueOn: '03/04/2026', colour: 'x' };
   const changes = formChanges(fields, sent({ ...typed, siret: '356000000' }), 'en');

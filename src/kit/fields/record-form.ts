@@ -43,10 +43,13 @@ export function recordField<F extends Fields>(
 
 /** A field that was not sent is untouched, except for tick boxes, which send nothing when they are empty. */
 export function formChanges<F extends Fields>(fields: F, form: Form, lang: Lang): Changes<ValuesOf<F>> {
-  return readChanges(fields, (field) => {
+  const unread: Record<string, string> = {};
+  const changes = readChanges(fields, (field) => {
     const isBoxes = field.type === 'choices' || field.question?.kind === 'tick';
     if (field.names?.form === false || !(isBoxes || formName(field) in form.values)) return undefined;
     const read = readAnswer(field, form, lang);
+    if (!read.ok) unread[field.key] = form.text(formName(field));
     return !read.ok && isChoice(field) ? refuse(faultOf('NOT_OFFERED')) : read;
   });
+  return changes.faults.length > 0 ? { ...changes, unread } : changes;
 }

@@ -113,6 +113,8 @@ export interface Changes<Values> {
   readonly values: Partial<Values>;
   /** Of what was given and could not be read. The action refuses them together with its own. */
   readonly faults: readonly FaultAt[];
+  /** By key, the texts that a form sent for those. One that is the stored value is no fault: an import or an earlier rule allowed it. */
+  readonly unread?: Readonly<Record<string, string>>;
 }
 
 /** `read` answers undefined for a field that was not given. */
@@ -158,7 +160,11 @@ export function applyChanges<F extends Fields, Other extends Fault = never>(
   changes: Changes<NoInfer<ValuesOf<F>>>,
   check: (values: Partial<ValuesOf<F>>) => readonly Other[] = () => [],
 ): Result<ValuesOf<F>, FaultAt | NoInfer<Other>> {
-  const faults: (FaultAt | Other)[] = [...changes.faults];
+  const isStored = (key: string): boolean => {
+    const [field, text] = [fields[key], changes.unread?.[key]];
+    return before !== null && field !== undefined && text === cellOf(field, before);
+  };
+  const faults: (FaultAt | Other)[] = changes.faults.filter(({ field }) => !isStored(field));
   const isAtFault = (key: string | null): boolean => key !== null && faults.some((one) => one.field === key);
   const [held, given]: Readonly<Record<string, unknown>>[] = [before ?? {}, changes.values];
   const values: Record<string, unknown> = {};

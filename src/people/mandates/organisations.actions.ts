@@ -93,9 +93,10 @@ export function changeOrganisationName(
         .orderBy('id')
         .forNoKeyUpdate()
         .execute();
-      const { kind } = found(all.find((one) => one.id === id));
+      const { kind, name: before } = found(all.find((one) => one.id === id));
       const slug = organisationSlug(name);
-      if (all.some((one) => one.id !== id && one.kind === kind && organisationSlug(one.name) === slug))
+      const isNewName = slug !== organisationSlug(before);
+      if (isNewName && all.some((one) => one.kind === kind && organisationSlug(one.name) === slug))
         return refuse({ field: 'name', code: 'ORGANISATION_EXISTS' });
       await renameOrganisation(tx, id, name, ctx.now());
       return ok(null);

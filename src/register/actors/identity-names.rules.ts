@@ -11,6 +11,11 @@ export function nameKey(name: string): string {
   return words.filter((word) => !legalForms.has(word)).join('') || plainText(name);
 }
 
+/** The same spelling, case and accents apart. It tells apart two records whose names have one key. */
+export function isExactName(name: string, other: string): boolean {
+  return plainText(name) === plainText(other);
+}
+
 const otherLegalForms = /(?:株式|有限|合同)会社|(?:股份)?有限公司|주식회사|\([株주]\)|^(?:ООО|ТОВ)\s/g;
 
 const formerly = String.raw`(?:(?:formerly|previously)(?: known as| called| named)?|anciennement|pr[ée]c[ée]demment|auparavant|ancien nom|f/?k/?a)[\s:]+`;

@@ -12,7 +12,7 @@ import { changeMemberships, lockMemberships, saveMembership } from '../membershi
 import { memberFields } from '../memberships/fields.rules.ts';
 import { refusals as membershipRefusals } from '../memberships/forms.page.tsx';
 import { findMembership, readMemberships } from '../memberships/queries.ts';
-import { MemberIndex, type Membership } from '../memberships/rules.ts';
+import { hasExactName, MemberIndex, type Membership } from '../memberships/rules.ts';
 import {
   actorFilter,
   actorReference,
@@ -70,7 +70,10 @@ async function save(
     : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
 }
 
-/** Those that a new membership for this organisation, or this person, would be compared with. */
+/**
+ * Those that a new membership for this organisation, or this person, would be compared with. An exact name comes before
+ * the profile that it resembles. A name that could be either of two organisations gives none, so that no payment settles the wrong one.
+ */
 async function ofMember(
   { ctx }: ApiRequest,
   rows: readonly Membership[],
@@ -79,12 +82,11 @@ async function ofMember(
   const name = typed.trim();
   const { actor } = (await actorIndex(ctx)).find({ name });
   const index = new MemberIndex(rows);
-  const own = index.find({
-    actorId: actor?.id ?? null,
-    organisation: actor?.name ?? name,
-    name: null,
-    email: null,
-  });
+  const member = { actorId: actor?.id ?? null, organisation: actor?.name ?? name, name: null, email: null };
+  const exact = rows.filter((row) => hasExactName(row, name) && !hasExactName(row, member.organisation));
+  const found = index.isAmbiguous(member) ? [] : index.find(member).filter((row) => !exact.includes(row));
+  const isAnother = found.some((row) => exact.some(({ year }) => year === row.year));
+  const own = isAnother ? exact : [...exact, ...found];
   return own.length > 0 || actor ? own : index.find({ actorId: null, organisation: null, name, email: null });
 }
 

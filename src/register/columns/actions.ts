@@ -131,6 +131,7 @@ export function editColumn(request: ColumnRequest, key: string, form: Form): Pro
     const code = nameFault(
       label,
       (await actorFields(reader)).filter((field) => field.key !== key),
+      column.label,
     );
     const faults = [
       ...(code ? [{ field: 'nameFr', code }] : []),
@@ -151,7 +152,14 @@ export function setRemoved(request: ColumnRequest, key: string, removed: boolean
   return change(request, removed ? 'column.removed' : 'column.restored', async (tx, reader, { at }) => {
     const column = await columnOf(reader, key);
     if (column.removed === removed) return refuse({ field: null, code: 'ALREADY_DONE' });
-    if (!removed && nameFault(column.label, await actorFields(reader)))
+    // A built-in field of the same name came with a later release, and cannot be renamed.
+    if (
+      !removed &&
+      nameFault(
+        column.label,
+        (await actorFields(reader)).filter((field) => field.own),
+      )
+    )
       return refuse({ field: null, code: 'RESTORED_NAME_TAKEN' });
     return store(tx, reader, { ...column, removed, public: false }, at);
   });

@@ -5,11 +5,19 @@ import type { OwnChoice } from './field.rules.ts';
 
 export type NameFault = 'NAME_REQUIRED' | 'TEXT_TOO_LONG' | 'NAME_TAKEN';
 
-/** Checks the name of a column, a sector or a kind against the others: an import could not tell two namesakes apart. English is optional. */
-export function nameFault(label: Said, others: readonly { readonly label: Said }[]): NameFault | null {
+/**
+ * Checks the name of a column, a sector or a kind against the others: an import could not tell two namesakes apart. English is optional.
+ * A name that it had `before` is not compared: a later release may have given it to a field of its own.
+ */
+export function nameFault(
+  label: Said,
+  others: readonly { readonly label: Said }[],
+  before?: Said,
+): NameFault | null {
   if (headingKey(label.fr) === '') return 'NAME_REQUIRED';
   if (label.fr.length > 100 || label.en.length > 100) return 'TEXT_TOO_LONG';
-  const keys = [headingKey(label.fr), headingKey(label.en || label.fr)];
+  const kept = before ? [before.fr, before.en].map(headingKey) : [];
+  const keys = [label.fr, label.en || label.fr].map(headingKey).filter((key) => !kept.includes(key));
   const isTaken = others.some(
     (other) => keys.includes(headingKey(other.label.fr)) || keys.includes(headingKey(other.label.en)),
   );

@@ -31,7 +31,7 @@ import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
 import { erasedReference, type Payment, paymentNews, paymentOf } from './payment.rules.ts';
 import { readMemberships } from './queries.ts';
-import { MemberIndex, type Membership, type MembershipValues, type Terms } from './rules.ts';
+import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
 type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
 
@@ -76,7 +76,7 @@ async function findProfile(
   if (isKept && before.actorId) return { profile: { id: before.actorId, name: typed }, faults: [] };
   const { actor: profile, candidates } = (await actorFinder(ctx))({ name: typed });
   if (profile) return { profile, faults: [] };
-  if (/^[\d\s]{9,}$/.test(typed))
+  if (!isKept && /^[\d\s]{9,}$/.test(typed))
     return { profile, faults: [{ field: 'organisation', code: 'SIREN_UNKNOWN' }] };
   const links = !isKept && candidates.length > 0 && (await describeNamesakes(ctx.db, candidates));
   return { profile, faults: links ? [{ field: 'organisation', code: 'ACTOR_AMBIGUOUS', text: links }] : [] };
@@ -103,6 +103,10 @@ async function changedMembership(
   if (!changed.value.paid && paymentNews(changed.value, before).length > 0)
     return refuse({ field: 'paid', code: 'PAYMENT_UNPAID' });
   return ok({ ...changed.value, ...paymentOf(changed.value), actorId: profile?.id ?? null });
+}
+
+function keepsName(before: Membership | null, { values }: Changes<MemberValues>): boolean {
+  return values.organisation === undefined || values.organisation === before?.organisation;
 }
 
 /** Before a correction: a file that still gives the values from before it must not bring them back. */
@@ -134,17 +138,14 @@ export function saveMembership(
       const before = id === null ? null : found(all.find((row) => row.id === id));
       const changed = await changedMembership({ db: tx, territory: ctx.territory }, before, changes, profile);
       if (!changed.ok) return changed;
-      const values = changed.value;
+      const placed = placeMembership(all, before, changed.value, !profile && keepsName(before, changes));
+      if (!placed) return refuse('ALREADY_MEMBER');
+      const { values, holder } = placed;
       const { year, actorId } = values;
-      const known = new MemberIndex(all.filter((row) => row !== before)).find(values);
-      // Two merged profiles may each have a membership, and both can still be corrected.
       const isSameProfile = actorId !== null && before?.actorId === actorId;
-      if (!(isSameProfile && before.year === year) && known.some((row) => row.year === year))
-        return refuse('ALREADY_MEMBER');
-      const corrected = before?.actorId === null ? before.holder : newId(ctx.now());
       const columns = {
         ...columnsOf(memberFields, actorId ? { ...values, organisation: null } : values),
-        ...(!isSameProfile && { actor_id: actorId, holder: known[0]?.holder ?? corrected }),
+        ...(!isSameProfile && { actor_id: actorId, holder: holder ?? newId(ctx.now()) }),
         ...(!notify && { announced: values.paid ? 'paid' : 'member' }),
       };
       await keepImportedTerms(tx, [savedId]);
@@ -282,11 +283,14 @@ export async function revertMemberships(
   // A deleted membership may have been entered again since.
   const restored = new Set(rows.map((row) => row.id));
   for (const row of all) restored.delete(row.id);
-  const index = new MemberIndex(all);
   const after = await readMemberships({ db: tx, territory: ctx.territory });
+  const index = new MemberIndex(after);
   const isTwice = after.some(
     (row) =>
-      restored.has(row.id) && index.find(row).some((other) => other.year === row.year && other.id > changeId),
+      restored.has(row.id) &&
+      index
+        .find(row)
+        .some((other) => other.year === row.year && !restored.has(other.id) && other.id > changeId),
   );
   return isTwice ? refuse('ALREADY_MEMBER') : ok(new Set(known.rows.map((row) => row.id)));
 }

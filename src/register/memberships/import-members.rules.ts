@@ -11,7 +11,7 @@ import type { ImportFile } from '#kit/imports/spec.ts';
 import { nameSettler } from '../actors/doubtful-names.rules.ts';
 import type { ActorClues } from '../actors/name-index.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
-import { type Member, MemberIndex, type Membership } from './rules.ts';
+import { hasExactName, type Member, MemberIndex, type Membership } from './rules.ts';
 
 interface Profile {
   readonly id: string;
@@ -142,9 +142,15 @@ export function memberReader(
     const isBare = name !== '' && isRecorded(asOrganisation);
     const chosen = chosenProfile({ name, siren, website, email }, findActor, isBare ? null : ask);
     if (chosen === 'skip') return remarks.ambiguous;
-    if (chosen !== 'none') return { ...asOrganisation, organisation: chosen.name, actorId: chosen.id };
+    if (chosen !== 'none') {
+      const linked = { ...asOrganisation, organisation: chosen.name, actorId: chosen.id };
+      // The profile may have another spelling's membership, while this name has its own.
+      const own = index.find(asOrganisation).find((one) => one.year === year && hasExactName(one, name));
+      return own && index.find(linked).find((one) => one.year === year) !== own ? asOrganisation : linked;
+    }
     if (!isNamed) return personWords.noName;
     if (person.organisation === null && !isBare) return asPerson(alone, year);
-    return { ...asOrganisation, organisation: settleName({ name, siren: sirenIn(siren) }) };
+    const settled = { ...asOrganisation, organisation: settleName({ name, siren: sirenIn(siren) }) };
+    return index.isAmbiguous(settled) ? remarks.severalMembers : settled;
   };
 }

@@ -50,6 +50,10 @@ export const remarks = {
     en: `The same membership as row ${line}, which is used.`,
   }),
   unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
+  severalMembers: {
+    fr: 'Plusieurs adhérents portent presque ce nom. Écrivez-le comme dans la liste des adhérents.',
+    en: 'Several members have almost this name. Write it as it is in the list of members.',
+  },
   ambiguous: {
     fr: 'Cette organisation reste à choisir dans l’annuaire. Ajoutez son SIREN, ou remplacez son nom par le lien vers sa page.',
     en: 'This organisation was not chosen in the directory. Add its SIREN, or replace its name with the link to its page.',

@@ -9,6 +9,7 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import { those } from '#kit/http/route-line.ts';
 import { findScope } from '#people/public.ts';
 import { actorIndex } from '../actors/finder.queries.ts';
+import { isExactName } from '../actors/identity-names.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { cacheKey, owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
 import { lockMemberships } from './actions.ts';
@@ -65,15 +66,19 @@ const foundLinks = cached({
   key: cacheKey,
   limit: territoriesCached,
   load: async (ctx: Reader): Promise<Link[]> => {
-    const { rows } = await sql<Omit<Link, 'actorId'>>`
-      select id, organisation from register.membership as m where ${owned(ctx, 'm')} and ${isUnlinked}`.execute(
+    const { rows } = await sql<Omit<Link, 'actorId'> & { year: number }>`
+      select id, organisation, year from register.membership as m where ${owned(ctx, 'm')} and ${isUnlinked}`.execute(
       ctx.db,
     );
     const index = await actorIndex(ctx);
-    return rows.flatMap((row) => {
+    const links = rows.flatMap((row) => {
       const { actor } = index.find({ name: row.organisation });
-      return actor ? { ...row, actorId: actor.id } : [];
+      if (!actor) return [];
+      return { ...row, actorId: actor.id, isExact: isExactName(actor.name, row.organisation) };
     });
+    // Of two members whose names fit one profile, only the one with its exact name is linked.
+    const groups = Map.groupBy(links, ({ actorId, year }) => `${actorId} ${year}`);
+    return [...groups.values()].flatMap((own) => (own.length > 1 ? own.filter((one) => one.isExact) : own));
   },
 });
 

@@ -1,7 +1,8 @@
 import type { Cents } from '#kit/base/money.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
-import { nameKey as organisationKey } from '../actors/identity-names.rules.ts';
+import { isExactName, nameKey as organisationKey } from '../actors/identity-names.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
 import { type Payment, paymentOf } from './payment.rules.ts';
 
@@ -52,7 +53,21 @@ function keysOf({ actorId, organisation, name }: Member): string[] {
   return [...(actorId === null ? [] : [actorId]), `organisation ${organisationKey(organisation)}`];
 }
 
-/** Finds a member's rows in every year. Namesakes are told apart by their profile or, for people, their address. */
+/** Whether the row is an organisation's without a profile, under this very name, case and accents apart. */
+export function hasExactName(row: Member, name: string): boolean {
+  return row.actorId === null && row.organisation !== null && isExactName(row.organisation, name);
+}
+
+function isExactly(row: Member, { actorId, organisation, name, email }: Member): boolean {
+  if (organisation === null)
+    return (email !== null && row.email === email) || isExactName(row.name ?? '', name ?? '');
+  return (actorId !== null && row.actorId === actorId) || isExactName(row.organisation ?? '', organisation);
+}
+
+/**
+ * Finds a member's rows in every year. Namesakes are told apart by their profile or, for people, their address. An exact name
+ * comes before other spellings: up to release 0.7, « Norvel GmbH » and « Norvel Ltd » were stored as two members.
+ */
 export class MemberIndex {
   readonly #rows = new Map<string, Membership[]>();
 
@@ -67,13 +82,60 @@ export class MemberIndex {
 
   /** Latest year first. */
   find(member: Member & { readonly holder?: string }): Membership[] {
+    const holders = new Set([member.holder ?? '', ...this.#named(member).map((row) => row.holder)]);
+    return [...holders].flatMap((holder) => this.#rows.get(holder) ?? []).sort((a, b) => b.year - a.year);
+  }
+
+  /** Whether this name is no member's own, and another spelling of several organisations without a profile. */
+  isAmbiguous(member: Member): boolean {
+    if (member.organisation === null) return false;
+    const others = this.#named(member).filter((row) => row.actorId === null && !isExactly(row, member));
+    const names = new Set(others.map((row) => plainText(row.organisation ?? '')));
+    return names.size > 1 && new Set(others.map((row) => row.holder)).size > 1;
+  }
+
+  #named(member: Member): Membership[] {
     const field = member.organisation === null ? 'email' : 'actorId';
     const named = keysOf(member)
       .flatMap((key) => this.#rows.get(key) ?? [])
       .filter((row) => row[field] === null || member[field] === null || row[field] === member[field]);
-    const holders = new Set([member.holder ?? '', ...named.map((row) => row.holder)]);
-    return [...holders].flatMap((holder) => this.#rows.get(holder) ?? []).sort((a, b) => b.year - a.year);
+    const exact = named.filter((row) => isExactly(row, member));
+    return exact.length > 0 ? exact : named;
   }
+}
+
+function isSameMember(before: Member, after: Member): boolean {
+  if (before.actorId !== null || after.actorId !== null) return before.actorId === after.actorId;
+  return (
+    before.organisation === after.organisation && (after.organisation !== null || before.name === after.name)
+  );
+}
+
+/**
+ * What a saved membership holds, and its `holder` unless it is a new member. Null if that member already has one for the year.
+ * An edit that changes neither the member nor the year is no duplicate, whatever an earlier rule or a merge left. With `keepsName`,
+ * the profile was only found from the stored name, and is not linked if another membership has it.
+ */
+export function placeMembership<Values extends MembershipValues>(
+  all: readonly Membership[],
+  before: Membership | null,
+  values: Values,
+  keepsName: boolean,
+): { readonly values: Values; readonly holder: string | null } | null {
+  const index = new MemberIndex(all);
+  const known = index.find(values).filter((row) => row !== before);
+  const rivals = known.filter((row) => row.year === values.year);
+  if (rivals.length === 0) {
+    const own = before?.actorId === null ? before.holder : null;
+    return { values, holder: (index.isAmbiguous(values) ? null : known[0]?.holder) ?? own };
+  }
+  if (before === null || before.year !== values.year) return null;
+  const { actorId, organisation, holder } = before;
+  const kept = keepsName ? { ...values, actorId, organisation } : values;
+  // People of one name are told apart by their address, so a new one may make a duplicate.
+  const earlier = index.find(before);
+  const takesAddress = organisation === null && rivals.some((row) => !earlier.includes(row));
+  return isSameMember(before, kept) && !takesAddress ? { values: kept, holder } : null;
 }
 
 /**
@@ -180,7 +242,7 @@ export function additions(
       ...values,
       ...paymentOf(values),
       id: newId(),
-      holder: values.holder ?? known[0]?.holder ?? newId(),
+      holder: values.holder ?? (index.isAmbiguous(values) ? null : known[0]?.holder) ?? newId(),
       slug: null,
     };
     index.add(row);

@@ -78,6 +78,7 @@ export function renameTerm(
     const fault = nameFault(
       label,
       others.filter((choice) => !isStartupDomain(choice.code)),
+      before,
     );
     if (fault) return refuse(fault);
     const nameEn = label.en || label.fr;
