@@ -1,3 +1,3 @@
 import { testRequests } from './requests/replay.ts';
 
-testRequests('7153cd828', { rewords: true });
+testRequests('7153cd828');

@@ -20,19 +20,22 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['99730aa7', '7153cd828'];
+const [previous, release] = ['7153cd828', 'dca61ab00'];
 
 /**
- * Story files under src/ or in test/stories/, and after `#` the rank of one story. Stories that would use the same names go to different
- * instances.
+ * Story files under src/ or in test/stories/, and after `#` the rank of one story. With `!`, it must pass, and is kept whole.
+ * Stories that would use the same names go to different instances.
  */
 const storiesOf = {
   example: '',
-  'people-1': `outreach/delegation#1 register/translations/translations#1 site/page-views/page-views#1`,
-  'people-2': `people-who-move#1 people-who-move#2 people/privacy/call-expiry#1`,
-  'people-3': `accelerators#1`,
-  'people-4': `results/programme/past#1 site/health/restore#1`,
-  'people-5': `people-who-move#3 people/mandates/copied-link#1 register/publishing/publishing#1 other-steps#1`,
+  'people-1': `other-steps#1! other-steps#2! label/drafting/writing-together#1 label/council-note/council-note#1
+    label/dossier/embeds/embeds#1 other-steps#3!`,
+  'people-2': `other-steps#4! council/minutes/signing#1!`,
+  'people-3': `label/campaign/campaign#4 events/time-zone#1 outreach/show#1 site/legal/legal#1
+    register/link-proposals/proposals#1 people-on-every-path#1`,
+  'people-4': `champions#1 register/imports/versions/second-list#3 funding/past/investments#1`,
+  'people-5': `network/history/history#1 site/health/restore#2`,
+  'people-6': `jury/setup/similar-names#1 outreach/show#3 other-steps#5!`,
 };
 
 export type StoryInstance = keyof typeof storiesOf;
@@ -41,7 +44,7 @@ export const storyInstances = Object.keys(storiesOf) as StoryInstance[];
 const storiesByFile = new Map<string, Story[]>([['other-steps', [...otherSteps]]]);
 
 async function storiesNamed(name: string): Promise<Story[]> {
-  const [file = '', rank] = name.split('#');
+  const [file = '', rank] = name.replace('!', '').split('#');
   if (!storiesByFile.has(file))
     await (file.includes('/')
       ? import(`../../src/${file}.story.test.ts`)
@@ -63,7 +66,7 @@ export async function fillFromStories(world: World, instance: StoryInstance): Pr
   await analyzeFilledTables(source);
   for (const name of storiesOf[instance].match(/\S+/g) ?? [])
     for (const story of await storiesNamed(name)) {
-      const filled = await keepIfUseful(world, story, empty);
+      const filled = await keepIfUseful(world, story, empty, name.endsWith('!'));
       process.stdout.write(`${name}: ${filled.length} columns filled by “${story.name}”\n`);
       empty = empty.filter((one) => !filled.includes(one));
     }
@@ -75,7 +78,12 @@ export async function fillFromStories(world: World, instance: StoryInstance): Pr
  * Commits the story up to the step that filled the most of these columns, since many end by erasing their data, if every
  * seal still holds. Answers the columns that it filled.
  */
-async function keepIfUseful(base: World, story: Story, empty: readonly string[]): Promise<string[]> {
+async function keepIfUseful(
+  base: World,
+  story: Story,
+  empty: readonly string[],
+  isWhole: boolean,
+): Promise<string[]> {
   const connection = await base.source.acquire();
   const source = borrowed(base.source, { ...connection });
   let best: string[] = [];
@@ -90,16 +98,18 @@ async function keepIfUseful(base: World, story: Story, empty: readonly string[])
     await connection.exec('begin; savepoint best');
     // A story expects an untouched instance, so it may stop early. What the release stored until then is as good.
     await story.work(worldIn(base, source, noteStep)).catch((error: Error) => {
+      if (isWhole) throw error;
       process.stdout.write(`Stopped early: ${error.message.replace(/\s+/g, ' ').slice(0, 200)}\n`);
     });
     await noteStep().catch(() => {});
-    await connection.exec('rollback to savepoint best');
+    if (!isWhole) await connection.exec('rollback to savepoint best');
     const reader = {
       db: readOnly(openDatabase(source, { sandbox: true })),
       files: base.parts.files,
       data: base.ctx.data,
     };
-    isKept = best.length > 0 && (await verifyRecords(reader)).intact;
+    isKept = (isWhole || best.length > 0) && (await verifyRecords(reader)).intact;
+    assert.ok(isKept || !isWhole, `“${story.name}” breaks a seal`);
   } finally {
     await connection.exec(isKept ? 'commit' : 'rollback');
     base.source.release(connection);

@@ -10,6 +10,7 @@ const releases = [
   { previous: 'b8768ae6', latest: 'd53429cc', filledByMigration: [] },
   { previous: 'd53429cc', latest: '99730aa7', filledByMigration: [] },
   { previous: '99730aa7', latest: '7153cd828', filledByMigration: [] },
+  { previous: '7153cd828', latest: 'dca61ab00', filledByMigration: [] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

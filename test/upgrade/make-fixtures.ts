@@ -95,7 +95,8 @@ async function fill(world: World, instance: Instance): Promise<string[]> {
     return fillCompanies(world);
   }
   const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
-  await (instance === 'example' ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
+  const hasExample = instance === 'example' || instance === 'people-1';
+  await (hasExample ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
   if (instance === 'example') await loadExampleYear(ctx);
   await fillFromStories(world, instance);
   return examplePaths;
@@ -151,7 +152,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 7,
+      format: 8,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

@@ -26,6 +26,7 @@ const steps = [
   { release: 'd53429cc', from: 'b8768ae6-texts', day: '2026-12-05', question: null, format: 5 },
   { release: '99730aa7', from: 'd53429cc-texts', day: '2026-12-06', question: null, format: 6 },
   { release: '7153cd828', from: '99730aa7-texts', day: '2026-12-07', question: null, format: 7 },
+  { release: 'dca61ab00', from: '7153cd828-texts', day: '2026-12-08', question: null, format: 8 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);

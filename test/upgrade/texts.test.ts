@@ -19,7 +19,7 @@ import { fixture, lostRows, readSnapshot, type Snapshot } from './snapshot.ts';
 import { pageText, type TypedText, typedText } from './typed-texts.ts';
 import { upgraded } from './upgraded.ts';
 
-const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828'];
+const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828', 'dca61ab00'];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
 function linesOf(text: string): string[] {
@@ -119,7 +119,7 @@ function lastDeposit(texts: readonly TypedText[]): string {
   return texts.findLast(({ kind }) => kind === 'answer')?.path ?? '';
 }
 
-for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828'])
+for (const release of ['2431bf4', 'bd009a60', ...markdownReleases])
   test(`after ${release}, texts read as typed on pages, in documents and once saved again`, async (t) => {
     const snapshot = readSnapshot(fixture(`${release}-texts.json.br`));
     const { texts = [] } = snapshot;
@@ -127,8 +127,10 @@ for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc'
     t.after(() => world.source.close());
     assert.deepEqual(await lostRows(world.source, snapshot), []);
     await assertAllShown(world, snapshot);
-    // Under 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
-    const posts = texts.filter((one) => one.kind === 'post' && one.release !== '7153cd828');
+    // Under 0.7 and 0.8, the form's first button saved the post as a draft: it must stay out of the feed.
+    const posts = texts.filter(
+      (one) => one.kind === 'post' && !['7153cd828', 'dca61ab00'].includes(one.release),
+    );
     await assertExcerpts(world.visitor(), posts);
 
     world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
@@ -160,3 +162,4 @@ testBackup('b8768ae6-texts', 'server', assertAllShown);
 testBackup('d53429cc-texts', 'server', assertAllShown);
 testBackup('99730aa7-texts', 'server', assertAllShown);
 testBackup('7153cd828-texts', 'server', assertAllShown);
+testBackup('dca61ab00-texts', 'server', assertAllShown);

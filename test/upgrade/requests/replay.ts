@@ -10,8 +10,10 @@ import { canCheck } from '../../current-test.ts';
 import { filesFolder } from '../../harness/files-folder.ts';
 import { withoutDejaVu } from '../../harness/host-fonts.ts';
 import { blankArchive, openInThread } from '../../harness/test-database.ts';
+import { losses } from '../answers.ts';
 import { fixture, readSnapshot } from '../snapshot.ts';
 import { isAllowedChange } from './allowed-changes.ts';
+import { ApiWriter, readApiWrites } from './api-writes.ts';
 import { csvRows, type Instance, onInstance } from './instance.ts';
 import { formsOn, type PageForm } from './page-forms.ts';
 import { type Entry, type FixtureRecording, type RecordedForm, readRecording } from './recording.ts';
@@ -29,7 +31,7 @@ export function testRequests(release: string, { rewords = false } = {}): void {
     );
   });
   for (const recorded of recording.fixtures)
-    test(`${release} on ${recorded.fixture}: forms pass, exports keep their columns in place, documents their bytes`, async () => {
+    test(`${release} on ${recorded.fixture}: forms and API writes pass, exports keep their columns in place, documents their bytes`, async () => {
       assert.ok(recorded.documents.length > 0);
       const snapshot = readSnapshot(fixture(`${recorded.fixture}.json.br`));
       const source = await openInThread(await blankArchive());
@@ -43,12 +45,33 @@ export function testRequests(release: string, { rewords = false } = {}): void {
         );
         if (rewords) breaks.push(...(await rewordedExports(instance, recorded.exports)));
         for (const form of recorded.forms) breaks.push(...(await formBreaks(instance, form)));
+        if (recorded.fixture === `${release}-example`) breaks.push(...(await apiBreaks(instance, release)));
       });
       assert.deepEqual(
         breaks.filter((one) => !isAllowedChange(release, one)),
         [],
       );
     });
+}
+
+/** These writes are not undone, so they come last. */
+async function apiBreaks({ world }: Instance, release: string): Promise<string[]> {
+  const writes = readApiWrites(release);
+  if (writes.length === 0) return [];
+  const writer = await ApiWriter.on(world);
+  const breaks: string[] = [];
+  for (const write of writes) {
+    const { status, events, answer } = await writer.send(write);
+    const missing = write.events
+      .filter((one) => !events.includes(one))
+      .map((one) => `does not journal ${one}`);
+    const own =
+      status === write.status
+        ? [...missing, ...losses(write.answer, answer)]
+        : [`answers ${status}: ${JSON.stringify(answer).slice(0, 250)}`];
+    breaks.push(...own.map((one) => `${write.method} /api/v1${write.path}: ${one}`));
+  }
+  return breaks;
 }
 
 async function lostHeadings(instance: Instance, { exports }: FixtureRecording): Promise<string[]> {

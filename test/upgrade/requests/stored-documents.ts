@@ -18,6 +18,16 @@ export function storedDocuments({ tables }: Snapshot): Address[] {
   const sittings = rows('council.sitting').flatMap(({ slug }) =>
     ['convocation', 'deliberations-examinees'].map((name) => `/conseil/seances/${slug}/${name}.pdf`),
   );
+  const minutes = rows('council.sitting')
+    .filter(({ id }) => rows('council.minutes_version').some((version) => version['sitting_id'] === id))
+    .map(({ slug }) => `/conseil/seances/${slug}/proces-verbal.pdf`);
+  const sessions = new Map(rows('label.session').map(({ id, slug }) => [id, slug]));
+  const opinions = rows('label.session_candidature')
+    .filter(({ id }) => rows('label.advice').some((advice) => advice['session_candidature_id'] === id))
+    .map(
+      (place) =>
+        `/jury/${sessions.get(place['session_id'])}/avis/${slugs.get(place['candidature_id'])}/avis.pdf`,
+    );
   const applications = rows('funding.application').map(
     ({ id }) => `/financements/dossiers/${id}/recepisse.pdf`,
   );
@@ -29,8 +39,13 @@ export function storedDocuments({ tables }: Snapshot): Address[] {
     ({ order_id: id }) => `/financements/paiements/certificats/${id}/certificat.pdf`,
   );
   return [
-    ...as('', calls.slice(0, 3)),
-    ...as('territory-lead', [...receipts.slice(0, 2), ...editions.slice(0, 1)]),
+    ...as('', [...calls.slice(0, 3), ...minutes]),
+    ...as('programme-office', opinions),
+    ...as('territory-lead', [
+      ...receipts.slice(0, 2),
+      ...receipts.slice(2).slice(-2),
+      ...editions.slice(0, 1),
+    ]),
     ...as('council-secretariat', sittings.slice(0, 4)),
     ...as('operator', [...applications.slice(-2), ...notices.slice(0, 1), ...certificates.slice(0, 2)]),
   ];

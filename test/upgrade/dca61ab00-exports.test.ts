@@ -1,0 +1,3 @@
+import { testExports } from './exports/replay.ts';
+
+testExports('dca61ab00');

@@ -1,0 +1,3 @@
+import { testRequests } from './requests/replay.ts';
+
+testRequests('dca61ab00', { rewords: true });
