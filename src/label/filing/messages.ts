@@ -47,8 +47,10 @@ export const filingWords = {
   noDeposit: { fr: 'Aucune version déposée ici.', en: 'No version has been submitted here.' },
   version: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
   frozenOn: {
-    fr: (when: string) => `Copie du dossier enregistrée le ${when}. Elle ne change plus.`,
-    en: (when: string) => `Copy of the application saved on ${when}. It cannot be changed.`,
+    fr: (when: string) =>
+      `Copie du dossier enregistrée le ${when}. Seul un effacement de données personnelles la modifie.`,
+    en: (when: string) =>
+      `Copy of the application saved on ${when}. Only an erasure of personal data changes it.`,
   },
   filedAt: { fr: 'Déposée le', en: 'Submitted on' },
   filedBy: { fr: 'Déposée par', en: 'Submitted by' },

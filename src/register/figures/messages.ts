@@ -75,8 +75,8 @@ export const figureWords = {
   definedIn: { fr: 'Source de la définition', en: 'Source of the definition' },
   indicators: { fr: 'Définitions des chiffres', en: 'Definitions of figures' },
   indicatorsLead: {
-    fr: 'Chaque chiffre correspond à l’une de ces définitions, qui ne sont pas modifiables. Des chiffres de définitions différentes ne sont ni additionnés ni comparés.',
-    en: 'Every figure uses one of these definitions, which cannot be edited. Figures with different definitions are never added up or compared.',
+    fr: 'Chaque chiffre correspond à l’une de ces définitions, dont le texte ne change pas. Des chiffres de définitions différentes ne sont ni additionnés ni comparés.',
+    en: 'Every figure uses one of these definitions, whose text does not change. Figures with different definitions are never added up or compared.',
   },
   noIndicator: { fr: 'Aucune définition pour l’instant', en: 'No definitions yet' },
   noIndicatorHint: {
@@ -96,8 +96,8 @@ export const figureWords = {
 export const figureVisibilityWords = {
   question: { fr: 'Qui peut voir ce chiffre ?', en: 'Who can see this figure?' },
   accounts: {
-    fr: 'L’équipe seulement si c’est un montant en euros, sinon tout le monde',
-    en: 'Only the team if it is an amount in euros, otherwise everyone',
+    fr: 'L’équipe seulement si c’est un montant en euros ou un chiffre déjà masqué, sinon tout le monde',
+    en: 'Only the team if it is an amount in euros or was hidden before, otherwise everyone',
   },
   confidential: { fr: 'L’équipe seulement (confidentiel)', en: 'Only the team (confidential)' },
   public: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },

@@ -50,6 +50,7 @@ import {
 } from './facts-table.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import type { DroppedDeal } from './versions/facts.rules.ts';
+import { dealKey } from './versions/facts.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
@@ -461,7 +462,9 @@ export async function planFacts(
     let firstYear = '9999';
     const keep = (fact: ReadFact): void => {
       if (fact.content.date < firstYear) firstYear = fact.content.date.slice(0, 4);
-      read.facts.add(fact);
+      const isRenamed =
+        !register.counts.has(fact.actor.id) && register.earlier?.hiddenDeals?.has(dealKey(fact.content));
+      read.facts.add(isRenamed ? { ...fact, content: { ...fact.content, confidential: true } } : fact);
       countIn(read.counts, fact.actor.id);
     };
     const leftOut = await readFileFacts(draft, register, today, (share) => advance(share * 0.5), keep);

@@ -3,6 +3,7 @@ import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, someSource } from '../../../test/harness/import-steps.ts';
 import { applied, leadInGrenoble, previewed, undo } from '../../../test/harness/list-versions.ts';
+import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import {
   chooseOwnFigures,
   chooseSelectedFigures,
@@ -164,4 +165,38 @@ onPeople('a file that was confidential by mistake can be undone and imported as 
   await importFacts(team, file, { confidential: '' });
   await confirmImport(team, await list('public'));
   assert.deepEqual(await published(world), ['731001', '731002']);
+});
+
+onPeople('an undo leaves hidden the figure of a profile that was merged since', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const { a, b } = await twoCompanies(world);
+  const list = (first) =>
+    previewed(
+      lead,
+      `Nom;Ville;Effectif 2025\nOrvalys;Meylan;${first}\nTalvenor;Meylan;${first + 1}`,
+      `${first}.csv`,
+    );
+  await applied(lead, await list(731001));
+  await chooseSelectedFigures(b, 'headcount', 'confidential');
+  await mergeProfiles(lead, [a.slug, b.slug], a.name);
+  await undo(lead, await confirmImport(lead, await list(731003)));
+  assert.deepEqual(await published(world), []);
+  await separateProfile(lead, b.slug);
+  assert.deepEqual(await published(world), []);
+});
+
+onPeople('a hidden round is not published for a new company when its row is renamed', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const rounds = async (name) => {
+    const rows = [
+      'Entreprise;Ville;Date;Montant',
+      'Ubrac;Meylan;2025-01-05;731001 €',
+      `${name};Meylan;2025-03-10;731002 €`,
+    ];
+    await applied(lead, await previewed(lead, rows.join('\n'), `${name}.csv`));
+  };
+  await rounds('Gravix');
+  await correct(world, { team: lead, slug: 'gravix' }, { cents: 73100200n }, { confidential: 'yes' });
+  await rounds('Quantique des Alpes');
+  assert.deepEqual(await published(world), ['731001']);
 });

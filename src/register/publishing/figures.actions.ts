@@ -36,20 +36,35 @@ interface NewValue {
 /** The new values that are hidden, and the corrections by which the team publishes one. Pass them to `recordDecided` once stored. */
 export async function decideNew(
   tx: Tx,
-  values: readonly NewValue[],
+  given: readonly NewValue[],
   importId: string | null,
 ): Promise<Decided[]> {
+  // An undo enters a value again for its own profile, which may have been merged since.
+  const { rows } = await sql<{
+    id: string;
+    survivor: string;
+  }>`select id, survivor_id as survivor from register.actor
+    where survivor_id is not null and ${among(
+      'id',
+      given.map((one) => one.actorId),
+    )}`.execute(tx);
+  const survivors = new Map(rows.map(({ id, survivor }) => [id, survivor]));
+  const values = given.map((one) => ({
+    ...one,
+    profileId: one.actorId,
+    actorId: survivors.get(one.actorId) ?? one.actorId,
+  }));
   const actorIds = values.map((one) => one.actorId);
   const choices = await readChoices(tx, actorIds, values[0]?.about ? importId : null);
   const corrected = values.filter((one) => one.replaces !== null).map((one) => one.actorId);
   const stored = await storedFigures({ db: tx }, [...choices.keys(), ...corrected]);
   const byId = new Map(stored.map((one) => [one.id, one]));
   const byActor = Map.groupBy(stored, (one) => one.actorId);
-  return values.flatMap(({ id, actorId, replaces, asked, about = byId.get(id) }): Decided[] => {
+  return values.flatMap(({ id, actorId, profileId, replaces, asked, about = byId.get(id) }): Decided[] => {
     const replaced = byId.get(replaces ?? '');
     const others = byActor.get(actorId) ?? [];
     const side = about ? hiderOfNew(about, { asked, replaced }, choices.get(actorId), others) : asked;
-    const value = { id, actorId, profileId: actorId };
+    const value = { id, actorId, profileId };
     if (side === 'company') return [{ ...value, side }];
     if (side === 'team') return [{ ...value, side, importId: replaces === null ? importId : null }];
     return replaced?.hiddenBy ? [{ ...value, side: 'team', isPublic: true }] : [];

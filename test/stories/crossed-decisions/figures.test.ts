@@ -65,7 +65,7 @@ async function live(world: World, seed: number): Promise<void> {
   if (earlier) await perhapsUndo(earlier);
   for (let count = 0; count < writersPerLife; count += 1) {
     const offered = Object.keys(writers).filter((name) => writers[name].isOffered?.(life) ?? true);
-    const written = await write(draw(...offered, 'the list’s next version'));
+    const written = await write(count === 0 && seed % 2 === 1 ? 'the list’s next version' : draw(...offered));
     await check();
     await perhapsUndo(written);
   }

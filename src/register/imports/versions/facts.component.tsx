@@ -9,6 +9,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { factText } from '../../company-facts/display.rules.ts';
 import { factWords } from '../../company-facts/messages.ts';
+import type { FactContent } from '../../figure-data/fact.rules.ts';
 import { Left } from '../changes/summary.component.tsx';
 import { summaryWords } from '../changes/summary.messages.ts';
 import type { PlannedImport } from '../facts.queries.ts';
@@ -16,6 +17,10 @@ import { findImport } from '../queries.ts';
 import type { DroppedDeal } from './facts.rules.ts';
 import { versionWords } from './messages.ts';
 import { companiesWithoutFacts } from './queries.ts';
+
+function markedText(fact: FactContent, lang: Lang): string {
+  return factText(fact, lang) + (fact.confidential ? ` (${factWords.confidential[lang]})` : '');
+}
 
 export async function versionSummary(
   visit: Visit,
@@ -49,14 +54,11 @@ export async function versionSummary(
         rows={changes}
         columns={[
           { head: w.organisation, cell: ({ company }) => company },
-          { head: w.before, text: true, cell: ({ before }) => before && factText(before, lang) },
+          { head: w.before, text: true, cell: ({ before }) => before && markedText(before, lang) },
           {
             head: w.after,
             text: true,
-            cell: ({ after }) =>
-              after
-                ? factText(after, lang) + (after.confidential ? ` (${factWords.confidential[lang]})` : '')
-                : versionWords.withdrawn[lang],
+            cell: ({ after }) => (after ? markedText(after, lang) : versionWords.withdrawn[lang]),
           },
         ]}
       />

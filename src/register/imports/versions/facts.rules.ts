@@ -6,6 +6,12 @@ export interface EarlierList {
   readonly importIds: readonly string[];
   /** By id, the companies to which it gave a fact that stands. */
   readonly names: ReadonlyMap<string, string>;
+  /** The `dealKey` of its confidential deals, which a renamed row would otherwise publish for a new company. */
+  readonly hiddenDeals?: ReadonlySet<string>;
+}
+
+export function dealKey({ type, date, cents }: Pick<FactContent, 'type' | 'date' | 'cents'>): string {
+  return `${type} ${date} ${cents}`;
 }
 
 /** A deal that the earlier versions had, and this one has not. */

@@ -1,4 +1,5 @@
 // What a list's earlier versions gave to some actors, and that still stands.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
@@ -11,6 +12,7 @@ import type { Departures } from '../changes/same-list.queries.ts';
 import { replacedOf } from '../plan-figures.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { EarlierList } from './facts.rules.ts';
+import { dealKey } from './facts.rules.ts';
 import { clearsBlanks, importsWithReplacedFigures, replacedImports } from './replaced.rules.ts';
 
 /** A condition on `actor_id`: these profiles, and those merged into them. */
@@ -123,7 +125,14 @@ export async function earlierList(
     select id, name from register.actor where state = 'listed' and id = any(array(
       select distinct register.survivor(actor_id) from register.standing_company_fact where ${among('import_id', importIds)}))
     order by slug`.execute(db);
-  return { importIds, names: new Map(rows.map(({ id, name }) => [id, name])) };
+  const hidden = await sql<
+    Parameters<typeof dealKey>[0]
+  >`select type, date, cents from register.standing_company_fact
+    where confidential and type in ('round', 'grant', 'debt', 'exit') and cents is not null and ${among('import_id', importIds)}`.execute(
+    db,
+  );
+  const names = new Map(rows.map(({ id, name }) => [id, name]));
+  return { importIds, names, hiddenDeals: new Set(hidden.rows.map(dealKey)) };
 }
 
 /** The companies whose last fact this version withdrew, and that only its list had named. */

@@ -18,7 +18,7 @@ export const selectedFigureWords = {
     en: 'Figures that you can publish, within the chosen types and year',
   },
   year: { fr: 'Année', en: 'Year' },
-  everyYear: { fr: 'Toutes les années', en: 'All years' },
+  everyYear: { fr: 'Toutes les années déjà saisies', en: 'All years entered so far' },
   reports: {
     fr: 'Les rapports annuels déjà publiés ne changent pas.',
     en: 'Annual reports that are already published do not change.',
