@@ -17,16 +17,16 @@ where asked.slug = request.actor_slug and exists (
     or encode(sha256(convert_to(contact.id || ' ' || request.recipient_email, 'UTF8')), 'hex') = any(contact.corrected_hashes)
     or exists (select from people.address_change where record_id = contact.id and former_email = request.recipient_email)));
 
--- Where people are listed under the request's address, the signatory must bear the name of one of them. Where nobody is, the
--- address is the signatory's if the letter came by its link, if it was entered with the letter, or if it spells their name.
+-- The request's address is the signatory's if it is listed under their name, or if it spells their name and none of those listed.
+-- Where no name is listed, it is also theirs if the letter was typed, or if the team entered it with the letter and no contact has it.
 with signed as (
   select letter.id, request.recipient_email as email,
     array_remove(regexp_split_to_array(register.plain(signatory.name), '[^a-z]+'), '') as words,
-    regexp_replace(split_part(request.recipient_email, '@', 1), '[^a-z]', '', 'g') as mailbox,
-    letter.added_by is null
-      or request.actor_slug is null and not exists (select from label.letter_link where invitation_id = request.id)
-      or exists (select from label.letter_link join people.closed_link using (token_hash) where invitation_id = request.id)
-      or exists (select from label.letter_offer as offer where offer.state = 'accepted' and offer.email = request.recipient_email
+    letter.file_sha256 is null or letter.added_by is not null
+      and (request.actor_slug is null and not exists (select from label.letter_link where invitation_id = request.id)
+        or exists (select from label.letter_link join people.closed_link using (token_hash) where invitation_id = request.id))
+      and not exists (select from register.contact where email = request.recipient_email)
+      and not exists (select from label.letter_offer as offer where offer.state = 'accepted' and offer.email = request.recipient_email
         and offer.candidature_id = letter.candidature_id and offer.content ->> 'signatoryName' = signatory.name) as came_with_it
   from label.letter as letter
   join label.letter_signatory as signatory on signatory.letter_id = letter.id
@@ -38,13 +38,21 @@ listed as (
     union select email, name from register.membership
     union select email, name from people.person where name not like '%@%'
     union select former_email, former_name from people.address_change) as named
-  where name is not null and email in (select email from signed))
-update label.letter_signatory set email = signed.email from signed
-where letter_id = signed.id and coalesce(
-  (select bool_or(listed.words <@ signed.words or signed.words <@ listed.words) from listed where listed.email = signed.email),
-  came_with_it or (
+  where name is not null and email in (select email from signed)),
+spelled as (
+  select email, words
+  from (select email, words from signed union select email, words from listed) as named,
+    regexp_replace(split_part(email, '@', 1), '[^a-z]', '', 'g') as mailbox
+  where (
     select mailbox ~ ('^(' || string_agg(word || '|' || left(word, 1), '|') || ')+$') and bool_or(length(word) > 1 and strpos(mailbox, word) > 0)
-    from unnest(words) as word));
+    from unnest(words) as word))
+update label.letter_signatory set email = signed.email from signed
+where letter_id = signed.id and (
+  coalesce(
+    (select bool_or(listed.words <@ signed.words or signed.words <@ listed.words) from listed where listed.email = signed.email),
+    came_with_it)
+  or (signed.email, signed.words) in (select email, words from spelled)
+    and signed.email not in (select email from spelled join listed using (email, words)));
 
 -- The signatory's address, and that of the request, follow the corrections that moved a person's other records.
 create temporary table corrected_address as

@@ -12,6 +12,7 @@ import { neverRestored } from '#site/restore/rules.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { eraseAddress, publishEvent } from '../../../test/harness/community-steps.ts';
 import { companyWithManager, openPerson } from '../../../test/harness/company-steps.ts';
+import { signPledge } from '../../../test/harness/dossier-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { editContact, unsubscribeAddress } from '../../../test/harness/person-steps.ts';
 import { waitAMinute } from '../../../test/harness/publishing-steps.ts';
@@ -116,6 +117,104 @@ onPeople('a director’s letter is not the contact’s, however she sends it', a
   for (const mark of ['link', 'team', 'offer'])
     assert.deepEqual(await letterWithPdf(world, mark), [gaston, true]);
   assert.deepEqual([await tablesWith(world, zoe.email), await linkOpens(world, link)], [[], false]);
+});
+
+onPeople(
+  'a PDF from an address without a name stays unless the address spells its signatory',
+  async (world) => {
+    const { lead, dossier, ask } = await start(world);
+    const nameless = await ask('Ubrac', { email: 'zoe.blanc@ubrac.invalid' });
+    await sendLetterPdf(world.visitor(), `${nameless.link}/pdf`, 'director', { name: gaston });
+    const spelled = await ask('Molvia', { email: 'paul.rey@molvia.invalid' });
+    await sendLetterPdf(world.visitor(), `${spelled.link}/pdf`, 'own', { name: 'Paul Rey' });
+    await recordFiling(lead, dossier);
+    const administrator = await world.enter('mandate/administrator');
+    (await openErasure(administrator, 'zoe.blanc@ubrac.invalid'))
+      .shows(privacyWords.doubtfulDocuments)
+      .lacks(privacyWords.documents, privacyWords.namedWithoutAccount.fr(gaston));
+    await eraseAddress(world, 'zoe.blanc@ubrac.invalid');
+    await eraseAddress(world, 'paul.rey@molvia.invalid');
+    assert.deepEqual(await letterWithPdf(world, 'director'), [gaston, true]);
+    assert.deepEqual(await letterWithPdf(world, 'own'), [null, false]);
+    (await administrator.get('/donnees-personnelles?q=Vidal')).shows(privacyWords.signatoryWithoutAddress);
+  },
+);
+
+onPeople('a post of release 0.8 still erases what somebody signed by their own link', async (world) => {
+  const { lead, letters, ask, latestLink } = await start(world);
+  const typed = await ask('Ubrac', { email: 'contact@ubrac.invalid' });
+  const visitor = world.visitor();
+  await signPledge(visitor, await visitor.get(typed.link), { name: 'Maud Perrin', capacity: 'Direction' });
+  await storedRow(world, 'label.letter_signatory', { name: 'Maud Perrin' });
+  await eraseAddress(world, 'contact@ubrac.invalid');
+  assert.deepEqual(await tablesWith(world, 'Maud Perrin'), []);
+
+  for (const structure of ['page', 'post']) {
+    waitAMinute(world);
+    const email = `direction@${structure}.invalid`;
+    await lead.send((await lead.get(letters)).form(letterWords.invite), { structure, email });
+    await sendLetterPdf(world.visitor(), `${(await latestLink()).link}/pdf`, structure, { name: gaston });
+  }
+  const administrator = await world.enter('mandate/administrator');
+  const page = await openErasure(administrator, 'direction@page.invalid');
+  await administrator.send(page.form(privacyWords.erase), { confirm: true });
+  await eraseAddress(world, 'direction@post.invalid');
+  assert.deepEqual(await letterWithPdf(world, 'page'), [gaston, true]);
+  assert.deepEqual(await letterWithPdf(world, 'post'), [null, false]);
+});
+
+onPeople('an address listed under a role is that of the signatory whom it spells', async (world) => {
+  const { lead, ask } = await start(world);
+  for (const [mark, name, email] of [
+    ['Role', 'Direction générale', 'paul.rey@molvia.invalid'],
+    ['Relative', 'Anne Rey', 'rey@pirvo.invalid'],
+  ]) {
+    const { row } = await ask(mark, { name, email });
+    await sendLetterPdf(lead, `${row}/pdf`, mark, { name: 'Paul Rey', email });
+    await eraseAddress(world, email);
+  }
+  assert.deepEqual(await letterWithPdf(world, 'Role'), [null, false]);
+  assert.deepEqual(await letterWithPdf(world, 'Relative'), ['Paul Rey', true]);
+});
+
+onPeople('a letter’s page erases each of its signatories separately', async (world) => {
+  const { lead, letters, add } = await start(world);
+  await add('Rive', gaston);
+  const row = `${letters}/${(await storedRow(world, 'label.letter_invitation')).id}`;
+  await sendLetterPdf(lead, `${row}/pdf`, 'second', { name: 'Hélène Roux' });
+  await sendLetterPdf(lead, `${row}/pdf`, 'third', { name: 'ROUX Hélène' });
+  (await lead.get(row)).shows(fileWords.erase.fr(gaston), fileWords.erase.fr('ROUX Hélène'));
+  const page = await lead.post(`${row}/effacement`, {});
+  for (const mark of ['second', 'third']) assert.deepEqual(await letterWithPdf(world, mark), [null, false]);
+  assert.deepEqual(await letterWithPdf(world, 'Rive'), [gaston, true]);
+  await lead.send(page.form(fileWords.eraseNow));
+  assert.deepEqual(await letterWithPdf(world, 'Rive'), [null, false]);
+});
+
+onPeople('a letter’s page erases a signatory whose address somebody else took', async (world) => {
+  const { lead, ask } = await start(world);
+  const { row, link } = await ask('Pirvo', { name: 'Maud Perrin', email: 'contact@pirvo.invalid' });
+  await sendLetterPdf(world.visitor(), `${link}/pdf`, 'own', { name: 'Maud Perrin' });
+  assert.equal((await lead.post(`${row}/effacement`, {})).status, 404);
+  await editContact(world, lead, 'contact@pirvo.invalid', { name: 'Yann Kerbrat' });
+  await lead.send((await lead.get(row)).form(fileWords.eraseNow));
+  assert.deepEqual(await letterWithPdf(world, 'own'), [null, false]);
+  await storedRow(world, 'register.contact', { name: 'Yann Kerbrat', email: 'contact@pirvo.invalid' });
+});
+
+onPeople('the period of a letter withdrawn before the upgrade runs from the upgrade', async (world) => {
+  const { lead, letters, add } = await start(world);
+  await add('Withdrawn', gaston);
+  await lead.post(`${letters}/${(await storedRow(world, 'label.letter_invitation')).id}/revocation`, {});
+  await sqlOn(world, `update totem.migration set applied_at = '2027-06-01' where left(name, 4)::int > 1935`);
+  for (const [day, isKept] of [
+    ['2027-06-02', true],
+    ['2027-09-01', false],
+  ] as const) {
+    world.at(`${day}T09:00:00Z`);
+    await runTask(world, 'retention.letter-files');
+    assert.deepEqual(await letterWithPdf(world, 'Withdrawn'), [gaston, isKept]);
+  }
 });
 
 onPeople(
@@ -307,6 +406,12 @@ onPeople('the upgrade gives a signatory only an address that is theirs', async (
   await sendLetterPdf(lead, `${(await ask('Shared', { email: 'contact@c.invalid' })).row}/pdf`, '5', {
     name: gaston,
   });
+  const nameless = await ask('Nameless', { email: 'zoe.blanc@f.invalid' });
+  await sendLetterPdf(world.visitor(), `${nameless.link}/pdf`, '6', { name: gaston });
+  const role = await ask('Role', { name: 'Direction générale', email: 'gaston.vidal@g.invalid' });
+  await sendLetterPdf(lead, `${role.row}/pdf`, '7', { name: gaston });
+  const relative = await ask('Relative', { name: 'Anne Vidal', email: 'vidal@h.invalid' });
+  await sendLetterPdf(lead, `${relative.row}/pdf`, '8', { name: gaston });
   await add('Entered', gaston, 'direction@d.invalid');
   const replaced = await ask('Replaced', { name: 'Hugo Marel', email: 'hugo@e.invalid' });
   await editContact(world, lead, 'hugo@e.invalid', { name: 'Yann Kerbrat', email: 'yann@e.invalid' });
@@ -330,6 +435,9 @@ onPeople('the upgrade gives a signatory only an address that is theirs', async (
     Corrected: 'maud.perrin@a.invalid',
     Spelled: 'gvidal@b.invalid',
     Shared: null,
+    Nameless: null,
+    Role: 'gaston.vidal@g.invalid',
+    Relative: null,
     Entered: 'direction@d.invalid',
   });
   assert.deepEqual(

@@ -2,9 +2,9 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { may } from '#kit/context/viewer.ts';
-import { fieldForm } from '#kit/fields/field-form.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -25,6 +25,7 @@ import { teamListing } from './listing.page.ts';
 import { letterWords } from './messages.ts';
 import { lettersPath } from './paths.rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
+import { unreachableSignatories } from './signatory.queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
 
 interface Readable {
@@ -55,26 +56,43 @@ export const downloadLetter: Screen = async (visit) => {
   return letterPdf(visit, earlier.find(({ id }) => id === visit.params['id']) ?? current);
 };
 
-export const signatoryErasure: DeclaredForm<ManagedLetter> = fieldForm({
-  load: async (visit) => {
+/** One signatory of a letter. `letter` is a version that they signed, and `isFiled` is true if any of theirs is. */
+type Erasable = Pick<ManagedLetter, 'path' | 'letter' | 'isFiled'>;
+
+async function erasableSignatories({ ctx }: Visit, { path, letter }: ManagedLetter): Promise<Erasable[]> {
+  const versions = await letterVersions(ctx, letter.invitationId);
+  const filed = await filedLetters(ctx.db, letter.candidatureId);
+  return (await unreachableSignatories(ctx, letter.invitationId)).map(({ letterIds }) => ({
+    path,
+    letter: found(versions.find(({ id }) => letterIds.includes(id))),
+    isFiled: letterIds.some((id) => filed.has(id)),
+  }));
+}
+
+export const signatoryErasure: DeclaredForm<Erasable> = fieldForm({
+  load: async (visit): Promise<Erasable> => {
     const managed = await managedLetter(visit);
-    if (managed.request.signatoryEmail !== null) throw new Stop('NOT_FOUND');
-    return managed;
+    const id = (await hiddenField(visit, 'signed')) || managed.letter.id;
+    const letter = found((await letterVersions(visit.ctx, managed.letter.id)).find((one) => one.id === id));
+    // A form sent twice finds the name already erased.
+    if (letter.signatoryName === null) return { ...managed, letter };
+    return found((await erasableSignatories(visit, managed)).find((one) => one.letter.id === id));
   },
-  form: ({ lang }, { path, isFiled }) => ({
+  form: ({ lang }, { path, letter, isFiled }) => ({
     path: `${path}/effacement`,
-    folded: fileWords.erase[lang],
+    hidden: { signed: letter.id },
+    folded: fileWords.erase[lang](letter.signatoryName ?? ''),
     intro: `${erasureWords[isFiled ? 'filed' : 'unfiled'][lang]} ${fileWords.eraseMeans[lang]}`,
     button: { label: fileWords.eraseNow[lang], kind: 'danger' },
   }),
-  act: ({ ctx }, { letter }) => eraseSignatory(ctx, letter),
+  act: ({ ctx }, { letter }) => eraseSignatory(ctx, letter, letter.id),
   refusals: {},
   back: (_, { path }) => path,
 });
 
 function TeamForms({ visit, managed }: { visit: Visit; managed: ManagedLetter }): VNode {
   const w = inLang(listingWords, visit.lang);
-  const { request, letter } = managed;
+  const { request } = managed;
   return (
     <>
       {request.refusesListing && (
@@ -85,9 +103,6 @@ function TeamForms({ visit, managed }: { visit: Visit; managed: ManagedLetter })
       {!request.refusesListing && request.state === 'signed' && (
         <teamListing.Form visit={visit} thing={managed} />
       )}
-      {request.signatoryEmail === null && letter.signatoryName !== null && (
-        <signatoryErasure.Form visit={visit} thing={managed} />
-      )}
     </>
   );
 }
@@ -97,6 +112,7 @@ export const showLetter: Screen = async (visit) => {
   const { candidature, ours, current, earlier } = await readable(visit);
   const { slug } = candidature;
   const managed = ours ? await managedLetter(visit) : null;
+  const erasable = managed ? await erasableSignatories(visit, managed) : [];
   const names = await personName(
     visit.ctx,
     [current, ...earlier].flatMap((one) => one.addedBy ?? []),
@@ -127,6 +143,9 @@ export const showLetter: Screen = async (visit) => {
         <LetterProof visit={visit} letter={current} />
         {current.hashHolds === 'no' && <Notice kind="error" text={w.hashBroken} />}
         {managed && <TeamForms visit={visit} managed={managed} />}
+        {erasable.map((one) => (
+          <signatoryErasure.Form key={one.letter.id} visit={visit} thing={one} />
+        ))}
         {earlier.length > 0 && (
           <section class="stack">
             <h2>{w.earlier}</h2>

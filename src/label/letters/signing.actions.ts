@@ -87,7 +87,12 @@ export async function signLetter(
       const reader = { db: readOnly(tx), data: ctx.data };
       const held = await linkOf(reader, secret);
       if (!held) return refuse('LINK_GONE');
-      const email = await ownAddress(reader, held.email, letter.signatoryName);
+      const email = await ownAddress(
+        reader,
+        held.email,
+        letter.signatoryName,
+        letter.fileSha256 ? 'pdf' : 'typed',
+      );
       const added = await addVersion(tx, letter, input.basedOn, email);
       if (added.ok) await storeListing(tx, invitationId, 'signatory', input.isListed ?? false);
       return added;

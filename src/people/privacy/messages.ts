@@ -42,6 +42,10 @@ export const privacyWords = {
     en: 'Only the first results are shown. Narrow the search.',
   },
   nobody: { fr: 'Personne ne correspond à cette recherche.', en: 'Nobody matches this search.' },
+  signatoryWithoutAddress: {
+    fr: 'Si le signataire d’une lettre de soutien n’a pas d’adresse, l’équipe du territoire efface ses données depuis la page de cette lettre.',
+    en: 'If the signatory of a letter of support has no address, the territory’s team erases their data from that letter’s page.',
+  },
   name: { fr: 'Nom', en: 'Name' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   namedWithoutAccount: {
@@ -74,7 +78,7 @@ export const privacyWords = {
     fr: 'Elles ont précédé ou remplacé la sienne, mais peuvent être celles d’une autre personne. Si ce sont les siennes, effacez-les séparément.',
     en: 'They came before or after this one, but may be somebody else’s. If they are theirs, erase them separately.',
   },
-  documents: { fr: 'Ces lettres seront effacées', en: 'These letters will be erased' },
+  documents: { fr: 'L’effacement porte sur ces lettres', en: 'The erasure covers these letters' },
   doubtfulDocuments: {
     fr: 'Ces lettres sont peut-être celles d’une autre personne, et sont conservées. Cochez seulement celles que cette personne a signées, pour les effacer aussi.',
     en: 'These letters may be somebody else’s, and are kept. Tick only those that this person signed, to erase them too.',

@@ -95,6 +95,7 @@ export const showSearch: Screen = async (visit) => {
             ]}
           />
         )}
+        {subjects?.length === 0 && <p>{w.signatoryWithoutAddress}</p>}
         <RetentionNotice lang={lang} retention={retention} />
         <p>
           <a class="button" data-kind="secondary" href={visit.href(`${base}/conservation`)}>
@@ -259,7 +260,11 @@ export const eraseForm: ActScreens = actScreens({
     // A form sent twice finds no document left, and its key then says that it is done.
     if (documents.some((one) => one.isTheirs) && !['', listHash(documents)].includes(form.text('seen')))
       return refuse('DOCUMENTS_CHANGED' as const);
-    const ticked = documents.map((one) => one.id).filter((id) => form.text(`document-${id}`) !== '');
+    const ticked = documents
+      .filter(
+        (one) => form.text(`document-${one.id}`) !== '' || (one.goesWithoutList && form.text('seen') === ''),
+      )
+      .map((one) => one.id);
     return erasePerson(ctx, viewer, { id: subject.id, once, ticked });
   },
   next: () => `${base}?efface`,

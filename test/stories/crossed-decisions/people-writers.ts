@@ -200,7 +200,7 @@ export const withoutMove: Record<string, string> = {
   'POST /lettres/:token/affichage': 'It only shows or hides an organisation’s name',
   [`${letters}/modele`]: 'The model letter names nobody',
   [`${letters}/:id/effacement`]:
-    'It erases the one letter that its page shows: see signatories.story.test.ts',
+    'It erases one signatory of the letter that its page shows: see signatories.story.test.ts',
   [`${letters}/propositions`]: offers,
   'POST /candidatures/:slug/soutenir': offers,
   'POST /lettres/propositions/:token': offers,

@@ -66,7 +66,7 @@ async function signatoryAddress(
   if (typed === null || typed === former) return former;
   // The form proposes the current signatory's address, which another one does not inherit.
   if (typed === earlier[0]?.email && !spellsName(typed, signatoryName)) return null;
-  const email = await ownAddress(reader, typed, signatoryName);
+  const email = await ownAddress(reader, typed, signatoryName, 'entered');
   if (email === null) return former;
   await sql`update label.letter_signatory set email = ${email}
     where letter_id = any(${own.map((one) => one.letterId)}::uuid[])`.execute(tx);

@@ -10,7 +10,7 @@ import { revokeLinksWhere } from '#people/writes.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import type { StoredLetter } from '../letter.rules.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
-import { readSignatories } from '../signatory.queries.ts';
+import { readSignatories, unreachableSignatories } from '../signatory.queries.ts';
 import { reachedLetters, wasSentTo } from './erasure.queries.ts';
 
 /** Clears these versions' signatories, and with them their own request and accepted offer. Answers how many. */
@@ -80,10 +80,11 @@ export const erasedSignatories: Obligation = {
   },
 };
 
-/** For a signatory without an address, whom the administrator's search cannot find. */
+/** Erases whoever signed this version, by default the current one, if the administrator's search cannot find them. */
 export async function eraseSignatory(
   ctx: Ctx,
   { candidatureId, invitationId }: StoredLetter,
+  versionId?: string,
 ): Promise<Result<null, never>> {
   const done = await runAction<null>(ctx, {
     allowed: those(supportPermissions, 'letter.manage'),
@@ -94,8 +95,10 @@ export async function eraseSignatory(
       data: { invitation: invitationId },
     },
     work: async (tx) => {
-      const versions = await readSignatories({ db: readOnly(tx) }, invitationId);
-      const theirs = versions.filter(({ email }) => email === null).map((one) => one.letterId);
+      const reader = { db: readOnly(tx), data: ctx.data };
+      const signed = versionId ?? (await readSignatories(reader, invitationId))[0]?.letterId ?? '';
+      const signatories = await unreachableSignatories(reader, invitationId);
+      const theirs = signatories.find((one) => one.letterIds.includes(signed))?.letterIds ?? [];
       await eraseVersions(tx, theirs, ctx.now());
       return ok(null);
     },

@@ -6,6 +6,7 @@ import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { isSamePerson, isSimilarName } from '#kit/imports/person-names.ts';
 import { compareNames, namesListedAt } from '#people/public.ts';
 import { presentAddress } from '../recipient.queries.ts';
+import { hasContactAt, spellsSignatory } from '../signatory.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'data'>;
 
@@ -31,7 +32,9 @@ interface Version extends NamedLetter {
   readonly invitationId: string;
   readonly asked: string | null;
   readonly wasSentToThem: boolean;
-  readonly cameByLink: boolean;
+  /** It came from the request's address, by a link or as an offer. */
+  readonly cameFromAsked: boolean;
+  readonly isPdf: boolean;
   readonly hasFile: boolean;
   readonly isFiled: boolean;
 }
@@ -42,7 +45,10 @@ async function namedVersions({ db }: Reader, person: ErasedPerson): Promise<Vers
   const { rows } = await sql<Version>`
     select letter.id, letter.structure_name as organisation, ${title}, signatory.name, signatory.email,
       invitation.id as "invitationId", invitation.recipient_email as asked, ${wasSentTo(person)} as "wasSentToThem",
-      letter.added_by is null as "cameByLink", letter.file_sha256 is not null and file_deleted_at is null as "hasFile",
+      letter.added_by is null or exists (select from label.letter_offer as offer
+        where offer.state = 'accepted' and offer.candidature_id = letter.candidature_id
+          and offer.email = invitation.recipient_email and offer.content ->> 'signatoryName' = signatory.name) as "cameFromAsked",
+      letter.file_sha256 is not null as "isPdf", letter.file_sha256 is not null and file_deleted_at is null as "hasFile",
       ${isFiled} as "isFiled"
     from label.letter as letter
     join label.letter_signatory as signatory on signatory.letter_id = letter.id
@@ -52,27 +58,33 @@ async function namedVersions({ db }: Reader, person: ErasedPerson): Promise<Vers
   return rows;
 }
 
+/** `unproven`: a PDF that came with their address, when no name says whose address it is. */
+type Owner = 'theirs' | 'unproven' | 'doubtful' | 'other';
+
 /** `listed` are the names under which the person's addresses are listed now: an address such as contact@ may have changed hands. */
-function ownership(
-  version: Version,
-  person: ErasedPerson,
-  listed: readonly string[],
-): 'theirs' | 'doubtful' | 'other' {
-  const { name, email, asked, wasSentToThem, cameByLink } = version;
-  if (email !== null && (person.addresses.includes(email) || (email === asked && wasSentToThem)))
-    return listed.length > 0 && listed.every((own) => compareNames(own, name) === 'other')
-      ? 'doubtful'
-      : 'theirs';
+function ownership(version: Version, person: ErasedPerson, listed: readonly string[]): Owner {
+  const { name, email, asked, wasSentToThem, cameFromAsked, isPdf } = version;
+  const isSpelled = [...person.addresses, email ?? asked ?? ''].some((one) =>
+    spellsSignatory(one, name, listed),
+  );
+  if (email !== null && (person.addresses.includes(email) || (email === asked && wasSentToThem))) {
+    if (isSpelled) return 'theirs';
+    if (listed.length === 0) return isPdf ? 'unproven' : 'theirs';
+    return listed.every((own) => compareNames(own, name) === 'other') ? 'doubtful' : 'theirs';
+  }
+  const answersThem = email === null && wasSentToThem;
+  if (answersThem && cameFromAsked && listed.length === 0) return 'unproven';
   const isNamesake = name.includes(' ') && person.names.some((own) => isSamePerson(own, name));
   if (isNamesake || person.doubtfulAddresses.includes(email ?? '')) return 'doubtful';
-  if (email !== null || !wasSentToThem) return 'other';
-  return cameByLink || listed.length === 0 || listed.some((own) => isSimilarName(own, name))
+  if (!answersThem) return 'other';
+  return cameFromAsked || isSpelled || listed.length === 0 || listed.some((own) => isSimilarName(own, name))
     ? 'doubtful'
     : 'other';
 }
 
 export interface ReachedLetter extends NamedLetter {
   readonly isTheirs: boolean;
+  readonly goesWithoutList: boolean;
   readonly isFiled: boolean;
   readonly hasFile: boolean;
   readonly versionIds: readonly string[];
@@ -81,6 +93,7 @@ export interface ReachedLetter extends NamedLetter {
 /** One entry for each letter and signatory, however many versions they signed. */
 export async function reachedLetters(ctx: Reader, person: ErasedPerson): Promise<ReachedLetter[]> {
   const listed = await namesListedAt(ctx, person.addresses);
+  const isContact = await hasContactAt(ctx, person.addresses);
   const reached = (await namedVersions(ctx, person))
     .map((version) => ({ ...version, owner: ownership(version, person, listed) }))
     .filter(({ owner }) => owner !== 'other');
@@ -93,6 +106,7 @@ export async function reachedLetters(ctx: Reader, person: ErasedPerson): Promise
     return {
       ...latest,
       isTheirs: latest.owner === 'theirs',
+      goesWithoutList: latest.owner === 'unproven' && !isContact,
       isFiled: versions.some((one) => one.isFiled),
       hasFile: versions.some((one) => one.hasFile),
       versionIds: versions.map((one) => one.id),

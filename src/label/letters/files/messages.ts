@@ -42,8 +42,8 @@ export const fileWords = {
   },
   signatory: { fr: (email: string) => `Signataire : ${email}`, en: (email: string) => `Signatory: ${email}` },
   erase: {
-    fr: 'Le signataire demande l’effacement de ses données',
-    en: 'The signatory asks for their data to be erased',
+    fr: (name: string) => `${name} demande l’effacement de ses données`,
+    en: (name: string) => `${name} asks for their data to be erased`,
   },
   eraseMeans: {
     fr: 'Son nom et le PDF seront supprimés, y compris des dossiers déposés sur ce site. Cette action est définitive.',

@@ -4,6 +4,7 @@ import { runAction } from '#journal/action.ts';
 import { namedInRecords } from '#journal/public.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { ranReleaseAt } from '#kit/context/releases.ts';
 import { siteMay } from '#kit/context/site-mode.ts';
 import { isStored } from '#kit/files/file-store.ts';
 import { everybody } from '#kit/http/route-line.ts';
@@ -30,7 +31,8 @@ export async function removeUnusedPdfs(ctx: Ctx): Promise<void> {
 /** The deletion is recorded first, so that the next run completes what a crash interrupted. */
 export async function deleteExpiredPdfs(ctx: Ctx): Promise<void> {
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
-  if (before !== null && (await siteMay(ctx, 'delete')))
+  // Release 0.8 kept these PDFs, so the period runs from the upgrade at the earliest.
+  if (before !== null && !(await ranReleaseAt(ctx, 'dca61ab00', before)) && (await siteMay(ctx, 'delete')))
     await runAction<number>(ctx, {
       allowed: everybody(),
       once: null,

@@ -37,7 +37,8 @@ async function addOfferedLetter(
   const { at, person_id } = signature(viewer, ctx.now());
   const invitationId = await invitationFor(tx, viewer, { ...draft, candidatureId, email, at });
   const origin = confirmedAt ? { signedAt: confirmedAt } : { signedAt: offer.at, addedBy: person_id };
-  const own = await ownAddress({ db: readOnly(tx), data: ctx.data }, email, draft.signatoryName);
+  const reader = { db: readOnly(tx), data: ctx.data };
+  const own = await ownAddress(reader, email, draft.signatoryName, draft.fileSha256 ? 'pdf' : 'typed');
   const added = await addVersion(tx, { ...draft, ...origin, candidatureId, invitationId }, 0, own);
   if (!added.ok) return added;
   await storeListing(tx, invitationId, 'signatory', isListed);
