@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { sha256 } from '#kit/base/ids.ts';
 import { letterheadWords } from '#people/letterhead/messages.ts';
+import { sqlOn } from './other-file.ts';
 import { whileReworded } from './reworded.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
@@ -12,7 +13,7 @@ interface Issued {
   readonly meanwhile?: () => Promise<unknown>;
 }
 
-/** A PDF keeps its bytes a minute later, when its issuer has a new letterhead and the pages are reworded. */
+/** A PDF that is rendered a minute late has the same bytes, when its issuer has a new letterhead and the pages are reworded. */
 export async function assertStaysAsIssued(
   world: World,
   issuer: Visitor,
@@ -29,5 +30,6 @@ export async function assertStaysAsIssued(
   const form = (await issuer.get(link?.getAttribute('href') ?? '')).form(letterheadWords.save);
   assert.equal((await issuer.send(form, { above: 'Nouvel en-tête' })).status, 200);
   await meanwhile?.();
+  await sqlOn(world, 'delete from people.issued_document');
   await whileReworded([pageWords], async () => assert.equal(await checksum(), issued, path));
 }

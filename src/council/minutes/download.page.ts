@@ -12,6 +12,7 @@ import { renderRtf } from '#kit/pdf/rtf.ts';
 import { issuedDownload } from '#people/documents/actions.ts';
 import { formerNames, letterheadOf } from '#people/public.ts';
 import { sittingOf } from '../sittings/request.page.ts';
+import { adoptionKind } from './adoption.rules.ts';
 import { adoptionLine, signatureLines } from './adoption-text.component.ts';
 import { minutesOf } from './build.rules.ts';
 import { readFullRecord } from './full-record.queries.ts';
@@ -106,12 +107,14 @@ export function minutesRecord(sittingId: string, version: number): string {
   return `${sittingId}/${version}`;
 }
 
-/** A version gets a new file when it is adopted, and with each signature. */
+/** A version gets a new file when it is adopted, with each signature, and with each correction of those. */
 export const settledMinutes: IssuedKind = {
   name: 'council.minutes',
   issued: `select settled.sitting_id || '/' || settled.version,
       case when adoption.sitting_id is null then ''
-        else 'adopted-' || (select count(*) from council.minutes_signature where sitting_id = settled.sitting_id) end,
+        else 'adopted-' || (select count(*) from council.minutes_signature where sitting_id = settled.sitting_id)
+          || '-' || (select count(*) from evidence.correction
+            where kind = '${adoptionKind}' and record_id = settled.sitting_id::text) end,
       coalesce(adoption.recorded_at, settled.frozen_at)
     from council.minutes_version as settled left join council.minutes_adoption as adoption using (sitting_id, version)`,
   formats: ['pdf', 'rtf'],

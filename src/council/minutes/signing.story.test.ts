@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sha256 } from '#kit/base/ids.ts';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
+import { correct } from '../../../test/harness/corrections.ts';
 import { accepted, laterOn } from '../../../test/harness/own-council.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -134,6 +135,10 @@ async function approveAndSign({ world, clerk, base }: Night): Promise<void> {
   await accepted(clerk, `${next}/points/1/vote`, { mode: 'ordinary', proclaim: 'yes', 'seat-12': 'abstain' });
   const adoption = { version: 2, votes_for: 11, votes_against: 0, abstentions: 1 };
   assert.partialDeepStrictEqual(await storedRow(world, 'council.minutes_adoption'), adoption);
+  const adoptedText = async () => (await clerk.raw(`${base}/proces-verbal.rtf`)).text();
+  assert.doesNotMatch(await adoptedText(), /Lire 900 euros/);
+  await correct(clerk, `${base}/proces-verbal/correction`, 'save', { corrections: 'Lire 900 euros' });
+  assert.match(await adoptedText(), /Lire 900 euros/);
   const form = (await clerk.get(`${base}/proces-verbal`)).form(recordWords.recordSignatures);
   assert.deepEqual((await clerk.send(form, {})).refusals(recordRefusals), {
     _form: 'SIGNATURE_DATE_MISSING',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { listEntries } from '#journal/public.ts';
 import { archiveFaults } from '../../../test/harness/pdf-archive-faults.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { type Rehearsal, rehearsal } from '../../../test/harness/rehearsal.ts';
 import { proclaimedDeliberation } from '../../../test/harness/rehearsal-deliberation.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -53,6 +54,14 @@ story(
     assert.match(english.text, /Online since 23 November 2026\. Publication deadline: 30 November 2026/);
     const sitting = await world.visitor().get(play.base);
     assert.ok(sitting.root.querySelector(`a[href="${play.base}/deliberations-examinees"]`));
+
+    const clerk = await world.enter('mandate/council-secretariat');
+    for (const given of ['2026.00012', '2026.00013']) {
+      const form = (await clerk.get('/conseil/deliberations/repetition-point-1/numero')).form('Enregistrer');
+      (await clerk.send(form, { number: given, matterCode: '7.5' })).withStatus(200);
+      const list = await world.visitor().download(`${play.base}/deliberations-examinees.pdf`);
+      if (canReadPdf()) assert.ok(pdfText(list).includes(given), given);
+    }
     assert.doesNotMatch(sitting.text, /Échéances/, 'deadlines are the desk’s');
   },
 );

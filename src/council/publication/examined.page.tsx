@@ -63,12 +63,13 @@ export const showExamined: Screen = async (visit) => {
   });
 };
 
-/** A correction of the meeting, or a number given afterwards, makes a new list. */
+/** A correction of the meeting, or a number given or corrected afterwards, makes a new list. */
 export const examinedDeliberations: IssuedKind = {
   name: 'council.examined',
   issued: `select id::text,
       (select count(*) from council.correction where sitting_id = sitting.id) || '-' ||
-      (select count(*) from council.deliberation join council.register_number on deliberation_id = deliberation.id
+      (select md5(coalesce(string_agg(deliberation_id || ' ' || register_number.number, '|' order by deliberation_id), ''))
+        from council.deliberation join council.register_number on deliberation_id = deliberation.id
         where sitting_id = sitting.id),
       planned_at
     from council.sitting where state = 'closed'`,

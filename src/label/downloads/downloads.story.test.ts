@@ -7,9 +7,11 @@ import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts'
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { proclaimedDeliberation } from '../../../test/harness/rehearsal-deliberation.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
+import { laterVoteWords } from '../filing/later-votes.messages.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
 import { downloadWords as w } from './messages.ts';
 
@@ -74,10 +76,16 @@ story(
 );
 
 story('an expert downloads the version assigned to them, without the steering body', async (world) => {
-  const path = `/expertise/${(await addJury(world, [[1, 1]])).assignment(1, 1)}/dossier.docx`;
+  const review = `/expertise/${(await addJury(world, [[1, 1]])).assignment(1, 1)}`;
+  const path = `${review}/dossier.docx`;
   const xml = xmlOf(await bytesOf(await world.enter(expertMandate(1)), path));
   assert.ok(xml.includes('ville complète') && !xml.includes(w.governance.fr));
   assert.equal((await (await world.enter(expertMandate(2))).raw(path)).status, 404);
+
+  world.at('2026-11-24T09:00:00Z');
+  await proclaimedDeliberation(world.ctx);
+  const expert = await world.enter(expertMandate(1));
+  (await expert.get(review)).shows(laterVoteWords.title, () => laterVoteWords.added.fr('24 novembre 2026'));
 });
 
 story(

@@ -70,7 +70,7 @@ async function filedFile(
 ): Promise<Response> {
   const { ctx, lang } = visit;
   const name = `${version.candidature.slug}-v${deposit.number}`;
-  const asked = { record: deposit.id, variant: variantOf(version), lang };
+  const asked = { record: deposit.id, ...variantOf(version), lang };
   if (format !== 'zip') return issuedDownload(ctx, filedDossier, { ...asked, format }, name);
   const pdf = await issuedFile(ctx, filedDossier, { ...asked, format: 'pdf' });
   const docx = await issuedFile(ctx, filedDossier, { ...asked, format: 'docx' });

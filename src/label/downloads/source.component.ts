@@ -3,6 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import type { DocumentSource } from '#kit/context/issued-shape.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { inTimeZone } from '#kit/dates/instant.ts';
 import { letterheadAt } from '#people/public.ts';
 import { logoBytes } from '#register/public.ts';
@@ -42,9 +43,6 @@ export async function dossierSource(
     if (bytes) files.set(hash, bytes);
   }
   const isPlain = deposit !== null && (deposit.documentVersion ?? 1) < 3;
-  const erasures = letters.flatMap(({ erasedAt }) =>
-    deposit && erasedAt && erasedAt >= deposit.at ? erasedAt : [],
-  );
   const head = await letterheadAt(ctx, candidature.organisationId, deposit?.at);
   const siteLogo = isPlain ? null : (files.get(look.logo?.sha256 ?? '') ?? null);
   return {
@@ -53,21 +51,37 @@ export async function dossierSource(
     ),
     head: { ...head, logo: head.logo ?? siteLogo },
     nameIds: letters.filter((one) => one.signatoryName !== null).map((one) => one.id),
-    erasedAt: erasures.sort((a, b) => a.getTime() - b.getTime()).at(-1),
+    erasedAt: await signatoryErasedAt(ctx, printed),
     isIncomplete: files.size < hashes.size,
   };
 }
 
+/** When a signatory was last erased since the filing. After an earlier release's erasure, the file does not say so. */
+async function signatoryErasedAt(ctx: Ctx, { deposit, letters }: PrintedDossier): Promise<Date | undefined> {
+  const at = letters
+    .flatMap(({ erasedAt }) => (deposit && erasedAt && erasedAt >= deposit.at ? erasedAt : []))
+    .sort((a, b) => a.getTime() - b.getTime())
+    .at(-1);
+  return at && !(await issuedBefore09(ctx, at)) ? at : undefined;
+}
+
 const forExperts = 'expert';
 
-/** Without a steering body, experts get the same files as the others. */
-export function variantOf({ content, deposit }: DossierVersion): string {
-  return deposit?.content.governance && !content.governance ? forExperts : '';
+/** SQL: a hash of what `coverFacts` reads from an outside call's record, which the team can correct. */
+const outsideCover = `select md5(jsonb_build_array(outside.organiser,
+    case when outside.deposit = deposit.number then array[outside.filed_on, outside.reference] end)::text)
+  from label.external_call as outside join label.candidature on candidature.id = outside.candidature_id
+  where outside.candidature_id = deposit.candidature_id and known_from = 'never'`;
+
+/** Without a steering body, experts get the same files as the others. An outside dossier has no experts, and one variant at a time. */
+export function variantOf({ candidature, content, deposit }: DossierVersion): { variant?: string } {
+  if (deposit?.content.governance && !content.governance) return { variant: forExperts };
+  return candidature.isExternal ? {} : { variant: '' };
 }
 
 export const filedDossier: IssuedKind = {
   name: 'label.dossier',
-  issued: `select id::text, '', at from label.deposit
+  issued: `select id::text, coalesce((${outsideCover}), ''), at from label.deposit
     union all select id::text, '${forExperts}', at from label.deposit
     where jsonb_typeof(content -> 'governance') = 'object'
       and exists (select from label.assignment where candidature_id = deposit.candidature_id)`,

@@ -93,10 +93,6 @@ export const externalWords = {
   },
   filedOn: { fr: 'Date du dépôt', en: 'Submission date' },
   reference: { fr: 'Référence donnée par l’organisateur', en: 'Organiser’s reference' },
-  keepsFiles: {
-    fr: 'Les fichiers de la version conservée ne changent plus. Pour que leur couverture porte une autre date ou une autre référence, cochez la case ci-dessous.',
-    en: 'The saved version’s files no longer change. For their cover to show another date or reference, tick the box below.',
-  },
   freezeAgain: {
     fr: 'Remplacer la version déposée par une copie du brouillon actuel',
     en: 'Replace the submitted version with a copy of the current draft',

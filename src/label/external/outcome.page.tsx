@@ -94,7 +94,7 @@ export const filingForm: ActScreens = actScreens({
     return {
       title: filedOn ? w.editFiling : w.recordFiling,
       ...(filedOn
-        ? { lead: w.keepsFiles, saved: { filedOn, reference } }
+        ? { saved: { filedOn, reference } }
         : { lead: w.filingLead, values: { filedOn: civilDay(ctx.now()) } }),
       crumbs: crumbsOf(lang, external),
       before: (

@@ -7,6 +7,7 @@ import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { type DossierVersion, expertVersion } from '../downloads/queries.ts';
+import { laterVotes } from '../filing/later-votes.component.tsx';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -49,7 +50,7 @@ const grid = reviewForm(entrustedFile);
 
 export const postReview: Screen = grid.postOn(draw);
 
-function draw(visit: Visit, file: ReviewedFile): Response {
+async function draw(visit: Visit, file: ReviewedFile): Promise<Response> {
   return page(visit, {
     title: file.candidature.title[visit.lang],
     crumbs: [{ path: '/expertise', label: expertiseWords.title[visit.lang] }],
@@ -58,6 +59,7 @@ function draw(visit: Visit, file: ReviewedFile): Response {
     body: (
       <>
         {file.deposit && <DownloadLinks visit={visit} folder={`/expertise/${file.review.assignmentId}`} />}
+        {file.deposit && (await laterVotes(visit, file.candidature.id, file.deposit.at))}
         <ReviewPage visit={visit} file={file} form={<grid.Form visit={visit} thing={file} />} />
       </>
     ),

@@ -90,6 +90,8 @@ async function storeUnlessStored(ctx: Ctx, kind: IssuedKind, key: FileKey): Prom
   const unstored = fromBytes(made.bytes);
   if (made.isIncomplete)
     return { file: unstored, failure: new Error('a picture or the signing key is missing') };
+  // The record was corrected meanwhile, so these bytes may be another variant's.
+  if (!(await currentKey(ctx, kind, { ...key, lang: key.lang || 'fr' }))) return { file: unstored };
   try {
     await ctx.files.put(unstored.sha256, made.bytes, types[key.format]);
     await writeUnjournalled(

@@ -84,6 +84,12 @@ onPeople(
     await recordVote(later, dossier, 'Soutien tardif');
     (await later.get(version)).shows('Soutien tardif', () => laterVoteWords.added.fr('24 novembre 2026'));
     assert.deepEqual(await bytesAt(later, `${version}/dossier.zip`), zip);
+
+    // The cover follows a correction of the filing, whose files were stored.
+    const filing = (await later.get(`${dossier}/externe/depot`)).form(externalWords.save);
+    (await later.send(filing, { reference: 'REF-2026-41' })).withStatus(200);
+    const corrected = unzipSync(await bytesAt(later, `${version}/dossier.docx`))['word/document.xml'];
+    assert.ok(Buffer.from(corrected).includes('REF-2026-41'));
   },
 );
 
@@ -247,5 +253,15 @@ onPeople(
       unzipSync(await bytesAt(lead, `/en${version}/dossier.docx`))['word/document.xml'],
     );
     assert.ok(text.includes(replacementWords.erased.en('23 November 2026')) && !text.includes(signer.name));
+
+    // As if release 0.8 had erased the name: its file did not say so.
+    await sqlOn(world, `delete from ${table}`);
+    await sqlOn(world, `update totem.migration set applied_at = '2026-12-01' where name >= '1936'`);
+    const earlier = Buffer.from(
+      unzipSync(await bytesAt(lead, `/en${version}/dossier.docx`))['word/document.xml'],
+    );
+    assert.ok(
+      !earlier.includes(replacementWords.erased.en('23 November 2026')) && !earlier.includes(signer.name),
+    );
   },
 );
