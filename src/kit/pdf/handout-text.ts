@@ -1,4 +1,4 @@
-// The text of a new PDF or of a link preview. It never shows a character's code.
+// The text of a booklet or a link preview. It never shows a character's code.
 import { type Care, isDrawn, settable } from './pdf-text.ts';
 
 const emoji =
@@ -10,6 +10,10 @@ const styledLetters =
 
 const otherScript = /[^\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}\p{sc=Inherited}]/u;
 
+export function plainLetters(text: string): string {
+  return text.replace(styledLetters, (sign) => sign.normalize('NFKC'));
+}
+
 /** Without emoji, and with plain letters. Words that no font draws become an ellipsis. */
 export function handoutText(
   text: string,
@@ -17,18 +21,18 @@ export function handoutText(
   care: Care = 'usual',
 ): string {
   const given = settable(text, new Set());
-  const plain = given.replace(styledLetters, (sign) => sign.normalize('NFKC')).replace(emoji, '');
+  const plain = plainLetters(given).replace(emoji, '');
   const drawn = plain.replace(/\P{ASCII}/gu, (sign) => {
     if (isDrawn(sign, unshown, care)) return sign;
     return /[\p{L}\p{N}]/u.test(sign) ? '…' : '';
   });
   if (drawn === given) return given;
-  // A title may not be blank. A text that ends with a space leads to another, such as a bold one.
+  // A title may not be blank.
   return (
     drawn
       .replace(/…( ?…)+/g, '…')
       .replace(/ {2,}/g, ' ')
-      .replace(given.startsWith(' ') ? '' : /^ /, '') || (given.endsWith(' ') ? '' : '…')
+      .replace(given.startsWith(' ') ? '' : /^ /, '') || '…'
   );
 }
 

@@ -2,19 +2,13 @@
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
 import type { Dossier } from './dossier.ts';
-import { handoutText } from './handout-text.ts';
 import { printPdf } from './pdf.ts';
-import { settable } from './pdf-text.ts';
+import { printedText } from './printed-text.ts';
 
 /** Words with only French and English letters and punctuation do not need the compiler. */
 const needsTrial = /[^ -~À-ÿŒœ«»‘’“”–—…•°€]/u;
 
 const trials = createCache<ReadonlySet<string>>(500_000, (words) => 100 + [...words].join('').length);
-
-/** Styled letters are printed as plain ones, and invisible signs are not missed. */
-function visible(text: string): string {
-  return text.normalize('NFKC').replace(/\p{Default_Ignorable_Code_Point}/gu, '');
-}
 
 export function wordsOf(text: string): string[] {
   return text.split(/\s+/);
@@ -40,7 +34,9 @@ export async function lostWords(texts: readonly string[]): Promise<ReadonlySet<s
       at: new Date(0),
     };
     const head = { logo: null, above: '', name: 'Trial', address: '', contact: '', footer: '' };
-    const { settle } = await printPdf(trial, head, { settle: handoutText });
-    return new Set(words.filter((word) => visible(settle(word)) !== visible(settable(word, new Set()))));
+    const { settle } = await printPdf(trial, head, { settle: printedText });
+    return new Set(
+      words.filter((word) => settle(word) !== printedText(word, new Set()) || /\p{Co}/u.test(word)),
+    );
   });
 }

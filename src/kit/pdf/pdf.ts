@@ -1,11 +1,11 @@
 import { renderSVG } from 'uqr';
+import type { Said } from '../base/i18n.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
 import { contentBlock, linkedPicture, writtenTableData } from './dossier-data.ts';
-import { handoutText } from './handout-text.ts';
 import {
   barLengths,
   columnWeight,
@@ -19,6 +19,7 @@ import {
 } from './pdf-document.ts';
 import { PressFell, press } from './pdf-press.ts';
 import { breakable, type Care, settable } from './pdf-text.ts';
+import { printedText } from './printed-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
 /**
@@ -33,7 +34,7 @@ export function pageData(
   const { at } = document;
   const set: SetText = (text, limit = 60) => breakable(settle(text), limit);
   const coverPicture = 'layout' in document ? document.coverPicture : undefined;
-  const title = set(document.title, 30).trim();
+  const title = set(document.title, 30).trim() || (/\p{S}/u.test(document.title) ? '…' : '');
   if (title === '') throw new Error('a PDF needs a title');
   return {
     lang: document.lang,
@@ -255,9 +256,18 @@ export async function renderPdf(
   document: PdfDocument | Brochure | Dossier,
   head: PageHead,
 ): Promise<Uint8Array> {
-  const settle = isEarlier(document, head) ? settable : handoutText;
-  return (await printPdf(document, head, { settle })).bytes;
+  if (isEarlier(document, head)) return (await printPdf(document, head, { settle: settable })).bytes;
+  const { bytes, unshown } = await printPdf(document, head, { settle: printedText });
+  if (isBrochure(document) || ![...unshown].some((sign) => /\p{L}/u.test(sign))) return bytes;
+  const note = { kind: 'note', text: wordsLeftOut[document.lang] } as const;
+  const noted = Object.assign({ ...document }, { blocks: [...document.blocks, note] });
+  return (await printPdf(noted, head, { settle: printedText })).bytes;
 }
+
+const wordsLeftOut: Said = {
+  fr: 'Des mots écrits dans un autre alphabet sont remplacés ici par « … ». Le site les conserve en entier.',
+  en: 'Some words in another script are replaced here by “…”. The site keeps them in full.',
+};
 
 /** How a kind of PDF treats the signs that Totem's own fonts lack. */
 export interface Lettering {
@@ -271,11 +281,16 @@ export async function printPdf(
   document: PdfDocument | Brochure | Dossier,
   head: PageHead,
   lettering: Lettering,
-): Promise<{ readonly bytes: Uint8Array; readonly settle: (text: string) => string }> {
+): Promise<{
+  readonly bytes: Uint8Array;
+  readonly settle: (text: string) => string;
+  readonly unshown: ReadonlySet<string>;
+}> {
   const layout = 'layout' in document ? document.layout : 'document';
   const files = isDossier(document) ? pictureFiles(document) : undefined;
   const unshown = new Set<string>();
   let care: Care = 'usual';
+  let failures = 0;
   const settle = (text: string): string => lettering.settle(text, unshown, care);
   for (;;) {
     const page = pageData(document, head, settle);
@@ -293,7 +308,7 @@ export async function printPdf(
         at,
         usesHostFonts: !!hostFonts || isEarlier(document, head),
       });
-      if (printed.ok) return { bytes: printed.bytes, settle };
+      if (printed.ok) return { bytes: printed.bytes, settle, unshown };
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
       const before = unshown.size;
       for (const sign of undrawn(printed.message, unshown)) unshown.add(sign);
@@ -302,7 +317,9 @@ export async function printPdf(
       if (unshown.size === before) throw new Error(`the PDF was not made: ${printed.message}`);
     } catch (error) {
       if (!(error instanceof PressFell) || care === 'utmost') throw error;
-      care = 'utmost';
+      // The first failure may be the host's, and an issued document is stored as it comes out.
+      failures += 1;
+      if (failures > 1) care = 'utmost';
     }
   }
 }

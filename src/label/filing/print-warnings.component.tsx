@@ -10,6 +10,11 @@ import { printWarningWords as words } from './print-warnings.messages.ts';
 import { printWarnings, textsIn } from './print-warnings.rules.ts';
 import { readFiling } from './queries.ts';
 
+/** A filing never fails because of the compiler. */
+function lostOrNone(texts: readonly string[]): Promise<ReadonlySet<string>> {
+  return lostWords(texts).catch(() => new Set<string>());
+}
+
 /** What the PDF cannot print outside the written answers: in letters, commitments, the steering body or files' names. */
 async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidature): Promise<VNode[]> {
   const { toFreeze } = await readFiling(ctx, candidature);
@@ -19,7 +24,7 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
   const letterTexts = new Map<string, string[]>();
   for (const { id } of letters)
     letterTexts.set(id, textsIn((await letterVersions(ctx, id)).find((one) => one.id === id)));
-  const lost = await lostWords([...texts, ...[...letterTexts.values()].flat()]);
+  const lost = await lostOrNone([...texts, ...[...letterTexts.values()].flat()]);
   const losesSigns = (text: string): boolean => wordsOf(text).some((word) => lost.has(word));
   const items = texts.filter(losesSigns).map((text) => (
     <li key={text}>
@@ -40,9 +45,11 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
 
 /** The draft's answers that would print badly, each with its link. Null when there is none. */
 export async function printWarningList(visit: Visit, candidature: Candidature): Promise<VNode | null> {
-  const { ctx, lang, href } = visit;
+  const { ctx, lang, href, request } = visit;
+  // A filing does not wait for the compiler.
+  if (request.method === 'POST') return null;
   const answers = await withEmbeds(ctx, candidature, await readAnswers(ctx, candidature.id));
-  const lost = await lostWords(answers.map((one) => one.text));
+  const lost = await lostOrNone(answers.map((one) => one.text));
   const items = candidature.call.content.criteria
     .flatMap((one) => one.questions)
     .flatMap(({ key, ask }) => {

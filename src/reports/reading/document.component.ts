@@ -222,6 +222,7 @@ export async function renderReport(
   printed: Printed,
   format: Format,
   lang: Lang,
+  issuedBefore09 = false,
 ): Promise<Uint8Array> {
   const { content } = printed;
   const hashes = [
@@ -231,7 +232,10 @@ export async function renderReport(
   const images = new Map<string, Buffer | null>();
   for (const hash of hashes) images.set(hash, await logoBytes(ctx, hash));
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
-  return (format === 'pdf' ? renderPdf : renderDocx)(document, await coverHead(ctx, printed));
+  return (format === 'pdf' ? renderPdf : renderDocx)(
+    { ...document, issuedBefore09 },
+    await coverHead(ctx, printed),
+  );
 }
 
 export function fileName({ content, number, publishedAt }: Printed, format: Format, lang: Lang): string {

@@ -40,6 +40,9 @@ test('an edition of release d53429cc keeps its DOCX', async () => {
   for (const lang of languages) {
     const printing = { year: 2026, lang, site, images: new Map() };
     const document = reportDocument({ ...edition, content: brochureContent }, printing, new Date(0));
-    assert.equal(sha256(await renderDocx(document, head)), checksums.d53429cc[lang]);
+    assert.equal(
+      sha256(await renderDocx({ ...document, issuedBefore09: true }, head)),
+      checksums.d53429cc[lang],
+    );
   }
 });

@@ -90,6 +90,7 @@ export function legacyDocument(
   const headlines = entries.filter((one) => headlineKeys.includes(one.key) && valueText(one, lang) !== null);
   const edition = w.edition(number, formatDay(publishedAt, lang));
   return {
+    issuedBefore09: true,
     standard: 'ua-1',
     lang,
     title: w.title(year),
