@@ -15,7 +15,7 @@ update register.indicator set topic = case
     select territory_id from register.indicator where code in ('effectif', 'effectifs') and measure = 'number'
       and id not in (select indicator_id from register.indicator_withdrawal)) then 'headcount'
   else 'staff' end
-  where measure = 'number' and code ~ 'effectif|emploi|salari|(^|-)(employe|headcount|staff|collaborat|workforce|(etp|fte|personnels?|jobs)($|-))';
+  where measure = 'number' and code ~ 'effectif|emploi|salari|(^|-)(employe|headcount|staff|collaborat(eur|rice)|workforce|(etp|fte|personnels?|jobs)($|-))';
 update register.indicator set topic = 'turnover' where measure = 'money' and code in ('chiffre-d-affaires', 'chiffre-affaires', 'ca');
 update register.indicator set topic = 'funding' where measure = 'money' and code = 'fonds-leves-depuis-la-creation';
 

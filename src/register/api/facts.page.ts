@@ -87,6 +87,7 @@ async function save(
           given,
           source,
           replaces: current?.id ?? '',
+          isAskedPublic: input.confidential === false,
           once: crypto.randomUUID(),
         });
   const names = { ...sourceFieldNames, ...factFieldNames(type) };

@@ -57,7 +57,7 @@ export async function storeFacts(tx: Tx, facts: readonly NewFact[], origin: Fact
       id,
       actorId,
       replaces,
-      about: aboutFact(content, replaces !== null),
+      about: aboutFact(content),
       asked: asked ?? (content.confidential ? 'team' : null),
     }));
     const decided = await decideNew(tx, values, origin.importId);
@@ -110,6 +110,8 @@ export interface FactDraft {
   readonly source: GivenFigureSource;
   /** The fact that this one corrects, or empty. */
   readonly replaces: string;
+  /** A program said `confidential: false` itself, which comes before the team's earlier choice. */
+  readonly isAskedPublic?: boolean;
   readonly once: string;
 }
 
@@ -155,7 +157,7 @@ export async function enterFact(
       const fact = { id, actorId: actor.id, content, sourceId, mark, readOn, replaces };
       if (replaces === null && (await repeatsLastFigure(tx, fact)))
         return refuse({ field: null, code: 'ALREADY_DONE' });
-      const asked = replaces !== null && !content.confidential ? 'public' : null;
+      const asked = (replaces !== null || draft.isAskedPublic) && !content.confidential ? 'public' : null;
       await storeFacts(tx, [{ ...fact, asked }], { importId, mandateId, at });
       if (content.confidential) await hideOtherReports(tx, fact, { mandateId, at });
       return ok(id);

@@ -4,7 +4,7 @@ import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorType, keptConfidential } from '../figure-data/figures.queries.ts';
 import { readChoices, storedFigures } from '../publishing/queries.ts';
-import { aboutFact, hiderOf, keeps, type Side } from '../publishing/rules.ts';
+import { aboutFact, asCorrectionOf, hiderOf, keeps, type Side } from '../publishing/rules.ts';
 import type { FactRequest } from './requests.queries.ts';
 import type { YearVisibility } from './visibility.rules.ts';
 
@@ -35,5 +35,8 @@ export async function hiderOfRequest(
   const choices = (await readChoices(db, [actorId])).get(actorId);
   if (proposed.confidential || keeps('company', aboutFact(proposed), choices)) return 'company';
   const disputed = (await storedFigures({ db }, [actorId])).find((one) => one.id === disputes);
-  return (disputed && hiderOf(disputed, choices)) ?? hiderOf(aboutFact(proposed, disputes !== null), choices);
+  return (
+    (disputed && hiderOf(disputed, choices)) ??
+    hiderOf(asCorrectionOf(aboutFact(proposed), disputed), choices)
+  );
 }

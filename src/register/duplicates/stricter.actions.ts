@@ -77,8 +77,9 @@ export async function separateStrictly(
   await separate();
   // A figure may have been confidential only because it gave away one of the other profile's.
   const arePublic = await publicFigureIds(tx, both);
+  // One that the merge hid is now the team's, whose choice must then hold for its own profile.
   const revealed = (await storedFigures(writer, both)).filter(
-    ({ id }) => arePublic.has(id) && !werePublic.has(id),
+    ({ id, hiddenBy }) => hiddenBy === 'team' || (arePublic.has(id) && !werePublic.has(id)),
   );
   await hideFigures(
     tx,

@@ -27,6 +27,7 @@ import { recordDecided } from '../publishing/choices.actions.ts';
 import { withdrawFigures } from '../publishing/copies.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
 import { figureStands } from '../publishing/queries.ts';
+import type { Side } from '../publishing/rules.ts';
 import { storeFigureVisibility } from '../publishing/visibility.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
@@ -56,6 +57,8 @@ export interface NewFigure {
   readonly confidential?: boolean | undefined;
   /** The team asks that this correction be public, even if it hid what it replaces. */
   readonly publishes?: boolean;
+  /** For an undo: the side that had hidden it. */
+  readonly hiddenBy?: Side | null;
 }
 
 const atOnce = 2_000;
@@ -98,8 +101,8 @@ export async function storeFigures(
           note, replaces, line, place) order by one.place`.execute(tx);
   }
   const values = rows.map(({ id, actor_id: actorId, replaces }, index) => {
-    const { confidential, publishes } = figures[index] ?? {};
-    return { id, actorId, replaces, asked: confidential ? 'team' : publishes ? 'public' : null } as const;
+    const { confidential, publishes, hiddenBy = null } = figures[index] ?? {};
+    return { id, actorId, replaces, asked: confidential ? 'team' : publishes ? 'public' : hiddenBy } as const;
   });
   const decided = await decideNew(tx, values, origin.importId);
   const hidden = decided.filter((one) => !one.isPublic).map((one) => one.id);

@@ -209,7 +209,7 @@ export function indicatorCode(nameFr: string): string {
 }
 
 const staffWords =
-  /effectif|emploi|salari|(^|-)(employe|headcount|staff|collaborat|workforce|(etp|fte|personnels?|jobs)($|-))/;
+  /effectif|emploi|salari|(^|-)(employe|headcount|staff|collaborat(eur|rice)|workforce|(etp|fte|personnels?|jobs)($|-))/;
 
 /** What an indicator's name suggests that it measures. Null if it suggests nothing. */
 export function proposedTopic(code: string, measure: string, others: readonly Indicator[]): Topic | null {

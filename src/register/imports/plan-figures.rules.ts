@@ -91,6 +91,10 @@ export function withFigures(
       const rival = before.some((one) => !sameFigure(one.content, content));
       const [shown, ...competing] = figuresOfYear(current.get(actor), figure.year, indicator, indicators);
       const isHidden = hiderOf(aboutFigure(indicator, figure.year), history.choices?.get(actor)) !== null;
+      const isStillPublic = [shown, ...competing].some(
+        (one) => one && !one.confidential && sameFigure(one.content, content),
+      );
+      if (isHidden && isStillPublic && !figure.confidential) continue;
       const confidential = figure.confidential === true || isHidden;
       const added = { content, period: figure.year, confidential };
       const isEarlier = ({ id }: Figure): boolean =>

@@ -5,7 +5,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { changedRows, type Obligation, recordedIds } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { storeVisibility } from '../fields/visibility.actions.ts';
-import { ownFigureGroups } from '../figure-data/choices.rules.ts';
 import { type HiddenItem, storeHiders } from '../need-data/hiders.actions.ts';
 import { type Choice, storeChoices } from '../publishing/choices.actions.ts';
 import { hideFigures } from '../publishing/figures.actions.ts';
@@ -60,15 +59,16 @@ const hiddenFigures: Obligation = {
   apply: hideFiguresAgain,
 };
 
-const confidentialGroups: Obligation = {
+const confidentialSubjects: Obligation = {
   name: 'register.figure_choices',
   kind: 'hidden',
-  rows: () => sql`select actor_id as id, jsonb_object_agg(subject, 'confidential') as choices from register.figure_choice
-    where confidential and subject = any(${ownFigureGroups}::text[]) group by actor_id`,
+  rows: () => sql`select actor_id as id, side, jsonb_object_agg(subject, 'confidential') as choices from register.figure_choice
+    where confidential and value_id is null and import_id is null group by actor_id, side`,
   async apply(tx, recorded) {
+    // Earlier releases recorded only the company's groups, without a side.
     const { rows } =
-      await sql<Choice>`select id as "profileId", 'company' as side, jsonb_object_keys(choices) as subject
-      from jsonb_to_recordset(${recorded}) as chosen (id uuid, choices jsonb) join register.actor using (id)`.execute(
+      await sql<Choice>`select id as "profileId", coalesce(side, 'company') as side, jsonb_object_keys(choices) as subject
+      from jsonb_to_recordset(${recorded}) as chosen (id uuid, side text, choices jsonb) join register.actor using (id)`.execute(
         tx,
       );
     return storeChoices(tx, rows);
@@ -118,7 +118,7 @@ const shownFounders: Obligation = {
 
 export const hidingObligations: readonly Obligation[] = [
   hiddenFigures,
-  confidentialGroups,
+  confidentialSubjects,
   privateNeeds,
   teamOnlyActors,
   shownFounders,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { apiAs } from '../../../test/harness/api-client.ts';
 import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, someSource } from '../../../test/harness/import-steps.ts';
 import { applied, leadInGrenoble, previewed, undo } from '../../../test/harness/list-versions.ts';
@@ -200,3 +201,75 @@ onPeople('a hidden round is not published for a new company when its row is rena
   await rounds('Quantique des Alpes');
   assert.deepEqual(await published(world), ['731001']);
 });
+
+onPeople('a next version and its undo leave each figure as public or as hidden as it was', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const { a, b } = await twoCompanies(world);
+  const list = async (first, second) =>
+    confirmImport(
+      lead,
+      await previewed(
+        lead,
+        `Nom;Ville;Effectif 2025\nOrvalys;Meylan;${first}\nTalvenor;Meylan;${second}`,
+        `${first}.csv`,
+      ),
+    );
+  await list(731001, 731002);
+  await chooseSelectedFigures(a, 'headcount', 'confidential');
+  await addFact(lead, b.slug, 'headcount', { date: '2025', value: '731003', confidential: 'yes' });
+  const second = await list(731004, 731002);
+  await chooseSelectedFigures(a, 'headcount', 'public');
+  assert.deepEqual(await published(world), ['731002', '731004']);
+  await undo(lead, second);
+  assert.deepEqual(await published(world), ['731002']);
+
+  const api = await apiAs(world, 'territory-lead');
+  const fact = { actorId: a.id, type: 'headcount', date: '2025' };
+  await api.done('POST', '/facts', { ...fact, number: 731005 });
+  await api.done('POST', '/facts', { ...fact, number: 731006, confidential: false });
+  assert.deepEqual(await published(world), ['731002', '731006']);
+});
+
+onPeople(
+  'a separation gives a profile back its corrected figure, and the choice that hides it',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const { a, b } = await twoCompanies(world);
+    const list = async (staff) =>
+      confirmImport(
+        lead,
+        await previewed(
+          lead,
+          `Nom;Ville;Effectif 2025\nUbrac;Meylan;731001\nTalvenor;Meylan;${staff}`,
+          `${staff}.csv`,
+        ),
+      );
+    await list(731002);
+    await addFact(lead, a.slug, 'headcount', { date: '2025', value: '731003', confidential: 'yes' });
+    await mergeProfiles(lead, [a.slug, b.slug], a.name);
+    await list(731004);
+    await separateProfile(lead, b.slug);
+    await storedRow(world, 'register.standing_figure', { actor_id: b.id, number: '731004' });
+    await list(731005);
+    assert.deepEqual(await published(world), ['731001']);
+  },
+);
+
+onPeople(
+  'a next version does not publish the amount of a round that was announced without one',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const rounds = async (amount) => {
+      const rows = [
+        'Entreprise;Ville;Date;Montant',
+        'Ubrac;Meylan;2025-01-05;731001 €',
+        `Gravix;Meylan;2025-03-10;${amount}`,
+      ];
+      await applied(lead, await previewed(lead, rows.join('\n'), `levees${amount.length}.csv`));
+    };
+    await rounds('');
+    await addFact(lead, 'gravix', 'round', { date: '2025-03-10', value: '731002', confidential: 'yes' });
+    await rounds('731003 €');
+    assert.deepEqual(await published(world), ['731001']);
+  },
+);

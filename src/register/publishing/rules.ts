@@ -17,7 +17,7 @@ export interface About {
   readonly group: FigureGroup;
   /** A measure and a year, such as `turnover 2025`. Subjects are stored: do not change their form. */
   readonly subject: string;
-  /** A deal with an amount, unless it is marked as separate or corrects a known one. */
+  /** A deal with an amount, unless it is marked as separate. */
   readonly mayRepeatDeal?: boolean;
 }
 
@@ -58,10 +58,7 @@ export function groupOf(type: FactType): FigureGroup {
 export type FactParts = Pick<FactContent, 'type' | 'kind' | 'date' | 'cents' | 'country' | 'separate'>;
 
 /** A deal's subject includes its amount, so that it can be announced without one. */
-export function aboutFact(
-  { type, kind, date, cents, country, separate }: FactParts,
-  isCorrection = false,
-): About {
+export function aboutFact({ type, kind, date, cents, country, separate }: FactParts): About {
   const isDeal = measures[type] === 'deal';
   const detail = isDeal ? cents : country;
   const year = date.slice(0, 4);
@@ -69,7 +66,7 @@ export function aboutFact(
   return {
     group: groupOf(type),
     subject: kind === 'year_total' ? yearSubject('raised', year) : subject,
-    mayRepeatDeal: isDeal && cents !== null && !separate && !isCorrection,
+    mayRepeatDeal: isDeal && cents !== null && !separate,
   };
 }
 
@@ -110,6 +107,12 @@ export function keeps(side: Side, figure: About, choices: Choices | undefined): 
   return !!followsYear && [...kept].some((one) => measureAndYear(one) === measureAndYear(figure.subject));
 }
 
+/** The correction of a deal whose amount was public is that same deal, and not one of the year's hidden ones. */
+export function asCorrectionOf(figure: About, replaced: About | undefined): About {
+  const hadAmount = replaced !== undefined && replaced.subject.split(' ').length > 2;
+  return hadAmount ? { ...figure, mayRepeatDeal: false } : figure;
+}
+
 function repeats(figure: Partial<StoredFigure>, other: StoredFigure): boolean {
   return (
     Boolean(figure.code && figure.amount) && figure.amount === other.amount && figure.year === other.year
@@ -131,10 +134,10 @@ export function hiderOf(
   return (['team', 'company'] as const).find(hides) ?? null;
 }
 
-/** What the author of a new value asked: that a side hides it, that this correction is public, or nothing. */
+/** What the author of a new value asked: that a side hides it, that it is public although the team hid its year, or nothing. */
 export type Asked = Side | 'public' | null | undefined;
 
-/** A correction follows the value that it replaces. Only the team's own correction can publish what the team hid. */
+/** A correction follows the value that it replaces. Only the team can publish what the team hid. */
 export function hiderOfNew(
   figure: About,
   { asked, replaced }: { readonly asked: Asked; readonly replaced: StoredFigure | undefined },
@@ -143,7 +146,7 @@ export function hiderOfNew(
 ): Side | null {
   if (replaced?.hiddenBy === 'company') return 'company';
   if (asked === 'public') return keeps('company', figure, choices) ? 'company' : null;
-  return asked ?? replaced?.hiddenBy ?? hiderOf(figure, choices, others);
+  return asked ?? replaced?.hiddenBy ?? hiderOf(asCorrectionOf(figure, replaced), choices, others);
 }
 
 /**

@@ -63,6 +63,8 @@ export class Model {
   isMerged = false;
   /** The groups and the subjects that each company keeps confidential. */
   readonly #kept = { a: new Set<string>(), b: new Set<string>() };
+  /** The subjects that the team keeps confidential for each. */
+  readonly #keptByTeam = { a: new Set<string>(), b: new Set<string>() };
 
   newMarker(kind: Marker['kind'], profile: Profile, year = surveyYear): Marker {
     const number = String(731_001 + this.markers.size);
@@ -119,16 +121,10 @@ export class Model {
     );
   }
 
-  hiderAmong(markers: readonly Marker[]): Side | null {
-    return (
-      (['team', 'company'] as const).find((side) => markers.some((one) => this.sideOf(one) === side)) ?? null
-    );
-  }
-
+  /** The team comes first. */
   hiderOfSubject(profile: Profile, marker: Marker): Side | null {
-    return this.hiderAmong(
-      this.current(profile, marker.kind, marker.year).filter((one) => subjectOf(one) === subjectOf(marker)),
-    );
+    if (this.family(profile).some((one) => this.#keptByTeam[one].has(subjectOf(marker)))) return 'team';
+    return this.keeps(profile, marker) ? 'company' : null;
   }
 
   set(marker: Marker, side: Side | null, company = marker.profile): void {
@@ -139,25 +135,33 @@ export class Model {
       one.awaits = undefined;
       if (side === null) one.stands = false;
     }
+    const isPublished = side === null && marker.hider !== null;
     marker.hider = side === 'company' ? company : side;
+    if (isPublished || side === 'company') this.#endTeamChoice(marker);
     if (side === 'company' && groups[marker.kind]) this.#kept[company].add(subjectOf(marker));
+    if (side === 'team' && groups[marker.kind]) this.#keptByTeam[company].add(subjectOf(marker));
     this.markers.delete(marker);
     this.markers.add(marker);
   }
 
-  add(marker: Marker, side: Side | null): void {
-    this.set(marker, side ?? (this.keeps(marker.profile, marker) ? 'company' : null));
+  /** The team's choice ends once a published value, or the company's own, has taken the place of all of its values. */
+  #endTeamChoice(marker: Marker): void {
+    const same = this.current(marker.profile, marker.kind, marker.year).filter(
+      (one) => subjectOf(one) === subjectOf(marker),
+    );
+    if (same.some((one) => this.sideOf(one) === 'team')) return;
+    for (const one of this.family(marker.profile)) this.#keptByTeam[one].delete(subjectOf(marker));
   }
 
-  /** A figure stays as hidden as the one that it replaces. Answers what it replaced. */
+  add(marker: Marker, side: Side | null): void {
+    this.set(marker, side ?? this.hiderOfSubject(marker.profile, marker));
+  }
+
+  /** Answers what it replaced. */
   replace(marker: Marker, side: Side | null): Marker[] {
     const before = this.current(marker.profile, marker.kind);
-    const cleared = [...this.markers].filter(
-      (one) => one.profile === marker.profile && subjectOf(one) === subjectOf(marker) && one.hider !== null,
-    );
-    const inherited = this.hiderAmong(before.length > 0 ? before : cleared.slice(-1));
     for (const one of before) one.stands = false;
-    this.add(marker, side ?? (groups[marker.kind] ? inherited : null));
+    this.add(marker, side);
     return before;
   }
 
@@ -223,10 +227,17 @@ export class Model {
     const open = [...this.markers].filter((one) => one.stands && one.hider === null && groups[one.kind]);
     const hidings = open.map((marker) => {
       const other: Profile = marker.profile === 'a' ? 'b' : 'a';
-      const hider = this.hiderOfSubject(other, marker);
-      return { marker, other, side: hider ?? (this.keeps(other, marker) ? 'company' : null) };
+      return { marker, other, side: this.hiderOfSubject(other, marker) };
     });
-    for (const { marker, other, side } of hidings) if (side) this.set(marker, side, other);
     this.isMerged = true;
+    for (const { marker, other, side } of hidings) if (side) this.set(marker, side, other);
+  }
+
+  /** What is left to the team stays hidden for its own profile. */
+  separate(): void {
+    this.isMerged = false;
+    for (const one of this.markers)
+      if (one.stands && groups[one.kind] && this.sideOf(one) === 'team')
+        this.#keptByTeam[one.profile].add(subjectOf(one));
   }
 }

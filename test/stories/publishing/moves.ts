@@ -233,8 +233,9 @@ export const moves = {
         holds: () => model.current(profile, 'headcount').every((one) => one === figure),
         play: async () => {
           await undo();
-          for (const one of replaced) model.add(one, model.sideOf(one) ?? model.sideOf(figure));
           figure.stands = false;
+          const sides = replaced.map((one) => model.sideOf(one) ?? model.hiderOfSubject(profile, one));
+          for (const [rank, one] of replaced.entries()) model.set(one, sides[rank]);
           edit.counts = () => false;
         },
       };
@@ -293,7 +294,7 @@ export const moves = {
     isOffered: ({ model }) => model.isMerged,
     play: async ({ life, model, company }) => {
       assert.equal((await separateProfile(company.team, life.companies.b.slug)).status, 200);
-      model.isMerged = false;
+      model.separate();
       life.undo = null;
     },
   },

@@ -36,6 +36,7 @@ import type { ImportPlan } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { supersedeInRows } from '../versions/actions.ts';
+import { profilesOfReplacedFigures } from '../versions/queries.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
 import { batchLimits, inRowBatches, preparedAhead } from './limits.rules.ts';
 import { type RowSources, storeRowSources } from './row-sources.actions.ts';
@@ -220,10 +221,12 @@ async function writeFigures(
         one.id,
         await storeBuiltIn(tx, one, { ...by, sourceId: sources.listId, territoryId: held.territoryId }),
       );
+  const profiles = await profilesOfReplacedFigures(tx, held.id);
   for (const { group, items } of later.figures.withinGroups(2 * batchLimits.rows)) {
     const { sourceId, mark, readOn } = sources.atRank(group);
     const figures = items.map((one) => ({
       ...one,
+      actorId: profiles.get(`${one.actorId} ${one.indicator.id} ${one.period}`) ?? one.actorId,
       indicator: indicators.get(one.indicator.id) ?? one.indicator,
     }));
     await storeFigures(tx, figures, { sourceId, mark, readOn, importId: held.id, ...by });

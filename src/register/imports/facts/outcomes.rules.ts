@@ -17,7 +17,7 @@ import {
 import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
 import { yearKey } from '../../model/figure.rules.ts';
 import type { ImportSource } from '../../model/import-plan.rules.ts';
-import { aboutFact, type Choices, hiderOf } from '../../publishing/rules.ts';
+import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '../../publishing/rules.ts';
 import type { RemovedFact } from '../changes/removed.rules.ts';
 import { corrections, type DroppedDeal, type EarlierList, isDeal } from '../versions/facts.rules.ts';
 import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';
@@ -262,8 +262,8 @@ async function* decideBatch(
       const report = plannedReport(content, source, position);
       const planned = own.plan(report, !content.confidential && store.confidential.has(subject));
       const decision = asCorrection(planned, outdated?.corrected.get(position));
-      const isKeptHidden =
-        hiderOf(aboutFact(content, decision.replaces.length > 0), stored.choices?.get(id)) !== null;
+      const about = asCorrectionOf(aboutFact(content), decision.before && aboutFact(decision.before));
+      const isKeptHidden = hiderOf(about, stored.choices?.get(id)) !== null;
       yield [position, { ...decision, isKeptHidden }];
       if (!isStored(decision.outcome) || !isTotalled(content)) continue;
       for (const one of decision.replaces) replaced.add(one);

@@ -1,4 +1,5 @@
 // Withdraws what a list's next version corrects. A withdrawal is never deleted, so an undo enters copies, under their first import.
+
 import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -7,6 +8,7 @@ import { inBatches } from '#kit/jobs/progress.ts';
 import { type NewValue, showValues, storeValues, type ValuesOrigin } from '../../actors/values.actions.ts';
 import { type NewFact, storeFacts } from '../../company-facts/facts.actions.ts';
 import type { FactContent } from '../../figure-data/fact.rules.ts';
+import { keptConfidential } from '../../figure-data/figures.queries.ts';
 import { type NewFigure, storeFigures } from '../../figures/figures.actions.ts';
 import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
@@ -98,7 +100,8 @@ export async function restoreValues(tx: Tx, by: Version): Promise<void> {
     );
   });
   const figure = sql`json_build_object('id', f.indicator_id, 'measure', f.measure, 'kind', f.kind) as indicator, f.period,
-    f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note, f.line, null as replaces`;
+    f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note, f.line, null as replaces,
+    case when ${keptConfidential} then coalesce((select min(side) from register.figure_choice where value_id = f.id), 'team') end as "hiddenBy"`;
   await restore<Omit<NewFigure, 'content'> & ContentColumns>(tx, 'figure', by, figure, (rows, origin) =>
     storeFigures(
       tx,

@@ -151,3 +151,17 @@ export async function companiesWithoutFacts(
     order by sort_name collate "C"`.execute(db);
   return rows;
 }
+
+/**
+ * By actor, indicator and period, the merged profile whose figure this version has withdrawn, if no other profile had one. Its
+ * correction is stored there, so that a separation gives it back.
+ */
+export async function profilesOfReplacedFigures(db: ReadDb, importId: string): Promise<Map<string, string>> {
+  const { rows } = await sql<{ key: string; profile: string }>`
+    select concat_ws(' ', coalesce(a.survivor_id, a.id), f.indicator_id, f.period) as key, min(a.id::text) as profile
+    from register.figure_withdrawal as w join register.actor_figure as f on f.id = w.figure_id
+    join register.actor as a on a.id = f.actor_id
+    where w.import_id = ${importId}::uuid group by 1
+    having count(distinct a.id) = 1 and bool_and(a.survivor_id is not null)`.execute(db);
+  return new Map(rows.map(({ key, profile }) => [key, profile]));
+}
