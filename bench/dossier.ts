@@ -1,6 +1,6 @@
 // The time and the peak memory of a dossier's files, up to the limit of pictures, with the heap of a 512 MB host.
 // Options: PICTURES (2,20,60). Each picture comes with two pages of text and tables.
-// With DOSSIERS, it files that many dossiers of the first size instead, and gives the size of their files and of a backup.
+// With DOSSIERS, it files that many dossiers of the first size instead. It ends with the size of the stored files and of a backup.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -131,14 +131,16 @@ async function measureSize(
   }
 }
 
-async function measureDisk(site: MeasuredSite, folder: string, databaseUrl: string, say: Say): Promise<void> {
-  const [pictures = 0] = sizes;
-  let issued = 0;
+async function fileMany(site: MeasuredSite, pictures: number): Promise<void> {
   await measure(site, async (lead) => {
     for (let count = 0; count < dossiers; count += 1)
       await fileDossier(lead, await writeDossier(lead, pictures));
-    issued = await untilStored(databaseUrl);
   });
+}
+
+/** For all the dossiers that were filed. */
+async function measureDisk(site: MeasuredSite, folder: string, databaseUrl: string, say: Say): Promise<void> {
+  const issued = await untilStored(databaseUrl);
   await site.stop();
   const stored = readdirSync(join(folder, 'files'), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -151,7 +153,7 @@ async function measureDisk(site: MeasuredSite, folder: string, databaseUrl: stri
 | Dossiers | Pictures in each | Other files | Their PDF and DOCX files | One backup |
 ${'|---'.repeat(5)}|`);
   say(
-    `| ${[dossiers, pictures, ...[stored - issued, issued, statSync(backup).size].map(megabytes)].join(' | ')} |`,
+    `| ${[dossiers || sizes.length, dossiers ? sizes[0] : sizes.join(', '), ...[stored - issued, issued, statSync(backup).size].map(megabytes)].join(' | ')} |`,
   );
 }
 
@@ -162,11 +164,12 @@ export async function benchDossier(say: Say): Promise<void> {
   const databaseUrl = await freshDatabase(server);
   const site = await MeasuredSite.setUp(folder, databaseUrl);
   try {
-    if (dossiers > 0) return await measureDisk(site, folder, databaseUrl, say);
-    say(`
-| Pictures | Step | Size | Resident before | Peak | Time |
-${'|---'.repeat(6)}|`);
-    for (const pictures of sizes) await measureSize(site, databaseUrl, pictures, say);
+    if (dossiers > 0) await fileMany(site, sizes[0] ?? 0);
+    else {
+      say(`\n| Pictures | Step | Size | Resident before | Peak | Time |\n${'|---'.repeat(6)}|`);
+      for (const pictures of sizes) await measureSize(site, databaseUrl, pictures, say);
+    }
+    await measureDisk(site, folder, databaseUrl, say);
   } finally {
     await site.stop();
     await server.stop();

@@ -13,7 +13,7 @@ import { upgraded } from './upgraded.ts';
 /** These are stored by their own features. */
 const storedElsewhere = /\/(acte|extrait)\.pdf/;
 
-for (const release of ['7153cd828'])
+for (const release of ['7153cd828', 'dca61ab00'])
   test(`${release}: the task stores the documents as that release gave them, and they no longer change`, async (t) => {
     const name = `${release}-example`;
     const snapshot = readSnapshot(fixture(`${name}.json.br`));

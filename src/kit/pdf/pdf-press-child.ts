@@ -1,5 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { NodeCompiler, type NodeTypstDocument } from '@myriaddreamin/typst-ts-node-compiler';
 import { typefacePath } from '../files/typeface-path.ts';
 import type { PdfStandard } from './pdf-document.ts';
@@ -11,6 +13,8 @@ export interface PrintJob {
   readonly data: string;
   /** By name, the pictures that `data` refers to. */
   readonly files?: ReadonlyMap<string, Buffer>;
+  /** In place of `files`: the folder that holds them, and where the PDF is written instead of being answered. */
+  readonly onDisk?: { readonly folder: string; readonly output: string };
   readonly standard: PdfStandard;
   readonly at: number;
   readonly usesHostFonts?: boolean;
@@ -43,10 +47,21 @@ function compilerFor(layout: PrintJob['layout']): NodeCompiler {
 
 process.on('message', (job: PrintJob) => process.send?.(print(job)));
 
+/** The process ends after such a job, so they are not unmapped. */
+function mapFolder(compiler: NodeCompiler, folder: string): void {
+  for (const name of readdirSync(folder))
+    compiler.mapShadow(join(import.meta.dirname, name), readFileSync(join(folder, name)));
+  // The compiler has its own copies, and no collection would happen while it works.
+  setFlagsFromString('--expose-gc');
+  setFlagsFromString('--no-concurrent-array-buffer-sweeping');
+  runInNewContext('gc()');
+}
+
 function print(job: PrintJob): Printed {
   const compiler = compilerFor(job.layout === 'dossier' ? 'brochure' : job.layout);
   try {
     for (const [name, bytes] of job.files ?? []) compiler.mapShadow(join(import.meta.dirname, name), bytes);
+    if (job.onDisk) mapFolder(compiler, job.onDisk.folder);
     const compiled = compiler.compile({
       mainFileContent: layouts[job.layout],
       inputs: { document: job.data },
@@ -57,7 +72,9 @@ function print(job: PrintJob): Printed {
       compiler.pdf(compiled.result as NodeTypstDocument, { pdfStandard, creationTimestamp: job.at });
     // Always tried, because it refuses what a reader who does not see would lack; then written as it is kept.
     const accessible = inStandard('ua-1');
-    return { ok: true, bytes: job.standard === 'ua-1' ? accessible : titleShown(inStandard('a-2a')) };
+    const bytes = job.standard === 'ua-1' ? accessible : titleShown(inStandard('a-2a'));
+    if (job.onDisk) writeFileSync(job.onDisk.output, bytes);
+    return { ok: true, bytes: job.onDisk ? new Uint8Array() : bytes };
   } catch (error) {
     return { ok: false, message: String(error) };
   } finally {

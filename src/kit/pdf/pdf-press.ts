@@ -1,3 +1,6 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sha256 } from '../base/ids.ts';
 import { JobProcess } from '../base/job-process.ts';
@@ -9,12 +12,15 @@ import type { Printed, PrintJob } from './pdf-press-child.ts';
 /** The compiler ended its process, or thought for half a minute, on this document. */
 export class PressFell extends Error {}
 
+/** glibc then gives a picture's memory back as soon as it is freed. */
+const freesMemory = { MALLOC_MMAP_THRESHOLD_: '131072', MALLOC_ARENA_MAX: '2' };
+
 const compiler = new JobProcess<PrintJob, Printed>(new URL('./pdf-press-child.ts', import.meta.url), {
   timeMaxMs: 30_000,
   idleMs: 60_000,
   megabytes: 80,
   // On Linux, the compiler then finds none of the host's fonts.
-  env: { FONTCONFIG_FILE: fileURLToPath(new URL('./no-host-fonts.conf', import.meta.url)) },
+  env: { ...freesMemory, FONTCONFIG_FILE: fileURLToPath(new URL('./no-host-fonts.conf', import.meta.url)) },
 });
 
 /** A process keeps the fonts that it has read, so the host's go to one that soon ends. */
@@ -22,6 +28,7 @@ const hostFontCompiler = new JobProcess<PrintJob, Printed>(new URL('./pdf-press-
   timeMaxMs: 30_000,
   idleMs: 2_000,
   megabytes: 125,
+  env: freesMemory,
 });
 
 /**
@@ -60,10 +67,24 @@ async function compileForVisitor(job: PrintJob): Promise<Printed> {
 /** About how many times the two processes hold a picture while it is set. */
 const copiesOfPictures = 10;
 
-function compile(job: PrintJob): Promise<Printed> {
-  return (job.usesHostFonts ? hostFontCompiler : compiler)
-    .run(job, copiesOfPictures * pictureMegabytes(job.files))
-    .catch((cause: unknown) => {
-      throw new PressFell('the PDF compiler fell on this document', { cause });
-    });
+/** Many pictures, and their PDF, go through a folder: a message would be held twice more in each process. */
+async function compile(job: PrintJob): Promise<Printed> {
+  const megabytes = pictureMegabytes(job.files);
+  if (megabytes === 0) return runCompiler(job, 0);
+  const folder = await mkdtemp(join(tmpdir(), 'totem-pdf-'));
+  try {
+    const { files = [], ...rest } = job;
+    for (const [name, bytes] of files) await writeFile(join(folder, name), bytes);
+    const output = join(folder, 'output.pdf');
+    const printed = await runCompiler({ ...rest, onDisk: { folder, output } }, copiesOfPictures * megabytes);
+    return printed.ok ? { ...printed, bytes: await readFile(output) } : printed;
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+function runCompiler(job: PrintJob, moreMegabytes: number): Promise<Printed> {
+  return (job.usesHostFonts ? hostFontCompiler : compiler).run(job, moreMegabytes).catch((cause: unknown) => {
+    throw new PressFell('the PDF compiler fell on this document', { cause });
+  });
 }
