@@ -87,7 +87,7 @@ async function save(
           given,
           source,
           replaces: current?.id ?? '',
-          isAskedPublic: input.confidential === false,
+          isAskedPublic: 'confidential' in input && input.confidential === false,
           once: crypto.randomUUID(),
         });
   const names = { ...sourceFieldNames, ...factFieldNames(type) };
