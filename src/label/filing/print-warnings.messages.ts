@@ -8,8 +8,8 @@ export const printWarningWords = {
   IMAGE_UNDESCRIBED: { fr: 'Une image n’a pas de description.', en: 'A picture has no description.' },
   BLOCK_EMPTY: { fr: 'Un bloc de données est vide.', en: 'A data block is empty.' },
   SIGNS_UNPRINTABLE: {
-    fr: 'Le PDF omettra des caractères qu’il ne peut pas imprimer. Remplacez-les, ou collez de nouveau ce passage.',
-    en: 'The PDF will leave out characters that it cannot print. Replace them, or paste the passage again.',
+    fr: 'Le PDF omettra des caractères qu’il ne peut pas imprimer. Remplacez-les, ou joignez le fichier Word, qui les garde.',
+    en: 'The PDF will leave out characters that it cannot print. Replace them, or send the Word file too, which keeps them.',
   },
   letter: {
     fr: 'Le PDF omettra certains caractères de cette lettre ou de sa signature. Demandez au signataire une version en alphabet latin, ou joignez le fichier Word, qui les garde.',

@@ -40,10 +40,13 @@ export function printWarnings(
       return [{ code: kind === 'image' ? 'IMAGE_MISSING' : 'BLOCK_EMPTY', text: label }];
     return kind === 'image' && label === '' ? [{ code: 'IMAGE_UNDESCRIBED', text: '' }] : [];
   });
+  const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word));
   return [
     ...ofEmbeds,
     ...wideTables,
-    ...around('SIGNS_UNPRINTABLE', [...text.matchAll(/\S+/g)].find(([word]) => lost.has(word))?.index ?? -1),
+    ...(lostHere.length > 0
+      ? [{ code: 'SIGNS_UNPRINTABLE', text: lostHere.join(' ').slice(0, 300).toWellFormed() } as const]
+      : []),
     ...around('TABLE_FLATTENED', text.search(tabbedCells)),
   ];
 }

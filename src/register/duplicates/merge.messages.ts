@@ -78,9 +78,9 @@ export const mergeActWords = {
   undoTitle: { fr: 'Annuler une fusion', en: 'Undo a merge' },
   undoLead: {
     fr: (absorbed: string, survivor: string) =>
-      `${absorbed} redevient une organisation à part, avec son adresse web, ses valeurs et ses liens d’avant la fusion. ${survivor} garde ses données, y compris celles ajoutées depuis.`,
+      `${absorbed} redevient une organisation à part, avec son adresse web, ses valeurs et ses liens d’avant la fusion. ${survivor} garde ses données, y compris celles ajoutées depuis. Les chiffres que la fusion a masqués restent confidentiels.`,
     en: (absorbed: string, survivor: string) =>
-      `${absorbed} becomes a separate organisation again, with the web address, values and links it had before the merge. ${survivor} keeps its data, including anything added since.`,
+      `${absorbed} becomes a separate organisation again, with the web address, values and links it had before the merge. ${survivor} keeps its data, including anything added since. Figures that the merge hid stay confidential.`,
   },
   undoButton: { fr: 'Séparer les deux organisations', en: 'Separate the two organisations' },
   restsOnIt: {

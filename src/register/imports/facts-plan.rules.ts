@@ -50,7 +50,7 @@ import {
 } from './facts-table.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import type { DroppedDeal } from './versions/facts.rules.ts';
-import { dealKey } from './versions/facts.rules.ts';
+import { dealKeys } from './versions/facts.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
@@ -462,8 +462,11 @@ export async function planFacts(
     let firstYear = '9999';
     const keep = (fact: ReadFact): void => {
       if (fact.content.date < firstYear) firstYear = fact.content.date.slice(0, 4);
+      const hiddenDeals = register.earlier?.hiddenDeals;
       const isRenamed =
-        !register.counts.has(fact.actor.id) && register.earlier?.hiddenDeals?.has(dealKey(fact.content));
+        hiddenDeals?.size &&
+        !register.counts.has(fact.actor.id) &&
+        dealKeys(fact.actor.name, fact.content).some((key) => hiddenDeals.has(key));
       read.facts.add(isRenamed ? { ...fact, content: { ...fact.content, confidential: true } } : fact);
       countIn(read.counts, fact.actor.id);
     };

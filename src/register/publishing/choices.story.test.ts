@@ -188,17 +188,20 @@ onPeople('an undo leaves hidden the figure of a profile that was merged since', 
 
 onPeople('a hidden round is not published for a new company when its row is renamed', async (world) => {
   const lead = await leadInGrenoble(world);
-  const rounds = async (name) => {
+  const rounds = async (name, amount = 731002) => {
     const rows = [
       'Entreprise;Ville;Date;Montant',
       'Ubrac;Meylan;2025-01-05;731001 €',
-      `${name};Meylan;2025-03-10;731002 €`,
+      `${name};Meylan;2025-03-10;${amount} €`,
     ];
-    await applied(lead, await previewed(lead, rows.join('\n'), `${name}.csv`));
+    return applied(lead, await previewed(lead, rows.join('\n'), `${name}.csv`));
   };
   await rounds('Gravix');
   await correct(world, { team: lead, slug: 'gravix' }, { cents: 73100200n }, { confidential: 'yes' });
-  await rounds('Quantique des Alpes');
+  const renamed = await rounds('Quantique des Alpes');
+  assert.deepEqual(await published(world), ['731001']);
+  await undo(lead, renamed);
+  await rounds('Gravix Energy', 731003);
   assert.deepEqual(await published(world), ['731001']);
 });
 

@@ -1,4 +1,5 @@
 // Which of a company's facts, in a list's next version, correct those of the earlier ones.
+import { plainWords } from '#kit/base/text.ts';
 import { type FactContent, type FactReport, isYearTotal, measures } from '../../figure-data/fact.rules.ts';
 import { areNear, areNearDates } from '../../figure-data/same-thing.rules.ts';
 
@@ -6,12 +7,16 @@ export interface EarlierList {
   readonly importIds: readonly string[];
   /** By id, the companies to which it gave a fact that stands. */
   readonly names: ReadonlyMap<string, string>;
-  /** The `dealKey` of its confidential deals, which a renamed row would otherwise publish for a new company. */
+  /** The `dealKeys` of its confidential deals, which a renamed row would otherwise publish for a new company. */
   readonly hiddenDeals?: ReadonlySet<string>;
 }
 
-export function dealKey({ type, date, cents }: Pick<FactContent, 'type' | 'date' | 'cents'>): string {
-  return `${type} ${date} ${cents}`;
+/** A renamed row is taken for a deal if it has its date and amount, or its year and the first word of its company's name. */
+export function dealKeys(
+  company: string,
+  { type, date, cents }: Pick<FactContent, 'type' | 'date' | 'cents'>,
+): string[] {
+  return [`${type} ${date} ${cents}`, `${type} ${date.slice(0, 4)} ${plainWords(company).split(' ')[0]}`];
 }
 
 /** A deal that the earlier versions had, and this one has not. */

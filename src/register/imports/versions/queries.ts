@@ -12,7 +12,7 @@ import type { Departures } from '../changes/same-list.queries.ts';
 import { replacedOf } from '../plan-figures.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { EarlierList } from './facts.rules.ts';
-import { dealKey } from './facts.rules.ts';
+import { dealKeys } from './facts.rules.ts';
 import { clearsBlanks, importsWithReplacedFigures, replacedImports } from './replaced.rules.ts';
 
 /** A condition on `actor_id`: these profiles, and those merged into them. */
@@ -126,13 +126,13 @@ export async function earlierList(
       select distinct register.survivor(actor_id) from register.standing_company_fact where ${among('import_id', importIds)}))
     order by slug`.execute(db);
   const hidden = await sql<
-    Parameters<typeof dealKey>[0]
-  >`select type, date, cents from register.standing_company_fact
-    where confidential and type in ('round', 'grant', 'debt', 'exit') and cents is not null and ${among('import_id', importIds)}`.execute(
-    db,
-  );
+    Parameters<typeof dealKeys>[1] & { name: string }
+  >`select a.name, f.type, f.date, f.cents
+    from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
+    where f.confidential and f.type in ('round', 'grant', 'debt', 'exit') and f.cents is not null
+      and ${among('f.import_id', importIds)}`.execute(db);
   const names = new Map(rows.map(({ id, name }) => [id, name]));
-  return { importIds, names, hiddenDeals: new Set(hidden.rows.map(dealKey)) };
+  return { importIds, names, hiddenDeals: new Set(hidden.rows.flatMap((one) => dealKeys(one.name, one))) };
 }
 
 /** The companies whose last fact this version withdrew, and that only its list had named. */
