@@ -249,7 +249,8 @@ test('after a lost disk, an erasure, a refusal, a revocation, a hidden figure an
   assert.deepEqual(await searchSubjects(site.ctx, company.email, false), []);
   assert.equal((await new ApiClient(site, token).send('GET', '/memberships')).status, 401);
   assert.equal(await isPublished(site), false);
-  assert.equal((await storedRows(site, 'register.hidden_item', { side: 'company' })).length, 1);
+  const chosen = await storedRows(site, 'register.figure_choice', { side: 'company' });
+  assert.equal(chosen.filter((row) => row['value_id'] !== null).length, 1);
   assert.equal(await issueReceipt(site, 2029), 3);
   assert.deepEqual((await verifyRecords(site.ctx)).faults, []);
 
