@@ -65,21 +65,35 @@ function withoutAsyncHook(start: () => void): void {
 function timeTests(): void {
   let running: { readonly name: string; readonly started: number; readonly limit: NodeJS.Timeout } | null =
     null;
-  beforeEach((context) => {
-    const { name } = context;
-    if (running || name.startsWith(loadingMark)) return;
-    takeSetUpMs();
-    current.test = 'skip' in context ? context : null;
-    const limit = timers.setTimeout(() => stopOnHungTest(name), longestTestMs).unref();
-    running = { name, started: performance.now(), limit };
-  });
-  afterEach(({ name }) => {
-    if (running?.name !== name) return;
+  let isSkipped = false;
+  const end = (): void => {
+    if (!running) return;
     timers.clearTimeout(running.limit);
     const spent = performance.now() - running.started - takeSetUpMs();
     seconds[runningFile] = (seconds[runningFile] ?? 0) + spent / 1000;
     running = null;
     current.test = null;
+  };
+  beforeEach((context) => {
+    const { name } = context;
+    // Node 20 runs no `afterEach` for a test that skipped itself.
+    if (isSkipped) end();
+    isSkipped = false;
+    if (running || name.startsWith(loadingMark)) return;
+    takeSetUpMs();
+    if ('skip' in context) {
+      const skip = context.skip.bind(context);
+      context.skip = (reason) => {
+        isSkipped = true;
+        skip(reason);
+      };
+      current.test = context;
+    }
+    const limit = timers.setTimeout(() => stopOnHungTest(name), longestTestMs).unref();
+    running = { name, started: performance.now(), limit };
+  });
+  afterEach(({ name }) => {
+    if (running?.name === name) end();
   });
 }
 
