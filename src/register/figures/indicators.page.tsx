@@ -47,7 +47,7 @@ export const topicCorrection: DeclaredForm<Indicator> = declareForm({
     folded: figureFormWords.editTopic[lang],
     about: name[lang],
     questions: [topicQuestion(lang, topicsOf[measure])],
-    values: { topic },
+    saved: { topic },
     button: { label: figureFormWords.saveDefinition[lang], kind: 'secondary' },
   }),
   act: ({ ctx, viewer }, { code }, { form }) => correctTopic(ctx, viewer, code, form.text('topic')),
