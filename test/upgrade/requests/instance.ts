@@ -104,6 +104,14 @@ function bodyOf({ fields, files }: Post): URLSearchParams | FormData {
   return body;
 }
 
+/** A story may move the clock past the fixture's date. Its documents must still have been issued before the upgrade. */
+export function upgradeTime(snapshot: Snapshot): Date {
+  const { columns = [], rows = [] } = snapshot.tables.find(({ name }) => name === 'journal.entry') ?? {};
+  const rank = columns.findIndex(({ name }) => name === 'at');
+  const times = [snapshot.takenAt, ...rows.map((row) => row[rank] ?? '')].map(Date.parse);
+  return new Date(Math.max(...times) + 60_000);
+}
+
 /** Loads a snapshot of the example's people into an empty database, and closes that database after the work. */
 export async function onInstance(
   { source, snapshot, folder }: { source: ConnectionSource; snapshot: Snapshot; folder: string },
@@ -113,7 +121,7 @@ export async function onInstance(
   try {
     writeFiles(files, snapshot);
     await restore(source, snapshot);
-    await migrate(source, new Date(snapshot.takenAt));
+    await migrate(source, upgradeTime(snapshot));
     await select(source, 'set plan_cache_mode = force_generic_plan');
     await select(source, 'analyze');
     await inSandbox(source, (lent) => work(new Instance(lent, snapshot, files)));

@@ -11,10 +11,10 @@ import { filesFolder } from '../../harness/files-folder.ts';
 import { withoutDejaVu } from '../../harness/host-fonts.ts';
 import { blankArchive, openInThread } from '../../harness/test-database.ts';
 import { losses } from '../answers.ts';
-import { fixture, readSnapshot, type Snapshot } from '../snapshot.ts';
+import { fixture, readSnapshot } from '../snapshot.ts';
 import { isAllowedChange } from './allowed-changes.ts';
 import { ApiWriter, readApiWrites } from './api-writes.ts';
-import { csvRows, type Instance, onInstance } from './instance.ts';
+import { csvRows, type Instance, onInstance, upgradeTime } from './instance.ts';
 import { formsOn, type PageForm } from './page-forms.ts';
 import { type Entry, type FixtureRecording, type RecordedForm, readRecording } from './recording.ts';
 import { rewordedExports } from './rewording.ts';
@@ -34,7 +34,9 @@ export function testRequests(release: string, { rewords = false } = {}): void {
     test(`${release} on ${recorded.fixture}: forms and API writes pass, exports keep their columns in place, documents their bytes`, async () => {
       assert.ok(recorded.documents.length > 0);
       const stored = readSnapshot(fixture(`${recorded.fixture}.json.br`));
-      const snapshot = recorded.forms.length === 0 ? afterLastEntry(stored) : stored;
+      // Forms are sent on the day when they were recorded.
+      const takenAt = recorded.forms.length === 0 ? upgradeTime(stored).toISOString() : stored.takenAt;
+      const snapshot = { ...stored, takenAt };
       const source = await openInThread(await blankArchive());
       const breaks: string[] = [];
       await onInstance({ source, snapshot, folder: filesFolder() }, async (instance) => {
@@ -53,14 +55,6 @@ export function testRequests(release: string, { rewords = false } = {}): void {
         [],
       );
     });
-}
-
-/** A story may move the clock past the fixture's date. Its documents must still have been issued before the upgrade. */
-function afterLastEntry(snapshot: Snapshot): Snapshot {
-  const { columns = [], rows = [] } = snapshot.tables.find(({ name }) => name === 'journal.entry') ?? {};
-  const rank = columns.findIndex(({ name }) => name === 'at');
-  const times = [snapshot.takenAt, ...rows.map((row) => row[rank] ?? '')].map(Date.parse);
-  return { ...snapshot, takenAt: new Date(Math.max(...times) + 60_000).toISOString() };
 }
 
 /** These writes are not undone, so they come last. */
