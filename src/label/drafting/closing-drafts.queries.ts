@@ -2,8 +2,8 @@ import { sql } from 'kysely';
 import { type ClosingDraft, closesSoon, draftKey } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { MailTopic } from '#kit/context/mail-topic.ts';
+import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
-import { draftDeadline } from './deadline.queries.ts';
 
 /** The dossiers that are due soon and not filed. Checks no right. */
 export async function closingLabelDrafts(ctx: Pick<Ctx, 'db' | 'now'>): Promise<ClosingDraft[]> {

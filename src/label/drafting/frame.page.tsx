@@ -4,10 +4,10 @@ import { may } from '#kit/context/viewer.ts';
 import { backgroundHeader } from '#kit/forms/background.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { votedNotice } from '../council-note/vote.page.tsx';
-import { draftDeadline } from './deadline.queries.ts';
 import { draftingWords } from './messages.ts';
 import { DossierTabs, opensPage } from './tabs.component.tsx';
 

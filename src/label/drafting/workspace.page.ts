@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { writesDossier } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readTeamwork } from '../dossier/writing/queries.ts';
@@ -8,7 +9,6 @@ import { newCommentsFor, questionAddress } from '../dossier/writing/rules.ts';
 import { offerWords } from '../letters/offers/messages.ts';
 import { countWaitingOffers } from '../letters/offers/queries.ts';
 import { offersPath } from '../letters/paths.rules.ts';
-import { draftDeadline } from './deadline.queries.ts';
 import { finishedQuestions, openDrafts } from './drafts.queries.ts';
 import { draftingWords as w } from './messages.ts';
 import { searchedSteps } from './searched-steps.component.ts';

@@ -61,10 +61,6 @@ export function decisionFrom({ application, typed }: OfficeRecord): RecordedDeci
   };
 }
 
-export function isFiledAtOffice({ office_record: record }: Pick<HomeDossier, 'office_record'>): boolean {
-  return record?.application.steps.some((one) => one.event === 'deposited') ?? false;
-}
-
 /** The state of a label that was withdrawn or has expired, or of a request that was closed unanswered. */
 export function endAtOffice({
   office_record: record,

@@ -3,8 +3,9 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ExternalRecord } from '../candidatures/external.queries.ts';
 import { stateNames } from '../core/messages.ts';
+import { isFiledAtOffice } from '../model/office-application.rules.ts';
 import { externalWords } from './messages.ts';
-import { endAtOffice, isFiledAtOffice } from './office-record.rules.ts';
+import { endAtOffice } from './office-record.rules.ts';
 
 const tones = {
   draft: 'todo',

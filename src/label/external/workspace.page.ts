@@ -7,9 +7,10 @@ import { shortcut, type Task, type Tool, tab } from '#kit/http/workspace.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { sharingWords } from '../follow-up/sharing.messages.ts';
+import { isFiledAtOffice } from '../model/office-application.rules.ts';
 import { externalWords } from './messages.ts';
 import { officeRecordWords } from './office-record.messages.ts';
-import { awaitsAudit, endAtOffice, isFiledAtOffice, latestDossier } from './office-record.rules.ts';
+import { awaitsAudit, endAtOffice, latestDossier } from './office-record.rules.ts';
 import { externalApplications } from './queries.ts';
 
 const renewalNoticeMonths = 6;

@@ -72,3 +72,11 @@ export interface OfficeRecord {
   /** What the dossier said before, which comes back if the lead separates the two. */
   readonly typed: RecordedDecision;
 }
+
+export function isFiledAtOffice({
+  office_record: record,
+}: {
+  readonly office_record: OfficeRecord | null;
+}): boolean {
+  return record?.application.steps.some((one) => one.event === 'deposited') ?? false;
+}

@@ -6,10 +6,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { externalCall } from '../candidatures/external.queries.ts';
-import type { Candidature } from '../candidatures/queries.ts';
-import { renewalDeadline } from '../candidatures/renewal.queries.ts';
-import { isFiledAtOffice } from '../external/office-record.rules.ts';
+import { isFiledAtOffice } from '../model/office-application.rules.ts';
+import { externalCall } from './external.queries.ts';
+import type { Candidature } from './queries.ts';
+import { renewalDeadline } from './renewal.queries.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;
 
