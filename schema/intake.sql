@@ -14,7 +14,8 @@ CREATE INDEX company_application_asked ON intake.company_application (applicatio
 CREATE TABLE intake.draft_reminder (
   call text NOT NULL,
   organisation_id uuid NOT NULL,
-  CONSTRAINT draft_reminded_once PRIMARY KEY (call, organisation_id)
+  closes_on date NOT NULL,
+  CONSTRAINT draft_reminded_once PRIMARY KEY (call, organisation_id, closes_on)
 );
 
 CREATE TABLE intake.late_filing (
@@ -24,6 +25,7 @@ CREATE TABLE intake.late_filing (
   until date,
   reason text NOT NULL,
   at timestamptz NOT NULL,
+  gets_reminder boolean NOT NULL DEFAULT true,
   PRIMARY KEY (seq),
   FOREIGN KEY (organisation_id) REFERENCES people.organisation(id)
 );

@@ -23,6 +23,7 @@ export {
   closingWords,
   hasClosed,
   isMovedToPast,
+  laterClosing,
 } from './closing/rules.ts';
 export { answeredByColleagues, companyApplications, contactNeeds } from './colleagues/queries.ts';
 export {
@@ -51,7 +52,7 @@ export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, type Upload } from './documents/rules.ts';
 export { type ClosingDraft, closesSoon, draftKey } from './drafts/rules.ts';
-export { latePermissions, lateUntil } from './late-filing/queries.ts';
+export { latePermissions, lateUntil, permissionsToRemind } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
 export { actingSignatory, findTemplate, offeredTemplates, savedTemplates } from './letters/queries.ts';
 export {

@@ -1,21 +1,34 @@
-import { type ClosingDraft, closesSoon, draftKey } from '#intake/public.ts';
+import {
+  type ClosingDraft,
+  closesSoon,
+  draftKey,
+  laterClosing,
+  permissionsToRemind,
+} from '#intake/public.ts';
 import { firstEmailIn } from '#kit/base/email.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { MailTopic } from '#kit/context/mail-topic.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { among } from '#kit/db/parameters.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
-import { callState, closingOf } from '../model/call.rules.ts';
+import { type Call, callState, closingOf } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applyPath, callSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
-/** The drafts of the grant calls that close soon. Checks no right. */
+/** The grant drafts that are due soon, by their call or by leave to file late. Checks no right. */
 export async function closingGrantDrafts(ctx: Pick<Ctx, 'db' | 'now'>): Promise<ClosingDraft[]> {
   const at = ctx.now();
+  const permissions = Map.groupBy(await permissionsToRemind(ctx, civilDay(at)), (one) => one.call);
+  const closingFor = (call: Call, organisationId: string): ClosingDraft['closing'] => {
+    const late = permissions.get(callSubject(call.id))?.find((one) => one.organisationId === organisationId);
+    return late ? laterClosing(closingOf(call), { closesOn: late.until, closesAt: null }) : closingOf(call);
+  };
   const calls = (await publishedCalls(ctx)).filter(
-    (one) => callState(one, at) === 'open' && closesSoon(closingOf(one), at),
+    (one) =>
+      callState(one, at) !== 'to_come' &&
+      (closesSoon(closingOf(one), at) || permissions.has(callSubject(one.id))),
   );
   if (calls.length === 0) return [];
   const callIds = calls.map((one) => one.id);
@@ -27,12 +40,12 @@ export async function closingGrantDrafts(ctx: Pick<Ctx, 'db' | 'now'>): Promise<
     .execute();
   return calls.flatMap((call) =>
     drafts
-      .filter((one) => one.callId === call.id)
+      .filter((one) => one.callId === call.id && closesSoon(closingFor(call, one.organisationId), at))
       .map(({ organisationId }) => ({
         call: callSubject(call.id),
         title: call.title,
         topic: grantDraftTopic,
-        closing: closingOf(call),
+        closing: closingFor(call, organisationId),
         organisationId,
         roles: fundingPermissions['funding.apply'],
         path: applyPath(call, organisationId),

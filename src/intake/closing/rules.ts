@@ -21,6 +21,13 @@ export function hasClosed({ closesOn, closesAt }: Closing, at: Date): boolean {
   return end !== null && at >= end;
 }
 
+/** An erratum, or leave to file late, may give more time, never less. */
+export function laterClosing<One extends Closing>(first: One, second: One): One {
+  const end = ({ closesOn, closesAt }: Closing): string =>
+    `${closesOn ?? '9999-12-31'} ${closesAt || '24:00'}`;
+  return end(second) > end(first) ? second : first;
+}
+
 /** Midnight is refused: people mean the end of the last day, and it would close the call at its start. */
 export function closingHourFault({ closesOn, closesAt }: Closing): keyof typeof closingRefusals | null {
   if (!closesAt) return null;

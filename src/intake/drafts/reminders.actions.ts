@@ -16,16 +16,11 @@ import { callMailSubject } from '../core/subjects.rules.ts';
 import { draftReminder } from './messages.ts';
 import { type ClosingDraft, draftKey } from './rules.ts';
 
-interface Reminded {
-  readonly call: string;
-  readonly organisationId: string;
-}
+type Reminded = Parameters<typeof draftKey>[0];
 
-function keyOf({ call, organisationId }: Reminded): string {
-  return `${call} ${organisationId}`;
-}
+const remindedColumns = sql`call, organisation_id as "organisationId", jsonb_build_object('closesOn', closes_on) as closing`;
 
-/** Mails each organisation once for each call, whatever the number of processes and restarts. */
+/** Mails each organisation once for each last day of a call, whatever the number of processes and restarts. */
 export async function remindOfDrafts(
   ctx: Ctx,
   publicUrl: string,
@@ -33,10 +28,12 @@ export async function remindOfDrafts(
 ): Promise<void> {
   if (drafts.length === 0) return;
   const calls = [...new Set(drafts.map((one) => one.call))];
-  const { rows } = await sql<Reminded>`select call, organisation_id as "organisationId"
+  const { rows } = await sql<Reminded>`select ${remindedColumns}
     from intake.draft_reminder where call = any(${calls}::text[])`.execute(ctx.db);
-  const reminded = new Set(rows.map(keyOf));
-  const unsent = new Map(drafts.filter((one) => !reminded.has(keyOf(one))).map((one) => [keyOf(one), one]));
+  const reminded = new Set(rows.map(draftKey));
+  const unsent = new Map(
+    drafts.filter((one) => !reminded.has(draftKey(one))).map((one) => [draftKey(one), one]),
+  );
   if (unsent.size === 0) return;
   await record<null, never>(ctx, [], async (tx) => {
     await mailReminders(tx, ctx.now(), publicUrl, await claim(tx, [...unsent.values()]));
@@ -47,12 +44,13 @@ export async function remindOfDrafts(
 /** Answers the drafts that no other process has reminded meanwhile. */
 async function claim(tx: Tx, drafts: readonly ClosingDraft[]): Promise<ClosingDraft[]> {
   const [calls, ids] = [drafts.map((one) => one.call), drafts.map((one) => one.organisationId)];
+  const days = drafts.map((one) => one.closing.closesOn);
   const { rows } = await sql<Reminded>`
-    insert into intake.draft_reminder (call, organisation_id)
-    select * from unnest(${calls}::text[], ${ids}::uuid[]) order by 1, 2
-    on conflict do nothing returning call, organisation_id as "organisationId"`.execute(tx);
-  const claimed = new Set(rows.map(keyOf));
-  return drafts.filter((one) => claimed.has(keyOf(one)));
+    insert into intake.draft_reminder (call, organisation_id, closes_on)
+    select * from unnest(${calls}::text[], ${ids}::uuid[], ${days}::date[]) order by 1, 2, 3
+    on conflict do nothing returning ${remindedColumns}`.execute(tx);
+  const claimed = new Set(rows.map(draftKey));
+  return drafts.filter((one) => claimed.has(draftKey(one)));
 }
 
 async function mailReminders(

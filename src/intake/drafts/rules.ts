@@ -33,7 +33,11 @@ export function closesSoon(closing: Closing, at: Date): boolean {
   return closesOn !== null && !hasClosed(closing, at) && daysBetween(civilDay(at), closesOn) <= reminderDays;
 }
 
-/** What a reminder says, which its topic compares. */
-export function draftKey({ call, organisationId, closing }: ClosingDraft): string {
+/** What a reminder says, which its topic compares. One reminder is sent for each key. */
+export function draftKey({
+  call,
+  organisationId,
+  closing,
+}: Pick<ClosingDraft, 'call' | 'organisationId' | 'closing'>): string {
   return `${call} ${organisationId} ${closing.closesOn}`;
 }

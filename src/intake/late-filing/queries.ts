@@ -31,3 +31,12 @@ export async function lateUntil(
   const permissions = await latePermissions(ctx, { organisationId });
   return permissions.find((one) => one.call === call && one.until >= today)?.until ?? null;
 }
+
+/** The permissions in force, on every call, without those that were given before release 0.9. */
+export async function permissionsToRemind(ctx: Pick<Ctx, 'db'>, today: string): Promise<LatePermission[]> {
+  const { rows } = await sql<LatePermission>`
+    select call, organisation_id as "organisationId", until, reason from (
+      select distinct on (call, organisation_id) * from intake.late_filing order by call, organisation_id, seq desc) as last
+    where gets_reminder and until >= ${today}::date`.execute(ctx.db);
+  return rows;
+}

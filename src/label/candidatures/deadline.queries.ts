@@ -1,4 +1,4 @@
-import { closingText, lateUntil } from '#intake/public.ts';
+import { closingText, laterClosing, lateUntil } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
@@ -30,13 +30,11 @@ export async function draftDeadline(ctx: Reading, candidature: Candidature): Pro
   const last = (await lastEdition(ctx, call.slug)) ?? call;
   if (last.closes === null) return null;
   const late = await lateUntil(ctx, callKey(call.slug), organisationId, civilDay(ctx.now()));
-  const end = ({ closesOn, closesAt = '24:00' }: Deadline): string => `${closesOn} ${closesAt}`;
-  // An erratum, or leave to file late, may give more time, never less.
   return [
     deadlineOf(call.closes, call.content.closesAt),
     deadlineOf(last.closes, last.content.closesAt),
     ...(late === null ? [] : [deadlineOf(late)]),
-  ].reduce((latest, one) => (end(one) > end(latest) ? one : latest));
+  ].reduce(laterClosing);
 }
 
 async function externalDeadline(

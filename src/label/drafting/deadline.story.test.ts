@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { closingText } from '#intake/public.ts';
+import { upgradeReminders } from '../../../test/harness/earlier-reminders.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox } from '../../../test/harness/stored.ts';
@@ -44,6 +45,19 @@ story(
     assert.equal(await reminders(world, slug), 0);
     await sqlOn(world, 'update label.candidature set gets_reminder = default');
     assert.deepEqual([await reminders(world, slug), await reminders(world, slug)], [3, 3]);
+
+    const erratum = { version: 99, closes: '2026-12-20' };
+    await sqlOn(
+      world,
+      `insert into label.edition select (jsonb_populate_record(edition, $1::text::jsonb
+        || jsonb_build_object('id', gen_random_uuid()))).* from label.edition where slug = 'demain'`,
+      [JSON.stringify(erratum)],
+    );
+    assert.equal(await reminders(world, slug), 3);
+    world.at('2026-12-17T10:00:00Z');
+    assert.deepEqual([await reminders(world, slug), await reminders(world, slug)], [6, 6]);
+    await upgradeReminders(world);
+    assert.equal(await reminders(world, slug), 6);
   },
 );
 
@@ -68,6 +82,11 @@ onPeople(
     } = (await lead.get(`${file}/externe/appel`)).form(externalWords.save);
     (await lead.post(action, { ...released, title: 'Iroise 2027' })).shows('Iroise 2027').shows(deadline);
     assert.equal(await reminders(world, page.path), 1);
+    await upgradeReminders(world);
+    for (const closes of ['25/11/2026', '24/11/2026']) {
+      await lead.send((await lead.get(action)).form(externalWords.save), { closes });
+      assert.equal(await reminders(world, page.path), 2);
+    }
     const filing = await lead.get(`${file}/externe/depot`);
     assert.ok(filing.root.querySelector(`main a[href="${file}/dossier/questions/vos-atouts"]`));
     (await lead.send(filing.form(externalWords.save))).lacks(deadline);
