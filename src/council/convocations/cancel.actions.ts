@@ -3,22 +3,25 @@ import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { iCalendar } from '#kit/formats/icalendar.ts';
 import { those } from '#kit/http/route-line.ts';
 import { addressesOf } from '#people/public.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, type MailAttachment } from '#people/writes.ts';
 import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { sittingTransition } from '../model/sitting-state.rules.ts';
 import { sittingEvent, storeSittingStep } from '../sittings/transaction.actions.ts';
 import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
+import { calendarProduct, sittingEntry } from './calendar.rules.ts';
 import {
   type ConvocationRefusal,
   cancellationFaults,
   cancellationMessage,
   convocationConstraints,
 } from './checks.rules.ts';
+import { calendarSittings } from './queries.ts';
 import { tellSubstitutes } from './send.actions.ts';
 
 /** Writes why the sitting is cancelled. The second one at the same second violates `cancelled_once`. */
@@ -68,6 +71,14 @@ export async function tellCancelled(
   };
 }
 
+/** Replaces the entry that a member took from the sitting's page. A private assembly gives none. */
+async function calendarAttachment(ctx: Ctx, slug: string, url: string): Promise<MailAttachment | undefined> {
+  const [sitting] = await calendarSittings(ctx, { slug });
+  if (!sitting) return undefined;
+  const events = [sittingEntry('fr', sitting, url)];
+  return { name: `${slug}.ics`, text: iCalendar({ product: calendarProduct, events }) };
+}
+
 /**
  * Cancels a convened sitting, with a reason, and tells whoever was convened, or received a copy, by the ways of the convocation, in one act.
  * Nothing of what was sent is touched. The reason is on the page, not in the journal, from which nothing can be erased.
@@ -93,7 +104,9 @@ export function cancelSitting(
       const step = sittingTransition(sitting.state, 'cancel');
       if (faults.length > 0 || !step.ok) return refuse(...faults);
       await storeCancellation(tx, sitting.id, reason, at);
-      const said = cancellationMessage(draft, { reason, page: given.pageOf(draft.slug) });
+      const page = given.pageOf(draft.slug);
+      const attachment = await calendarAttachment({ ...ctx, db: readOnly(tx) }, draft.slug, page);
+      const said = { ...cancellationMessage(draft, { reason, page }), attachment };
       const told = await tellCancelled(tx, sitting.id, said, at);
       const copies = told.convocation ? await tellSubstitutes(tx, told.convocation, said, at) : 0;
       await storeSittingStep(tx, sitting, step.value, at);

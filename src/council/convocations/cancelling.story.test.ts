@@ -4,6 +4,7 @@ import { sampleFiles } from '#kit/files/sample-files.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { addItem, arrive, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { convenedWithTwoItems, sevenMembers } from '../../../test/harness/seven-members.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -71,6 +72,12 @@ story('cancelling takes a reason, tells every member, and is said wherever the s
     assert.match(calendar, /DTSTAMP:20261124T090000Z\r\n/, path);
     assert.match(calendar, /DESCRIPTION:Séance annulée : Tempête/, path);
   }
+  const entryIn = (text: string): string => text.slice(text.indexOf('BEGIN:VEVENT'));
+  const mailed = (await mailWithAttachments(world)).flatMap((mail) => mail.attachments ?? []);
+  assert.deepEqual(
+    mailed.map((file) => entryIn(Buffer.from(file.content).toString())),
+    Array(7).fill(entryIn((await world.visitor().get(`${base}.ics`)).body)),
+  );
   const feed = (await world.visitor().get('/conseil/seances.atom')).body;
   assert.match(feed, /<title>Séance annulée : Conseil de décembre/);
   assert.match(

@@ -1,4 +1,3 @@
-import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -11,6 +10,7 @@ import { copiesRule } from '../law/dated-law.rules.ts';
 import type { NoticeType, OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { ConvocationTables, Venue } from '../model/convocation.tables.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
+import type { CalendarSitting } from './calendar.rules.ts';
 
 /** An item as it was sent, with what everybody may read of it. */
 export interface ConvenedItem {
@@ -218,23 +218,6 @@ export async function findReplacement(
     .where('plan.replaces', '=', sitting.id)
     .executeTakeFirst();
   return row ?? null;
-}
-
-/** A convened sitting as a calendar or a feed needs it. */
-export interface CalendarSitting {
-  readonly id: string;
-  readonly slug: string;
-  readonly title: Said;
-  readonly assembly: string;
-  readonly members: 'fictitious' | 'real';
-  readonly place: string;
-  readonly plannedAt: Date;
-  readonly sentAt: Date;
-  readonly items: readonly { readonly rank: number; readonly title: Said }[];
-  /** When and why it was cancelled; null when it was not. */
-  readonly cancelled: { readonly at: Date; readonly reason: string } | null;
-  /** When it was closed, and whether it ever opened; null while it was not closed. */
-  readonly closed: { readonly at: Date; readonly held: 'held' | 'not_held' } | null;
 }
 
 /**

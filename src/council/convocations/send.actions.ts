@@ -3,7 +3,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { mailAbout } from '#kit/context/mail-topic.ts';
+import { type MailAbout, mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -216,7 +216,8 @@ export async function sendToSubstitutes(
   const page = given.pageOf(given.draft.slug);
   const { live } = await readBroadcast(tx, given.draft.id);
   const said = convocationMessage(given.draft, { link: null, page, live });
-  const rows = await told(tx, { convocationId: given.convocation.id, named, said }, at);
+  const about = mailAbout(convocationTopic, given.convocation.id);
+  const rows = await told(tx, { convocationId: given.convocation.id, named, said, about }, at);
   await tx.withTables<SubstituteTables>().insertInto('council.substitute_sending').values(rows).execute();
   return rows.length;
 }
@@ -246,6 +247,7 @@ async function told(
   tx: Tx,
   given: {
     readonly convocationId: string;
+    readonly about?: MailAbout;
     readonly named: readonly { readonly id: string; readonly personId: string }[];
     readonly said: { readonly subject: string; readonly body: string };
   },
@@ -256,10 +258,11 @@ async function told(
     given.named.map((one) => one.personId),
   );
   const rows = [];
-  const about = mailAbout(convocationTopic, given.convocationId);
   for (const { id, personId } of given.named) {
     const recipient = emails.get(personId);
-    const message = recipient ? await addMessage(tx, { recipient, ...given.said, about }, at) : null;
+    const message = recipient
+      ? await addMessage(tx, { recipient, ...given.said, about: given.about }, at)
+      : null;
     rows.push({
       convocation_id: given.convocationId,
       substitute_id: id,

@@ -1,11 +1,19 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
-import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
+import { iCalendar } from '#kit/formats/icalendar.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import {
+  agendaLines,
+  type CalendarSitting,
+  calendarProduct,
+  cancelledLines,
+  sittingEntry,
+  titleOf,
+} from '../convocations/calendar.rules.ts';
 import { cancellationWords, convocationWords } from '../convocations/messages.ts';
-import { type CalendarSitting, calendarSittings } from '../convocations/queries.ts';
+import { calendarSittings } from '../convocations/queries.ts';
 import { listDeliberations } from '../deliberations/queries.ts';
 import { councilWords } from '../model/messages.ts';
 import { addressOf } from '../sittings/request.page.ts';
@@ -25,8 +33,10 @@ function calendar(visit: Visit, sittings: readonly CalendarSitting[], name: stri
   const w = inLang(councilWords, visit.lang);
   const body = iCalendar({
     name: `${w.council}, ${w.sittings.toLowerCase()}`,
-    product: '-//Totem//Council//FR',
-    events: sittings.map((sitting) => eventOf(visit, sitting)),
+    product: calendarProduct,
+    events: sittings.map((sitting) =>
+      sittingEntry(visit.lang, sitting, visit.site.publicUrl + visit.href(addressOf(sitting))),
+    ),
   });
   return new Response(body, {
     headers: {
@@ -34,25 +44,6 @@ function calendar(visit: Visit, sittings: readonly CalendarSitting[], name: stri
       'content-disposition': `attachment; filename="${name}"`,
     },
   });
-}
-
-function eventOf(visit: Visit, sitting: CalendarSitting): CalendarEvent {
-  const { lang } = visit;
-  // What was sent never changes; that a sitting is cancelled, or was not held, for want of a quorum, is all a calendar learns.
-  const noQuorum = sitting.closed?.held === 'not_held' ? sitting.closed.at : null;
-  const notHeld = sitting.cancelled?.at ?? noQuorum;
-  return {
-    uid: `${sitting.id}@${new URL(visit.site.publicUrl).hostname}`,
-    sequence: notHeld === null ? 0 : 1,
-    stamp: notHeld ?? sitting.sentAt,
-    start: sitting.plannedAt,
-    end: null,
-    status: notHeld === null ? 'CONFIRMED' : 'CANCELLED',
-    summary: `${sitting.assembly}${lang === 'fr' ? ' : ' : ': '}${titleOf(visit, sitting)}`,
-    location: sitting.place,
-    description: [...cancelledLines(visit, sitting), agendaLines(visit, sitting)].join('\n'),
-    url: visit.site.publicUrl + visit.href(addressOf(sitting)),
-  };
 }
 
 /** GET /conseil/seances.atom: the sittings convened and the deliberations, the last change first (RFC 4287). */
@@ -65,11 +56,11 @@ export const showSittingsFeed: Screen = async (visit) => {
     ...sittings.map((sitting) => ({
       id: sitting.id,
       address: absolute(addressOf(sitting)),
-      title: `${feedWord(sitting)[lang]}${lang === 'fr' ? ' : ' : ': '}${titleOf(visit, sitting)}`,
+      title: `${feedWord(sitting)[lang]}${lang === 'fr' ? ' : ' : ': '}${titleOf(lang, sitting)}`,
       text: [
-        ...cancelledLines(visit, sitting),
+        ...cancelledLines(lang, sitting),
         `${formatInstant(sitting.plannedAt, lang)}, ${sitting.place}`,
-        agendaLines(visit, sitting),
+        agendaLines(lang, sitting),
       ].join('\n'),
       published: sitting.sentAt,
       updated: sitting.cancelled?.at ?? sitting.closed?.at ?? sitting.sentAt,
@@ -102,19 +93,4 @@ export const showSittingsFeed: Screen = async (visit) => {
 /** What the entry is about: a convocation, or that it is called off. */
 function feedWord({ cancelled }: CalendarSitting) {
   return cancelled === null ? convocationWords.title : cancellationWords.cancelled;
-}
-
-function cancelledLines(visit: Visit, { cancelled }: CalendarSitting): string[] {
-  const w = inLang(cancellationWords, visit.lang);
-  return cancelled === null ? [] : [`${w.cancelled}${visit.lang === 'fr' ? ' : ' : ': '}${cancelled.reason}`];
-}
-
-function agendaLines(visit: Visit, sitting: CalendarSitting): string {
-  return sitting.items.map((item) => `${item.rank}. ${item.title[visit.lang]}`).join('\n');
-}
-
-/** Outside our own pages too, fictitious members are said to be so. */
-function titleOf(visit: Visit, sitting: CalendarSitting): string {
-  const title = sitting.title[visit.lang];
-  return sitting.members === 'fictitious' ? `${title} (${councilWords.fictitious[visit.lang]})` : title;
 }

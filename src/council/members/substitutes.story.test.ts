@@ -4,6 +4,7 @@ import { addItem, convene, draftSitting } from '../../../test/harness/convocatio
 import { call, names, nominating, round, votes } from '../../../test/harness/nominations.ts';
 import { newCouncil, sendMembers } from '../../../test/harness/real-assembly.ts';
 import { type Rehearsal, rehearsal } from '../../../test/harness/rehearsal.ts';
+import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { verifyVotes } from '../recount/verify.command.ts';
@@ -351,6 +352,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     ['deux@exemple.invalid', 'trois@exemple.invalid', 'un@exemple.invalid'],
     'two members and one substitute',
   );
+  assert.equal((await mailWithAttachments(world)).length, 3, 'the substitute’s notice leaves too');
   const vacant = await secretariat.post('/conseil/membres/3/suppleant', {
     ...typed,
     name: 'X',

@@ -15,8 +15,10 @@ import { findEvent, publicEvents } from '../core/queries.ts';
 import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { EventThumbnail } from '../pictures/picture.component.tsx';
+import { calendarEntry, calendarProduct, ownCalendarEntry } from '../registrations/calendar.rules.ts';
+import type { Registration } from '../registrations/rules.ts';
 import { agendaWords } from './messages.ts';
-import { calendarEntry, seatedCalendarEntry, seatsLeft } from './rules.ts';
+import { seatsLeft } from './rules.ts';
 
 const pageSize = 30;
 
@@ -166,15 +168,19 @@ export const showCalendar: Screen = async (visit) => {
 };
 
 /** Calendars get shared, so the file does not hold the personal link. */
-export function ownCalendarFile(visit: Visit, event: TerritoryEvent, hasSeat: boolean): Response {
-  const entryOf = hasSeat ? seatedCalendarEntry : calendarEntry;
-  const file = calendarFile(visit, [entryOf(event, eventUrl(visit, event), visit.lang)], 'evenement.ics');
+export function ownCalendarFile(visit: Visit, event: TerritoryEvent, row: Registration | null): Response {
+  const entry = calendarEntry(event, eventUrl(visit, event), visit.lang);
+  const file = calendarFile(
+    visit,
+    [row ? ownCalendarEntry(entry, event, row, visit.ctx.now()) : entry],
+    'evenement.ics',
+  );
   file.headers.set('cache-control', 'private, no-store');
   return file;
 }
 
 function calendarFile({ lang, site }: Visit, events: readonly CalendarEvent[], fileName: string): Response {
   const name = `${agendaWords.title[lang]} · ${site.identity.name}`;
-  const text = iCalendar({ name, product: '-//Totem//Events//EN', events });
+  const text = iCalendar({ name, product: calendarProduct, events });
   return download(text, fileName, 'text/calendar; charset=utf-8');
 }

@@ -24,6 +24,7 @@ import {
 import { whenAndZone, whenText } from '../core/schedule.rules.ts';
 import { EventPicture } from '../pictures/picture.component.tsx';
 import { admits } from '../registrations/members.queries.ts';
+import { readRegistrations } from '../registrations/queries.ts';
 import { eventUrl, ownCalendarFile, showCalendar, visibleEvent } from './agenda.page.tsx';
 import { agendaWords } from './messages.ts';
 import {
@@ -41,13 +42,15 @@ interface Props {
   readonly showsLink: boolean;
   /** A registrant's own calendar file. */
   readonly calendarPath?: string | undefined;
+  /** The reader's registration is cancelled. */
+  readonly hasWithdrawn?: boolean;
 }
 
 const detailLines = eventDetails.filter(
   (field) => field !== eventFields.membersOnly && field !== eventFields.timeZone,
 );
 
-export function EventFacts({ visit, event, showsLink, calendarPath }: Props): VNode {
+export function EventFacts({ visit, event, showsLink, calendarPath, hasWithdrawn }: Props): VNode {
   const { lang } = visit;
   const w = inLang(eventWords, lang);
   const isOn = event.state !== 'cancelled' && !isOver(event, visit.ctx.now());
@@ -70,10 +73,10 @@ export function EventFacts({ visit, event, showsLink, calendarPath }: Props): VN
         )}
         <PublicFacts fields={detailLines} record={event} lang={lang} />
       </dl>
-      {isOn && (
+      {!isOver(event, visit.ctx.now()) && (
         <p>
           <a href={visit.href(calendarPath ?? `${publicEventPath(event)}/evenement.ics`)} data-turbo="false">
-            {agendaWords.addToCalendar[lang]}
+            {agendaWords[isOn && !hasWithdrawn ? 'addToCalendar' : 'cancelInCalendar'][lang]}
           </a>
         </p>
       )}
@@ -145,8 +148,10 @@ export const postEvent: Screen = byField('act', {
 /** GET /agenda/:id/evenement.ics. With `?inscrit`, a reader who is signed in gets their own file. */
 export const showEventCalendar: Screen = async (visit) => {
   if (!visit.url.searchParams.has('inscrit')) return showCalendar(visit);
-  const { event, own } = await registering(visit);
-  return ownCalendarFile(visit, event, own?.state === 'registered');
+  const { event, own, email } = await registering(visit);
+  if (own || !email || isOver(event, visit.ctx.now())) return ownCalendarFile(visit, event, own);
+  const cancelled = (await readRegistrations(visit.ctx, event.id)).findLast((row) => row.email === email);
+  return ownCalendarFile(visit, event, cancelled ?? null);
 };
 
 /** GET /agenda/:id/image.jpg */

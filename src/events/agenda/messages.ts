@@ -12,6 +12,7 @@ export const agendaWords = {
   noUpcoming: { fr: 'Aucun événement à venir.', en: 'No upcoming events.' },
   noPast: { fr: 'Aucun événement passé.', en: 'No past events.' },
   subscribe: { fr: 'S’abonner à l’agenda (iCalendar)', en: 'Subscribe to the calendar (iCalendar)' },
+  cancelInCalendar: { fr: 'Marquer comme annulé dans mon agenda', en: 'Mark as cancelled in my calendar' },
   addToCalendar: { fr: 'Ajouter à mon agenda', en: 'Add to my calendar' },
   manage: { fr: 'Gérer l’événement', en: 'Manage the event' },
   draft: {

@@ -106,6 +106,7 @@ function registrationPage(visit: Visit, thing: Correcting): Response {
           visit={visit}
           event={event}
           showsLink={hasSeat}
+          hasWithdrawn={!isActive(row)}
           calendarPath={`${visit.path}/evenement.ics`}
         />
         <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
@@ -132,5 +133,5 @@ export const postRegistration: Screen = byField('act', {
 /** GET /agenda/inscription/:token/evenement.ics */
 export const showOwnCalendar: Screen = async (visit) => {
   const { event, row } = await linked(visit);
-  return ownCalendarFile(visit, event, row.state === 'registered');
+  return ownCalendarFile(visit, event, row);
 };

@@ -84,8 +84,9 @@ export function saveEvent(
         if (model) await copyQuestions(tx, model.id, id);
         return ok(id);
       }
-      await updateRow(tx, 'events.event', id, { ...columns, revision: before.revision + 1 });
-      const locked = { ctx, site, isSilent, tx, event: { ...before, ...values } };
+      const event = { ...before, ...values, revision: before.revision + 1, updatedAt: ctx.now() };
+      await updateRow(tx, 'events.event', id, { ...columns, revision: event.revision });
+      const locked = { ctx, site, isSilent, tx, event };
       if (before.state === 'published' && hasMoved(before, values)) await tellEverybody(locked, 'eventMoved');
       if (hasMovedPublicly(before, values))
         await announceMove(locked, tellsGuests && before.state === 'published');
@@ -114,19 +115,20 @@ export function takeStep(
     work: async (tx) => {
       const before = found(await lockEvent({ db: tx, territory: ctx.territory }, id));
       if (!mayTake(step, before)) return refuse('STATE_CHANGED');
+      const state = step === 'publish' ? 'published' : 'cancelled';
+      const event: TerritoryEvent = { ...before, state, revision: before.revision + 1, updatedAt: ctx.now() };
       if (concernsGuests(step, before)) {
         const kind = step === 'publish' ? 'restored' : 'cancelled';
-        await announceState({ ctx, site, tx, event: before }, kind, tellsGuests, note);
+        await announceState({ ctx, site, tx, event }, kind, tellsGuests, note);
       }
       if (step === 'delete') {
         await sql`delete from events.event where id = ${id}`.execute(tx);
         return ok(null);
       }
-      const state = step === 'publish' ? 'published' : 'cancelled';
       await sql`update events.event set state = ${state}, revision = revision + 1, updated_at = ${ctx.now()} where id = ${id}`.execute(
         tx,
       );
-      const locked: Locked = { ctx, site, isSilent, tx, event: { ...before, state } };
+      const locked: Locked = { ctx, site, isSilent, tx, event };
       if (before.state !== 'draft')
         await tellEverybody(locked, step === 'cancel' ? 'eventCancelled' : 'eventRestored', note);
       await fillSeats(locked);

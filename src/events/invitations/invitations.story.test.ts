@@ -142,6 +142,7 @@ async function teamWithGuests(world: World) {
   const base = `/territoire/evenements/${id}`;
   const take = async (step: keyof typeof stepPaths) =>
     lead.send((await lead.get(`${base}/${stepPaths[step]}`)).form(editWords.steps.fr[step]), {});
+  const sequences = new Map<string, number>();
   /** Delivers the outbox, which must hold this notice for these people and nothing else. */
   const expectMail = async (kind: keyof typeof guestMailWords, names: string[]) => {
     const sent = await deliver(world);
@@ -149,6 +150,13 @@ async function teamWithGuests(world: World) {
       sent.map((one) => `${one.to} ${one.subject}`).sort(),
       names.map((name) => `${address(name)} ${guestMailWords[kind].fr[0]} – Café des start-up`),
     );
+    for (const mail of kind === 'invited' ? [] : sent) {
+      const file = Buffer.from(mail.attachments[0].content).toString();
+      const sequence = Number(/SEQUENCE:(\d+)/.exec(file)?.[1]);
+      assert.ok(file.includes(`UID:${id}@`) && sequence > (sequences.get(mail.to) ?? 1));
+      assert.equal(file.includes('STATUS:CANCELLED'), kind === 'cancelled');
+      sequences.set(mail.to, sequence);
+    }
     return sent;
   };
   return { lead, id, guests, edit: `${base}/modifier`, take, expectMail };

@@ -4,7 +4,9 @@ import { newId } from '#kit/base/ids.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import { addBulkMessages, dropMessages, newLink, storeLinks } from '#people/writes.ts';
 import { isOver } from '../core/rules.ts';
-import { eventMail, urlOf } from '../registrations/mail.rules.ts';
+import { calendarAttachment } from '../registrations/calendar.rules.ts';
+import { eventMail, mailedEntries, urlOf } from '../registrations/mail.rules.ts';
+import { calendarSentence } from '../registrations/messages.ts';
 import type { Locked } from '../registrations/seats.actions.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import { guestLinkSentence, guestMailWords } from './messages.ts';
@@ -23,14 +25,18 @@ async function mailGuests(
   const at = ctx.now();
   if (guests.length === 0 || site.mail === 'none' || isOver(event, at)) return;
   const invites = kind !== 'cancelled';
+  const entries = kind === 'invited' ? null : mailedEntries(locked, event);
   const notices = guests.map((guest) => {
     const { email, lang, companyId } = guest;
     const link = newLink(eventInvitationLinkKind, at);
     const url = urlOf(locked, `/agenda/invitation/${link.secret}`, lang);
-    const closing = invites ? `${guestLinkSentence[lang]}\n${url}` : '';
+    const closing = [invites && `${guestLinkSentence[lang]}\n${url}`, entries && calendarSentence[lang]]
+      .filter(Boolean)
+      .join('\n\n');
     const message = {
       ...eventMail(locked, { email, lang }, guestMailWords[kind][lang], { note, closing }),
       ...(companyId && { companyId }),
+      ...(entries && { attachment: calendarAttachment(entries[lang]) }),
       about: mailAbout(invites ? invitationTopic : cancellationTopic, event.id),
     };
     return { guest, link, message };

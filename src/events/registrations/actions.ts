@@ -146,7 +146,7 @@ export function register(
       const id = newId(ctx.now());
       await store({ ...locked, isOwnRequest: true }, [{ ...person, id, state: 'waiting', attended: false }]);
       await storeAnswers(tx, id, answered);
-      await confirm(locked, id);
+      await confirm({ ...locked, newId: id }, id);
       return ok(answersByMail ? null : await addLink(locked, id));
     },
   );

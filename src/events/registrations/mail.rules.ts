@@ -2,8 +2,10 @@
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
-import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import type { CalendarEvent } from '#kit/formats/icalendar.ts';
+import { publicEventPath, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenAndZone } from '../core/schedule.rules.ts';
+import { calendarEntry } from './calendar.rules.ts';
 
 interface Origin {
   readonly ctx: { readonly territory?: Scope | undefined };
@@ -27,6 +29,19 @@ interface Details {
 
 export function urlOf({ ctx, site }: Origin, path: string, lang: Lang): string {
   return site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, path));
+}
+
+/** Thousands of messages may each hold a copy. */
+const mailedDescriptionMax = 500;
+
+/** The event's public calendar entry, by language. */
+export function mailedEntries(origin: Origin, event: TerritoryEvent): Record<Lang, CalendarEvent> {
+  const entryIn = (lang: Lang): CalendarEvent => {
+    const entry = calendarEntry(event, urlOf(origin, publicEventPath(event), lang), lang);
+    const start = [...entry.description].slice(0, mailedDescriptionMax).join('');
+    return start === entry.description ? entry : { ...entry, description: `${start}…` };
+  };
+  return { fr: entryIn('fr'), en: entryIn('en') };
 }
 
 export function eventMail(

@@ -157,6 +157,11 @@ export const viewOnlySentence = {
   en: 'To view your registration, open this personal link. Do not forward it.',
 } as const;
 
+export const calendarSentence = {
+  fr: 'Pour mettre votre agenda à jour, ouvrez le fichier joint.',
+  en: 'To update your calendar, open the attached file.',
+} as const;
+
 export const ticketSentence = {
   fr: 'Vous y trouverez le QR code à présenter à l’entrée.',
   en: 'It has the QR code to show at the door.',

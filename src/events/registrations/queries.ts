@@ -6,7 +6,7 @@ import { registrationLinkKind } from './link-kind.rules.ts';
 import type { Registration } from './rules.ts';
 
 const columns = sql`id, state, seat, rank, attended, name, email, organisation, lang, created_at as "createdAt",
-  change_id as "changeId", earlier, imported`;
+  change_id as "changeId", earlier, imported, revision`;
 
 /** In order of arrival, removed ones included. The caller has read the event in its own territory. */
 export async function readRegistrations(

@@ -25,6 +25,8 @@ export interface Registration extends RegistrationValues {
   readonly seat: number | null;
   readonly rank: number;
   readonly createdAt: Date;
+  /** Grows with each change of state, and goes on from the address's earlier registrations. */
+  readonly revision: number;
   /** The last import or bulk action, and the values that undo it: null if it added the row. */
   readonly changeId: string | null;
   readonly earlier: (Standing & { readonly imported?: Standing | null }) | null;
@@ -71,6 +73,23 @@ export function placed(
     seat: row.state === 'registered' ? (byId.get(row.id)?.seat ?? freeSeat()) : null,
     rank: byId.get(row.id)?.rank ?? ++rank,
   }));
+}
+
+/** Gives each row its revision. Nobody has seen the state of the row `newId` yet, so its change does not count. */
+export function withRevisions<Row extends RegistrationValues>(
+  held: readonly Registration[],
+  rows: readonly Row[],
+  newId?: string,
+): (Row & Pick<Registration, 'revision'>)[] {
+  const byId = new Map(held.map((row) => [row.id, row]));
+  const byAddress = Map.groupBy(held, (row) => row.email ?? row.id);
+  return rows.map((row) => {
+    const before = byId.get(row.id);
+    if (before && (before.state === row.state || row.id === newId))
+      return { ...row, revision: before.revision };
+    const earlier = (byAddress.get(row.email ?? row.id) ?? []).map((one) => one.revision);
+    return { ...row, revision: Math.max(before?.revision ?? -1, ...earlier) + 1 };
+  });
 }
 
 /** The first of the waiting list, as many as there are free seats. A person whose data was erased cannot be told, and is passed over. */

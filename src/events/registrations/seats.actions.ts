@@ -8,11 +8,19 @@ import type { SiteFrame } from '#kit/http/visit.ts';
 import { deadAmong } from '#people/public.ts';
 import { addMessages, newLink, recordAddresses, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
+import { calendarAttachment, ownCalendarEntry } from './calendar.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
-import { eventMail, urlOf } from './mail.rules.ts';
-import { linkSentence, mailWords, ticketSentence, viewOnlySentence } from './messages.ts';
+import { eventMail, mailedEntries, urlOf } from './mail.rules.ts';
+import { calendarSentence, linkSentence, mailWords, ticketSentence, viewOnlySentence } from './messages.ts';
 import { readRegistrations } from './queries.ts';
-import { hasTicket, placed, promotions, type RegistrationValues } from './rules.ts';
+import {
+  hasTicket,
+  placed,
+  promotions,
+  type Registration,
+  type RegistrationValues,
+  withRevisions,
+} from './rules.ts';
 import { aboutRegistration } from './waiting-mail.queries.ts';
 
 export interface Sender {
@@ -25,23 +33,26 @@ export interface Sender {
 export interface Locked extends Sender {
   readonly tx: Tx;
   readonly event: TerritoryEvent;
+  /** The registration that this action has just added. */
+  readonly newId?: string;
 }
 
 /** Adds rows, or sets the state and attendance of stored ones. With `changeId`, it can be undone. */
 export async function store(
-  { ctx, tx, event, isOwnRequest }: Locked & { readonly isOwnRequest?: true },
+  { ctx, tx, event, newId, isOwnRequest }: Locked & { readonly isOwnRequest?: true },
   rows: readonly RegistrationValues[],
   changeId: string | null = null,
 ): Promise<void> {
   if (rows.length === 0) return;
-  const given = rowsAsJson(placed(await readRegistrations({ db: tx }, event.id), rows));
+  const held = await readRegistrations({ db: tx }, event.id);
+  const given = rowsAsJson(withRevisions(held, placed(held, rows), newId));
   const stored = await sql<{ id: string; isNew: boolean }>`insert into events.registration as r
-      (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id, imported)
-    select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid, imported
+      (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id, imported, revision)
+    select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid, imported, revision
     from jsonb_to_recordset(${given}::jsonb) as given
-      (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text, imported jsonb)
+      (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text, imported jsonb, revision int)
     on conflict (id) do update set state = excluded.state, seat = excluded.seat, attended = excluded.attended,
-      change_id = excluded.change_id, imported = excluded.imported,
+      change_id = excluded.change_id, imported = excluded.imported, revision = excluded.revision,
       earlier = jsonb_build_object('state', r.state, 'attended', r.attended, 'imported', r.imported)
     returning id, earlier is null as "isNew"`.execute(tx);
   const added = stored.rows.flatMap(({ id, isNew }) => (isNew ? { id, before: null } : []));
@@ -58,7 +69,7 @@ export async function addLinks(tx: Tx, ids: readonly string[], at: Date): Promis
 /** Mails these people about an event that is public and not over. */
 export async function tell(
   locked: Locked,
-  rows: readonly RegistrationValues[],
+  rows: readonly Registration[],
   kind: keyof typeof mailWords,
   note = '',
 ): Promise<void> {
@@ -72,15 +83,18 @@ export async function tell(
     reached.map((row) => row.id),
     ctx.now(),
   );
+  const entries = mailedEntries(locked, event);
   const messages = reached.map((row, index) => {
     const { lang } = row;
     const sentence = kind === 'eventCancelled' ? viewOnlySentence : linkSentence;
     const lines = [sentence[lang], urlOf(locked, links[index] ?? '', lang)];
     if (hasTicket(event, row)) lines.push(ticketSentence[lang]);
+    lines.push('', calendarSentence[lang]);
     const details = { note, closing: lines.join('\n'), hasSeat: row.state === 'registered' };
     return {
       ...eventMail(locked, { email: row.email ?? '', lang }, mailWords[kind][lang], details),
       about: aboutRegistration(kind, event, row),
+      attachment: calendarAttachment(ownCalendarEntry(entries[lang], event, row, ctx.now())),
       keepsText: true,
       at: ctx.now(),
     };
@@ -94,9 +108,8 @@ export async function fillSeats(locked: Locked, exceptId?: string): Promise<void
   if (!givesSeats(event, ctx.now())) return;
   const promoted = promotions(await readRegistrations({ db: tx }, event.id), event.capacity);
   await store(locked, promoted);
-  await tell(
-    locked,
-    promoted.filter((row) => row.id !== exceptId),
-    'promoted',
-  );
+  const told = new Set(promoted.map((row) => row.id).filter((id) => id !== exceptId));
+  if (told.size === 0) return;
+  const seated = (await readRegistrations({ db: tx }, event.id)).filter((row) => told.has(row.id));
+  await tell(locked, seated, 'promoted');
 }

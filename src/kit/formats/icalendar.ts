@@ -9,7 +9,7 @@ export interface CalendarEvent {
   readonly start: Date | string;
   /** Null: when it ends is not known, and no end is made up. */
   readonly end: Date | string | null;
-  readonly status: 'CONFIRMED' | 'CANCELLED';
+  readonly status: 'CONFIRMED' | 'TENTATIVE' | 'CANCELLED';
   readonly summary: string;
   readonly location: string;
   readonly description: string;
@@ -33,7 +33,8 @@ const utcTimeZone = [
  * Only what does not depend on the moment of asking is written, so that the same sittings give the same bytes.
  */
 export function iCalendar(calendar: {
-  readonly name: string;
+  /** Left out for an entry that belongs in the reader's own calendar. */
+  readonly name?: string;
   readonly product: string;
   readonly events: readonly CalendarEvent[];
 }): string {
@@ -42,8 +43,7 @@ export function iCalendar(calendar: {
     'VERSION:2.0',
     `PRODID:${text(calendar.product)}`,
     'CALSCALE:GREGORIAN',
-    `NAME:${text(calendar.name)}`,
-    `X-WR-CALNAME:${text(calendar.name)}`,
+    ...(calendar.name ? [`NAME:${text(calendar.name)}`, `X-WR-CALNAME:${text(calendar.name)}`] : []),
     ...(calendar.events.length === 0 ? utcTimeZone : calendar.events.flatMap(eventLines)),
     'END:VCALENDAR',
   ];

@@ -3,11 +3,12 @@ import { renderSource } from '../documents/render.queries.ts';
 import { letterheadOf } from '../letterhead/queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 
-/** Under the letterhead of its date, so it has the same bytes as the download of that document. */
-export async function attachmentPdf(
+/** A PDF is under the letterhead of its date, so it has the same bytes as the download of that document. */
+export async function attachmentBytes(
   ctx: Pick<Ctx, 'db' | 'files'>,
   attachment: MailAttachment,
 ): Promise<Uint8Array> {
+  if ('text' in attachment) return Buffer.from(attachment.text);
   const at = new Date(attachment.at);
   const head = await letterheadOf(ctx, attachment.issuerId, at);
   return renderSource(ctx, { document: { ...JSON.parse(attachment.content), at }, head }, 'pdf');

@@ -1,5 +1,5 @@
 /** A document that goes with a message. It is drawn when the message leaves, so the action that sends it does not wait for a PDF. */
-export interface MailAttachment {
+interface PdfAttachment {
   /** Ends with `.pdf`. */
   readonly name: string;
   /** A `PdfDocument` as JSON. Its `at` is not read. */
@@ -9,3 +9,12 @@ export interface MailAttachment {
   /** Its date of issue, in ISO 8601. */
   readonly at: string;
 }
+
+/** A small file that goes with a message as it is, such as a calendar entry. */
+interface TextAttachment {
+  /** Its extension gives the media type. */
+  readonly name: string;
+  readonly text: string;
+}
+
+export type MailAttachment = PdfAttachment | TextAttachment;

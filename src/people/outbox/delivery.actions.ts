@@ -13,7 +13,7 @@ import { forgetDeadAddress, noteDeadAddress } from '../mail-status/writes.ts';
 import { isNotHeld } from '../waiting-mail/held.queries.ts';
 import { stillHolds } from '../waiting-mail/queries.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
-import { attachmentPdf } from './attachment.queries.ts';
+import { attachmentBytes } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { unsubscribeUrlIn } from './bulk.rules.ts';
 import {
@@ -230,7 +230,7 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       text: namingSender({ ...message, body: plainMail(message.body, message.format) }, message.senderName),
       ...(look && (await htmlPart(ctx, message, look))),
       ...(attachment && {
-        attachments: [{ filename: attachment.name, content: await attachmentPdf(ctx, attachment) }],
+        attachments: [{ filename: attachment.name, content: await attachmentBytes(ctx, attachment) }],
       }),
       ...(message.bulk && { unsubscribeUrl: unsubscribeUrlIn(message.body) }),
     });

@@ -8,7 +8,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { signInWords } from '../core/messages.ts';
-import { attachmentPdf } from './attachment.queries.ts';
+import { attachmentBytes } from './attachment.queries.ts';
 import { listMessages } from './queries.ts';
 
 /** A message's text, its paragraphs kept; addresses of this instance become links, any other stays text. */
@@ -46,7 +46,8 @@ export const showOutbox: Screen = async (visit) => {
   const asked = visit.url.searchParams.get('piece');
   if (asked) {
     const attachment = found(messages.find((one) => one.id === asked)?.attachment);
-    return download(await attachmentPdf(visit.ctx, attachment), attachment.name, mediaTypes.pdf);
+    const type = attachment.name.endsWith('.ics') ? 'text/calendar; charset=utf-8' : mediaTypes.pdf;
+    return download(await attachmentBytes(visit.ctx, attachment), attachment.name, type);
   }
   return page(visit, {
     title: w.outboxTitle,
