@@ -10,6 +10,7 @@ import { migrate } from '#kit/db/migrate.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { autosaveWords, backgroundWords } from '#kit/forms/autosave.messages.ts';
 import { conditionalWords, formWords } from '#kit/forms/messages.ts';
+import { unsentWords } from '#kit/forms/unsent/messages.ts';
 import { attachmentWords } from '#kit/questionnaire/attachments.messages.ts';
 import { form, signUp } from '../harness/applying-steps.ts';
 import { openCallWithLease, reviewToScore } from '../harness/draft-steps.ts';
@@ -135,7 +136,19 @@ test('each kind of draft is still there after its tab was closed', async () => {
   ];
   for (const [who, path, name] of drafts) {
     const page = await opens(who, path);
+    await types(page, name, 'À');
+    await status(page, 'saved', autosaveWords.savedAt.fr(''));
+    await page.route('**/*', (route) =>
+      route.request().method() === 'POST' ? route.abort() : route.continue(),
+    );
     await types(page, name, 'À moitié écr');
+    await status(page, 'failed');
+    const reopened = await page.context().newPage();
+    await reopened.goto(page.url());
+    await reopened.getByRole('button', { name: unsentWords.restore.fr }).waitFor();
+    await reopened.close();
+    await page.unrouteAll();
+    await page.clock.fastForward(10_000);
     await status(page, 'saved', autosaveWords.savedAt.fr(''));
     assert.deepEqual((await who.get(path)).field(name).values, ['À moitié écr'], path);
     await Promise.all([nextPost('stored'), types(page, name, 'À moitié écrit')]);

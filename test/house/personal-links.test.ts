@@ -26,7 +26,7 @@ const apiTokens = 'people/tokens/actions.ts people/tokens/queries.ts';
 test('only `newLink` makes the secret of a link', () => {
   assertOnlyIn(/\bnewSecret\b|\brandomBytes\((1[6-9]|[2-9]\d)\)/, {
     'its definition': 'kit/base/ids.ts',
-    'a session, or a sign-in under way': `people/sign-in/writes.ts kit/http/expired-sign-in.ts
+    'a session, or a sign-in under way': `people/sign-in/writes.ts kit/http/unsent/kept-forms.ts
       people/oidc/oidc.page.tsx people/oidc/provider.gateway.ts`,
     'a job, and the browser that it belongs to': 'kit/jobs/job.ts',
     'a picture kept for a refused form': 'kit/forms/kept-pictures.ts',
@@ -41,6 +41,7 @@ test('only `people/links` hashes the secret of a link', () => {
   assertOnlyIn(/\blinkHash\b|\b(sha256|createHash\([^)]*\)\s*\.update)\([^)\n]*(token|secret)/i, {
     'a session': sessions,
     'an API token': apiTokens,
+    'the author of an unsaved form, which opens nothing': 'kit/http/unsent/typing.ts',
     'a sign-in under way': 'people/oidc/attempt.rules.ts people/passkeys/rules.ts',
     'a key for a program': 'cli/control.ts',
     'confidential figures': 'kit/base/secrecy.ts',

@@ -4,6 +4,7 @@ import type { Role } from '#kit/context/viewer.ts';
 export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/acteurs/rapprochements/suivante': 'leads to the next question',
   '/attestations': 'checks a credential',
+  '/saisie/abandon': 'forgets a form that is kept in memory',
   '/conseil/membres/import': 'previews a file',
   '/conseil/membres/import/refus': 'gives refused rows back',
   '/conseil/membres/renouvellement': 'previews a file',

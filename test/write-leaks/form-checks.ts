@@ -89,7 +89,9 @@ async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promis
   const folded = (text: string): string => text.replace(/\s+/g, ' ').trim();
   const held = folded(`${given.join(' ')} ${shown.text}`);
   return [...body.entries()].flatMap(([name, value]) =>
-    typeof value === 'string' && name !== 'once' && !held.includes(folded(value)) ? [name] : [],
+    typeof value === 'string' && !['once', '_typing'].includes(name) && !held.includes(folded(value))
+      ? [name]
+      : [],
   );
 }
 
@@ -168,7 +170,7 @@ async function editTwice(app: App, sent: SentForm, page: URL): Promise<FormCheck
 function hiddenOf(form: HTMLElement): string {
   return form
     .querySelectorAll('input[type=hidden]')
-    .filter((one) => !['once', '_version'].includes(one.getAttribute('name') ?? ''))
+    .filter((one) => !['once', '_version', '_typing'].includes(one.getAttribute('name') ?? ''))
     .map((one) => one.getAttribute('value'))
     .join();
 }

@@ -71,7 +71,7 @@ function requestWith({ url, body, cookie }: SentForm, fields: readonly Field[]):
 /** Each text area alone, since a fault in one field can stop the reading of another; the other kinds together. */
 function placesOf({ body }: SentForm, markup: readonly HTMLElement[]): Place[] {
   const sent = [...body].flatMap(([name, value]): Field[] =>
-    typeof value === 'string' && !['once', '_version'].includes(name) ? [[name, value]] : [],
+    typeof value === 'string' && !['once', '_version', '_typing'].includes(name) ? [[name, value]] : [],
   );
   const values = new Map(sent);
   const drawn = (selector: string): string[] =>

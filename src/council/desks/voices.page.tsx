@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { redirect } from '#kit/http/answers.ts';
-import { isResuming } from '#kit/http/expired-sign-in.ts';
+import { isResuming } from '#kit/http/unsent/kept-forms.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { InterestsPanel, ItemChairs } from '../attendance/interests.component.tsx';
 import { endProxy } from '../attendance/proxies.actions.ts';

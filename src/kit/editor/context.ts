@@ -1,6 +1,8 @@
 // What the parts of one editor share. The attributes are listed under "The editor" in docs/reference/forms.md.
+
+import { element } from '../base/element.island.ts';
 import type { Syntax } from '../formats/rich-text.ts';
-import { button, element, words } from './dom.ts';
+import { button, words } from './dom.ts';
 
 export interface EditorContext {
   readonly field: HTMLTextAreaElement;

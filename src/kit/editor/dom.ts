@@ -1,20 +1,10 @@
+import { element } from '../base/element.island.ts';
 import { type InLang, inLang } from '../base/i18n.ts';
 import { pageLang } from '../forms/background.island.ts';
 import { editorWords } from './messages.ts';
 
 export function words(): InLang<typeof editorWords> {
   return inLang(editorWords, pageLang());
-}
-
-export function element<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag,
-  attributes: Readonly<Record<string, string>> = {},
-  ...children: (Node | string)[]
-): HTMLElementTagNameMap[Tag] {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
 }
 
 export function button(label: string, action: () => void): HTMLButtonElement {

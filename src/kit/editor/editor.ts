@@ -2,10 +2,10 @@
 import type { Node } from 'prosemirror-model';
 import { AllSelection, EditorState, Selection, type Transaction } from 'prosemirror-state';
 import { EditorView } from 'prosemirror-view';
+import { element } from '../base/element.island.ts';
 import { visibleLength } from '../formats/rich-text.ts';
 import { showLength } from '../forms/length.island.ts';
 import { contextOf, type EditorContext } from './context.ts';
-import { element } from './dom.ts';
 import { EmbedView } from './embed-view.island.ts';
 import { askLink } from './link-box.ts';
 import { pastePlugin } from './paste.ts';

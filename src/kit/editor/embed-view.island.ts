@@ -2,9 +2,10 @@
 import type { Node } from 'prosemirror-model';
 import { NodeSelection, Selection } from 'prosemirror-state';
 import type { EditorView, NodeView } from 'prosemirror-view';
+import { element } from '../base/element.island.ts';
 import type { Embed } from '../formats/rich-text.ts';
 import type { EditorContext } from './context.ts';
-import { button, chooseFile, element, textBox, words } from './dom.ts';
+import { button, chooseFile, textBox, words } from './dom.ts';
 import { fits, isUploading, pictureTypes, startUpload } from './pictures.ts';
 
 export class EmbedView implements NodeView {

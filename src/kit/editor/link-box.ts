@@ -1,10 +1,11 @@
 // Asks for the address of a link, under the toolbar.
 import type { EditorState } from 'prosemirror-state';
 import type { EditorView } from 'prosemirror-view';
+import { element } from '../base/element.island.ts';
 import { readLink } from '../base/web-address.ts';
 import { isLinkAddress } from '../formats/markdown.ts';
 import { type EditorContext, tell } from './context.ts';
-import { button, element, textBox, words } from './dom.ts';
+import { button, textBox, words } from './dom.ts';
 import { marks } from './schema.ts';
 
 /** The selection, or else the whole link that the cursor touches. */

@@ -1,6 +1,7 @@
 // The toolbar is one stop for Tab. Arrows move among its buttons, and in its menus.
 import type { EditorView } from 'prosemirror-view';
-import { button, element, words } from './dom.ts';
+import { element } from '../base/element.island.ts';
+import { button, words } from './dom.ts';
 import type { Action, Tool } from './tools.ts';
 
 export interface Toolbar {

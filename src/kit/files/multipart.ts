@@ -28,6 +28,9 @@ export interface UploadedForm {
   discard(): Promise<void>;
 }
 
+/** The texts of each upload that was read, for whoever keeps a form that is not stored. */
+export const uploadedTexts = new WeakMap<Request, URLSearchParams>();
+
 // Room for the texts of a form and the boundaries around its parts.
 const textBytesMax = 1_000_000;
 
@@ -51,6 +54,7 @@ export async function readUpload(
   const oversized = Number(request.headers.get('content-length') ?? 0) > ceiling;
   const reading = new Reading(fields, texts, oversized);
   await reading.read(request.body, { 'content-type': type }, ceiling);
+  uploadedTexts.set(request, texts);
   return reading.outcome();
 }
 

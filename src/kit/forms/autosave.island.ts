@@ -16,6 +16,7 @@ import {
   snapshotOf,
   storedLongTexts,
 } from './unsaved.island.ts';
+import { updateCopy } from './unsent/copies.island.ts';
 
 const pauseMs = 2_000;
 /** Each save is an entry of the journal, so the time between two of them doubles up to this. No change waits longer. */
@@ -91,7 +92,7 @@ function savingOf(form: HTMLFormElement): Saving {
   return saving;
 }
 
-function schedule(form: HTMLFormElement): void {
+export function schedule(form: HTMLFormElement): void {
   const [saving, now] = [savingOf(form), performance.now()];
   saving.waitingSince ??= now;
   const due = Math.max(now + pauseMs, saving.lastSaveAt + saving.gapMs);
@@ -203,6 +204,8 @@ function showSaved(form: HTMLFormElement, snapshot: Snapshot, answer: AutosaveAn
   if (address) history.replaceState(history.state, '', address);
   if (progress) showProgress(progress);
   const [isWhole, isLatest] = [markSaved(form, snapshot, answer.unsaved), !hasChangedSince(snapshot)];
+  updateCopy(form);
+  form.querySelector('[data-unavailable]')?.remove();
   if (!isWhole) showStatus(form, 'failed', [`${w.notSaved} ${warning ?? w.useButton}`]);
   else if (warning) showStatus(form, 'warning', [`${w.savedAt(answer.hour)}. ${warning}`], warning);
   else showStatus(form, isLatest ? 'saved' : 'unsaved', [isLatest ? w.savedAt(answer.hour) : w.pending]);

@@ -34,8 +34,8 @@ export const autosaveWords = {
     en: 'This form was submitted in the meantime. Your text is still here: copy it, then reload the page.',
   },
   leave: {
-    fr: 'Votre saisie n’est pas enregistrée et sera perdue. Continuer quand même ?',
-    en: 'What you typed is not saved and will be lost. Continue anyway?',
+    fr: 'Votre saisie n’est pas enregistrée et risque d’être perdue. Continuer quand même ?',
+    en: 'What you typed is not saved and may be lost. Continue anyway?',
   },
 } as const;
 

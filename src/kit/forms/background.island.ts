@@ -1,7 +1,8 @@
 // Sends a form's data while its page stays on screen, and makes the form's buttons wait for it.
 import type { Lang } from '../base/i18n.ts';
+import { backgroundHeader } from '../http/background-header.ts';
 import { backgroundWords } from './autosave.messages.ts';
-import { type BackgroundRefusal, backgroundHeader } from './background.ts';
+import type { BackgroundRefusal } from './background.ts';
 
 export interface Failure extends BackgroundRefusal {
   readonly ok: false;

@@ -3,9 +3,6 @@
 /** The field that makes a post an autosave. In a header, a proxy could drop it, and the form would be filed. */
 export const autosaveField = '_autosave';
 
-/** With this header, a declared form answers in JSON: `{}`, or a `BackgroundRefusal` with the refusal's status. */
-export const backgroundHeader = 'totem-background';
-
 export interface BackgroundRefusal {
   readonly message: string;
   /** After a conflict in a draft that merges. */

@@ -6,15 +6,16 @@ import type { IncomingFile } from '../files/incoming-file.ts';
 import { type FileFields, isMultipart, readUpload } from '../files/multipart.ts';
 import { readPdfFault } from '../files/pdf-fault.ts';
 import { json, redirect } from '../http/answers.ts';
-import { sameProcessCookie } from '../http/expired-sign-in.ts';
+import { backgroundHeader } from '../http/background-header.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
 import { markSaved, replaceConfirmation } from '../http/just-saved.ts';
 import { retrySentence, secondsUntil } from '../http/retry.ts';
 import { Stop } from '../http/stop.ts';
+import { noteTypedTexts } from '../http/unsent/after-post.ts';
+import { sameProcessCookie } from '../http/unsent/kept-forms.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { uploadArrived } from '../jobs/progress.ts';
 import { type Autosave, answerAutosave, autosaves, isAutosave, refusedInBackground } from './autosave.ts';
-import { backgroundHeader } from './background.ts';
 import { codeOf, conflictFaults, type FormRefusal, faultsOf, retryAtOf } from './faults.ts';
 import { beginEdit, EditedMeanwhile } from './form-edits.ts';
 import type { FieldRefusal } from './form-reader.ts';
@@ -27,7 +28,7 @@ import { type FilesByField, keepPictures, keptPicture, takeSecret } from './kept
 import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
-import { fieldsOf } from './questions.tsx';
+import { fieldsOf, type Question } from './questions.tsx';
 import { ambiguousAnswers, typedTexts, withStandardDates } from './typed-answers.ts';
 import { uploadedForms } from './uploaded-form.ts';
 
@@ -256,7 +257,14 @@ function answerRevised<Thing, Done>(
     version && added.length > 0 ? withField(form, versionField, `${version}.${versionOf(added, {})}`) : form;
   const submission = { ...original, posted: revised };
   if (!isRedrawn) return answer(submission, files);
+  if (holdsText(revised, fields)) noteTypedTexts(visit);
   return drawAgain(submission, spec, { values: typedTexts(revised, fields), faults: [] }, 200);
+}
+
+function holdsText(form: Form, fields: readonly Question[]): boolean {
+  return fields.some(
+    ({ kind, name }) => ['text', 'long', 'amount', 'number'].includes(kind) && form.text(name) !== '',
+  );
 }
 
 function withField(form: Form, name: string, text: string): Form {
@@ -285,6 +293,7 @@ async function answer<Thing, Done>(
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, lang);
   const form = withStandardDates(posted, fields, lang);
+  if (files.length === 0 && holdsText(form, fields)) noteTypedTexts(visit);
   const merged = edit && !edit.followsOwnEdit && mergedWithSaved(spec, form, version, lang);
   if (merged) return drawAgain(current, spec, merged, 409);
   const isDraft = Boolean(autosaves(declaration, thing));

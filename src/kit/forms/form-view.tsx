@@ -28,6 +28,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
     prefix = '',
     returned = null,
     isConflict,
+    typingId,
   } = useContext(formsOfPage)?.place(declaration, spec) ?? {};
   const saved = spec.saved && asTexts(spec.saved);
   const state: FormState = returned ?? { values: { ...asTexts(spec.values), ...saved }, faults: [] };
@@ -57,7 +58,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
         />
       )}
       {/* A refused form gets a new key, since the refusal may be that its key was used. */}
-      <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} />
+      <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} typingId={typingId} />
       {Object.entries({ ...version, ...spec.hidden }).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}

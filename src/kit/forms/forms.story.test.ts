@@ -20,7 +20,7 @@ async function sendExpired(world: World, visitor: Visitor, typed: Record<string,
   const fields = fieldsOf(await visitor.get(path));
   world.at('2026-11-24T09:00:00Z');
   const signIn = await visitor.post(path, { ...fields, ...typed });
-  assert.match(signIn.text, /votre saisie est conservée une heure/);
+  signIn.shows(formWords.expired);
   return new URL(signIn.path, 'http://localhost').searchParams.get('vers') ?? '';
 }
 
@@ -127,7 +127,8 @@ story('a form taken up after a sign-in is still checked against edits made meanw
   await (await world.enter(lead)).post(path, { leadFr: 'Texte de Bruno' });
   await signInAgain(anna);
   assert.equal((await anna.post(path, fieldsOf(await anna.get(back)))).status, 409);
-  world.at('2026-11-24T10:01:00Z');
+  world.at('2026-11-25T09:01:00Z');
+  await signInAgain(anna);
   assert.doesNotMatch((await anna.get(back)).body, /Texte d’Anna/);
 });
 

@@ -6,6 +6,11 @@ import type { FormSpec } from './form-spec.ts';
 /** A new form uses one of the first two. The others are released names. */
 const versionNames = ['version', 'seen', 'basedOn', 'read', 'matterRank', 'namings', 'callVersion'];
 
+/** A review has a version for each of its lines. */
+export function isVersionName(name: string): boolean {
+  return versionNames.includes(name) || name.startsWith('version-');
+}
+
 /** Whether this refusal tells the person that the record changed. */
 export function isConflictCode(code: string): boolean {
   return code !== 'NOTHING_CHANGED' && /(^|_)(CHANGED|MEANWHILE|STALE)(_|$)/.test(code);
@@ -19,8 +24,7 @@ export function hasUnreportedChange(
 ): boolean {
   // A button alone holds no entry that could replace a change. With `SAVED_ONLY`, the new version is the person's own.
   if (questions.length === 0 || codes.includes('SAVED_ONLY') || codes.some(isConflictCode)) return false;
-  // A review has a version for each of its lines.
   return Object.keys(hidden)
-    .filter((name) => versionNames.includes(name) || name.startsWith('version-'))
+    .filter(isVersionName)
     .some((name) => name in posted.values && posted.text(name) !== hidden[name]);
 }

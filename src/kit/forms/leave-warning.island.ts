@@ -3,10 +3,9 @@ import { visit } from '@hotwired/turbo';
 import { isDraft, saveDrafts } from './autosave.island.ts';
 import { autosaveWords } from './autosave.messages.ts';
 import { pageLang } from './background.island.ts';
-import { controlsOf, isUnsaved, isUntouched, release } from './unsaved.island.ts';
+import { isGuarded, isUnsaved, isUntouched, release } from './unsaved.island.ts';
+import { abandonCopy } from './unsent/copies.island.ts';
 
-/** Without a text area, a form is long from this many questions on. */
-const longFormMin = 5;
 /** How long a link waits for a draft to be saved. */
 const patienceMs = 4_000;
 
@@ -42,6 +41,7 @@ export function startLeaveWarning(): void {
 export function mayDiscard(part: ParentNode, except: HTMLFormElement | null = null): boolean {
   const forms = formsAtRisk(part, except);
   if (forms.length > 0 && !confirm(autosaveWords.leave[pageLang()])) return false;
+  forms.forEach(abandonCopy);
   forms.forEach(release);
   return true;
 }
@@ -79,13 +79,4 @@ function guard(event: Event, sent: HTMLFormElement | null, resume: () => void): 
 function formsAtRisk(part: ParentNode, except: HTMLFormElement | null = null): HTMLFormElement[] {
   const forms = [...part.querySelectorAll<HTMLFormElement>('form[method=post]')];
   return forms.filter((form) => form !== except && isUnsaved(form) && isGuarded(form));
-}
-
-function isGuarded(form: HTMLFormElement): boolean {
-  if (isDraft(form) || form.closest('.list-panel')) return true;
-  const controls = controlsOf(form);
-  return (
-    controls.some((one) => one.type === 'textarea') ||
-    new Set(controls.map((one) => one.name)).size >= longFormMin
-  );
 }

@@ -48,16 +48,16 @@ export const formWords = {
     en: 'Your text was not saved. Copy it if you need it:',
   },
   expired: {
-    fr: 'Votre connexion a expiré. Reconnectez-vous dans ce navigateur : votre saisie est conservée une heure.',
-    en: 'You were signed out. What you typed will be kept for an hour. Sign in again in this browser to recover it.',
+    fr: 'Votre connexion a expiré. Reconnectez-vous dans ce navigateur : votre saisie est conservée 24 heures.',
+    en: 'You were signed out. What you typed will be kept for 24 hours. Sign in again in this browser to recover it.',
   },
   resumed: {
     fr: 'Votre saisie est dans le formulaire, mais n’est pas encore enregistrée. Vérifiez-la, puis validez.',
     en: 'What you typed is back in the form, but is not saved yet. Check it, then submit.',
   },
   notSaved: {
-    fr: 'Votre connexion avait expiré. Cette saisie n’est pas encore enregistrée :',
-    en: 'You were signed out. What you typed has not been saved yet:',
+    fr: 'Cette saisie n’est pas encore enregistrée :',
+    en: 'What you typed has not been saved yet:',
   },
   notKept: {
     fr: 'Aucune saisie à récupérer dans ce navigateur. Si la vôtre n’a pas été enregistrée, revenez à l’onglet d’origine et utilisez le bouton Précédent.',

@@ -2,12 +2,18 @@
 
 import { type ComponentChildren, createContext, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { addressIn, inLang, type Lang } from '../base/i18n.ts';
-import { isResuming, type KeptForm, keptForm } from '../http/expired-sign-in.ts';
+import { addressIn, type Lang } from '../base/i18n.ts';
 import type { FormState } from '../http/form.ts';
+import {
+  awaitsSignIn,
+  isResuming,
+  type KeptForm,
+  keptFormsOf,
+  resumedForm,
+} from '../http/unsent/kept-forms.ts';
 import type { Visit } from '../http/visit.ts';
+import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { Notice } from '../ui/notice.tsx';
-import { ResendForm, TypedValues } from '../ui/resend-form.tsx';
 import { TypedText } from '../ui/typed-text.tsx';
 import { ErrorSummary } from './fields.tsx';
 import { buttonsOf, type FormSpec } from './form-spec.ts';
@@ -16,6 +22,7 @@ import { isConflictCode } from './hidden-version.ts';
 import { formWords } from './messages.ts';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts } from './typed-answers.ts';
+import { KeptFormLinks, Resumption } from './unsent/notices.tsx';
 
 /** A refused submission. The code of each fault is already its sentence. */
 export interface RefusedForm {
@@ -63,6 +70,8 @@ export interface FormPlace {
   readonly returned: FormState | null;
   /** It came back because of somebody else's change, which sending it again would replace. */
   readonly isConflict?: boolean;
+  /** The id of the kept form that it shows. Empty for a new filling, and absent if it continues the page's post. */
+  readonly typingId?: string | undefined;
 }
 
 class FormsOfPage {
@@ -88,9 +97,16 @@ class FormsOfPage {
     if (returned && this.#refused) return { prefix: '', returned, isConflict: isConflict(this.#refused) };
     this.#count += 1;
     const names = namesOf(spec, this.#visit.lang);
-    if (names.some((name) => this.#names.has(name))) return { prefix: `${this.#count}-`, returned };
+    const typingId = returned ? this.#resumed?.id : this.#continuesPost(spec) ? undefined : '';
+    if (names.some((name) => this.#names.has(name))) return { prefix: `${this.#count}-`, returned, typingId };
     for (const name of names) this.#names.add(name);
-    return { prefix: '', returned };
+    return { prefix: '', returned, typingId };
+  }
+
+  /** A preview's form is sent to the same address as the form before it. */
+  #continuesPost({ path }: FormSpec): boolean {
+    const visit = this.#visit;
+    return !this.#refused && visit.href(path).split(/[?#]/)[0] === visit.url.pathname;
   }
 
   #returnedTo(declaration: object, spec: FormSpec): FormState | null {
@@ -125,6 +141,7 @@ function wasSentFrom(visit: Visit, { address, form, upload }: KeptForm, spec: Fo
   const known = new Set([
     'once',
     versionField,
+    checksAmbiguityField,
     ...namesOf(spec, visit.lang),
     ...hidden.map(([name]) => name),
     ...buttonsOf(spec).map((one) => one.name),
@@ -141,27 +158,38 @@ function wasSentFrom(visit: Visit, { address, form, upload }: KeptForm, spec: Fo
 export function PageForms({ visit, children }: { visit: Visit; children: ComponentChildren }): VNode {
   const { lang } = visit;
   const refused = refusedForms.get(visit.request) ?? null;
-  const kept = isResuming(visit) ? keptForm(visit) : null;
-  const resumed = kept?.page === visit.address ? kept : null;
+  const kept = resumedForm(visit);
   const body = (forms: FormsOfPage): VNode => (
     <formsOfPage.Provider value={forms}>{children}</formsOfPage.Provider>
   );
-  const isOnPage = (): boolean => {
-    const trial = new FormsOfPage(visit, refused, resumed);
+  const isOnPage = (candidate: KeptForm | null): boolean => {
+    const trial = new FormsOfPage(visit, refused, candidate);
     renderToString(body(trial));
     return trial.taken;
   };
+  const resumed = kept?.page === visit.address ? kept : (underReview(visit).find(isOnPage) ?? null);
   return (
     <>
-      {refused && <Refusal lang={lang} refused={refused} onPage={isOnPage()} />}
-      {resumed && <Resumption visit={visit} kept={resumed} onPage={isOnPage()} />}
-      {!kept && isResuming(visit) && <Notice kind="info" text={formWords.notKept[lang]} />}
-      {visit.path === '/connexion' && visit.viewer.personId === null && keptForm(visit) && (
+      {refused && <Refusal lang={lang} refused={refused} onPage={isOnPage(null)} />}
+      {resumed && <Resumption visit={visit} kept={resumed} onPage={isOnPage(resumed)} />}
+      <KeptFormLinks visit={visit} shown={resumed} />
+      {!kept && !resumed && isResuming(visit) && <Notice kind="info" text={formWords.notKept[lang]} />}
+      {visit.path === '/connexion' && visit.viewer.personId === null && awaitsSignIn(visit) && (
         <Notice kind="info" role="status" text={formWords.expired[lang]} />
       )}
       {body(new FormsOfPage(visit, refused, resumed))}
     </>
   );
+}
+
+/** Trying one costs a drawing of the page. The older ones still have their link. */
+const reviewsTriedMax = 3;
+
+function underReview(visit: Visit): KeptForm[] {
+  if (visit.request.method !== 'GET') return [];
+  return keptFormsOf(visit)
+    .filter(({ awaits, page }) => awaits === 'review' && page === visit.address)
+    .slice(0, reviewsTriedMax);
 }
 
 function refusalTitle({ mustWait, codes }: RefusedForm, lang: Lang): string | undefined {
@@ -189,19 +217,5 @@ function Refusal({ lang, refused, onPage }: { lang: Lang; refused: RefusedForm; 
         </Notice>
       )}
     </>
-  );
-}
-
-/** A form that the page does not show again, or that has its own markup, can be sent as it was. */
-function Resumption({ visit, kept, onPage }: { visit: Visit; kept: KeptForm; onPage: boolean }): VNode {
-  const w = inLang(formWords, visit.lang);
-  const { form, upload } = kept;
-  if (onPage)
-    return <Notice kind="info" role="status" text={upload ? `${w.resumed} ${w.filesAgain}` : w.resumed} />;
-  return (
-    <Notice kind="warning" role="status" text={w.notSaved}>
-      <TypedValues form={form} />
-      {!upload && <ResendForm form={form} action={addressIn(visit.lang, kept.address)} label={w.sendAgain} />}
-    </Notice>
   );
 }

@@ -1,6 +1,9 @@
 // Knows which forms hold answers that are not saved.
 
-type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
+/** Without a text area, a form is long from this many questions on. */
+const longFormMin = 5;
+
+export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
 
 /** What each field of a form held at one moment. */
 export type Snapshot = ReadonlyMap<Control, string>;
@@ -53,6 +56,16 @@ export function isUnsaved(form: HTMLFormElement): boolean {
   const state = states.get(form);
   if (state === 'released') return false;
   return 'unsaved' in form.dataset || (state === 'typed' && controlsOf(form).some(isChanged));
+}
+
+/** Whether it takes long enough to fill in that it must not be lost. */
+export function isGuarded(form: HTMLFormElement): boolean {
+  if ('autosave' in form.dataset || form.closest('.list-panel')) return true;
+  const controls = controlsOf(form);
+  return (
+    controls.some((one) => one.type === 'textarea') ||
+    new Set(controls.map((one) => one.name)).size >= longFormMin
+  );
 }
 
 /** The fields in which a person answers. */

@@ -1,4 +1,5 @@
 import type { Lang } from '../base/i18n.ts';
+import { typingField } from './unsent/names.ts';
 
 /** What is wrong with one field (or with the whole form when `field` is null). `code` names the sentence in the module's words. */
 export interface Fault<Code extends string = string> {
@@ -10,6 +11,8 @@ export interface Fault<Code extends string = string> {
 export interface Form {
   /** Of the page that sent it, which settles "1,200" and « 03/04/2026 ». */
   readonly lang?: Lang | undefined;
+  /** The field `_typing`, which is not among the values. */
+  readonly typing?: string | undefined;
   text(name: string): string;
   all(name: string): readonly string[];
   readonly values: Readonly<Record<string, string>>;
@@ -35,11 +38,14 @@ export const untouched: FormState = { values: {}, faults: [] };
 /** Above what the longest selection can send in the megabyte that a form may take. */
 export const formValuesMax = 100_000;
 
+/** The form of each request whose body was read. */
+export const receivedForms = new WeakMap<Request, Form>();
+
 export function formOf(data: FormData | URLSearchParams, lang?: Lang): Form {
   const values: Record<string, string> = {};
   const lists = new Map<string, string[]>();
   for (const [name, value] of data.entries()) {
-    if (typeof value !== 'string') continue;
+    if (typeof value !== 'string' || name === typingField) continue;
     // Browsers send CRLF in a textarea; what is stored and hashed has one kind of line end. NUL is refused by PostgreSQL.
     const text = value.replaceAll('\r\n', '\n').replaceAll('\u0000', '');
     values[name] ??= text;
@@ -49,6 +55,7 @@ export function formOf(data: FormData | URLSearchParams, lang?: Lang): Form {
   }
   return {
     lang,
+    typing: data.get(typingField)?.toString(),
     values,
     text: (name) => values[name]?.trim() ?? '',
     all: (name) => lists.get(name) ?? [],

@@ -3,8 +3,8 @@
 import type { Lang } from '../base/i18n.ts';
 import { foldedText } from '../base/text.ts';
 import { type Batches, inBatches } from '../formats/csv-stream.ts';
-import { isResuming, keptForm } from '../http/expired-sign-in.ts';
 import { Stop, type StopPage } from '../http/stop.ts';
+import { resumedForm } from '../http/unsent/kept-forms.ts';
 import type { Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
 import { askedPage } from '../ui/paged.tsx';
@@ -230,7 +230,7 @@ async function batchedCount<Row>(list: List<Row>): Promise<number> {
 
 /** The request with the list's query as its own: it is in the address at first, then in the field `list` of a bulk action's form. */
 export async function withSelection(visit: Visit): Promise<Visit> {
-  const kept = visit.request.method !== 'POST' && isResuming(visit) ? keptForm(visit) : null;
+  const kept = resumedForm(visit);
   const url = new URL(visit.url);
   if (visit.request.method === 'POST') url.search = (await visit.form()).text('list');
   else if (kept?.address === visit.address) url.search = kept.form.text('list');

@@ -4,6 +4,7 @@ import { Fragment, type VNode } from 'preact';
 import { addressIn, inLang, languages } from '../base/i18n.ts';
 import { roleNames } from '../context/viewer.ts';
 import { frameWords } from '../http/messages.ts';
+import { personAuthor } from '../http/unsent/typing.ts';
 import type { Visit } from '../http/visit.ts';
 import { roleWithOrganisation } from './organisation-name.ts';
 
@@ -63,7 +64,7 @@ export function DemoBanner({ visit: { lang, site } }: { visit: Visit }): VNode {
 
 export function SignOut({ visit }: { visit: Visit }): VNode {
   return (
-    <form method="post" action={visit.href('/sortie')}>
+    <form method="post" action={visit.href('/sortie')} data-author={personAuthor(visit.viewer.personId)}>
       <button class="button" data-kind="quiet" type="submit">
         {frameWords.signOut[visit.lang]}
       </button>

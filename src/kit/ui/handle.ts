@@ -6,12 +6,13 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
-import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
-import { type Form, formOf, formValuesMax } from '../http/form.ts';
+import { type Form, formOf, formValuesMax, receivedForms } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
 import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
 import { Stop, type StopReason } from '../http/stop.ts';
+import { keepOrForget, stopOtherAuthorsSave } from '../http/unsent/after-post.ts';
+import { keepUntilSignIn } from '../http/unsent/kept-forms.ts';
 import type { SiteFrame, Visit } from '../http/visit.ts';
 import { withDeferredParts } from './deferred.tsx';
 import { refusalPage } from './refusal-page.tsx';
@@ -48,9 +49,10 @@ export function visitOf(parts: VisitParts): Visit {
     address,
     path: splitScope(address).path,
     href: (to) => addressIn(lang, to),
-    form: () => {
+    form: async () => {
       const form = forms.get(request) ?? readSmallForm(request, lang);
       forms.set(request, form);
+      receivedForms.set(request, await form);
       return form;
     },
     cookie: (name) => cookieOf(request, name),
@@ -66,8 +68,7 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
       if (route.gate.kind === 'permission' && !route.gate.admits(visit.viewer))
         throw new Stop(route.gate.others ?? 'FORBIDDEN');
     }
-    if (route.method === 'POST' && visit.viewer.personId !== null) forgetResentForm(visit);
-    const response = await (route.method === 'POST' && !route.open && !route.unconfirmed
+    const response = await (route.method === 'POST' && !route.open
       ? runForm(route, visit)
       : runPage(route, visit));
     return await withDeferredParts(visit, response);
@@ -98,11 +99,14 @@ function runPage(route: Route, visit: Visit): Response | Promise<Response> {
 
 /** A form that wrote something is confirmed. A public one always is: whether it wrote may tell that an address is known. */
 async function runForm(route: Route, visit: Visit): Promise<Response> {
-  let isConfirmed = route.gate.kind === 'public';
+  await stopOtherAuthorsSave(route, visit);
+  let hasWritten = false;
   const afterWrite = (): void => {
-    isConfirmed = true;
+    hasWritten = true;
   };
   const response = await route.screen({ ...visit, ctx: { ...visit.ctx, afterWrite } });
+  keepOrForget(route, visit, response, hasWritten);
+  const isConfirmed = !route.unconfirmed && (hasWritten || route.gate.kind === 'public');
   return isConfirmed && response.status === 303 ? markSaved(visit, response, 'recorded') : response;
 }
 
@@ -141,7 +145,7 @@ export function isForPrograms({ path }: Visit): boolean {
 async function signInFirst(route: Route, visit: Visit): Promise<Response> {
   const { back, cookie } =
     route.method === 'POST'
-      ? await keepTypedForm(route, visit)
+      ? await keepUntilSignIn(route, visit)
       : { back: visit.address + visit.url.search, cookie: null };
   const location = visit.href(`/connexion?vers=${encodeURIComponent(back)}`);
   return new Response(null, { status: 303, headers: { location, ...(cookie && { 'set-cookie': cookie }) } });

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { isId } from '../base/ids.ts';
 import type { Form } from '../http/form.ts';
+import { typingField } from '../http/unsent/names.ts';
 import { TypedText } from './typed-text.tsx';
 
 function fieldsIn(form: Form): { name: string; value: string }[] {
@@ -21,10 +22,11 @@ export function TypedValues({ form }: { form: Form }): VNode {
   );
 }
 
-/** A button that sends a form again as it was. */
+/** A button that sends a form again as it was. The answer may be a preview, which Turbo would not show. */
 export function ResendForm({ form, action, label }: { form: Form; action: string; label: string }): VNode {
   return (
-    <form method="post" action={action}>
+    <form method="post" action={action} data-turbo="false">
+      {form.typing && <input type="hidden" name={typingField} value={form.typing} />}
       {fieldsIn(form).map(({ name, value }) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}

@@ -6,6 +6,7 @@ import { autosaveConflict, autosaveDone, isAutosave } from '#kit/forms/autosave.
 import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
 import { unansweredField, wholeTexts } from '#kit/forms/last-save.ts';
 import { withStandardDates } from '#kit/forms/typed-answers.ts';
+import { TypingField } from '#kit/forms/unsent/typing-field.tsx';
 import { json, redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -170,6 +171,7 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
           action={visit.href(`/appels/brouillons/${slug}/${at}`)}
           {...{ [shown.isStale ? 'data-unsaved' : 'data-autosave']: '' }}
         >
+          <TypingField visit={visit} />
           <input type="hidden" name={checksAmbiguityField} value="yes" />
           <input type="hidden" name="version" value={String(draft.version)} />
           <AutosaveStatus

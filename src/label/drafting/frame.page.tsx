@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { hasClosed } from '#intake/public.ts';
 import { may } from '#kit/context/viewer.ts';
-import { backgroundHeader } from '#kit/forms/background.ts';
+import { backgroundHeader } from '#kit/http/background-header.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';

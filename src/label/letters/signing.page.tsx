@@ -9,6 +9,7 @@ import type { FormRefusal } from '#kit/forms/faults.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
+import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -110,6 +111,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
   act: async (visit, writing, { values, once }): Promise<Result<Response, FormRefusal<string>>> => {
     const { step, version, ...draft } = values;
     const typed = { ...writing, values: draft };
+    if (step !== 'sign') keepDuringReview(visit);
     if (step === 'edit') return ok(letterFormPage(visit, typed));
     if (step !== 'sign') return ok(letterPreviewPage(visit, typed, draft));
     const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang, isListed: draft.isListed };

@@ -7,6 +7,7 @@ import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
+import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
@@ -57,6 +58,7 @@ async function submit(
 ): Promise<Result<string | null, FormRefusal<keyof typeof mailingRefusals>>> {
   const { audience, mailing, obstacle, templates, invitation, query } = state;
   const { act } = sent.values;
+  if (act === 'preview' || act === 'test') keepDuringReview(visit);
   if (act === 'preview') return ok(null);
   if (isTemplateAct(act))
     return saveTemplate(visit, { ...templates, store: sources.templates, allowed: list.writers }, sent);

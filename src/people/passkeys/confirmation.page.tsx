@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { assert } from '#kit/base/result.ts';
 import { ErrorSummary } from '#kit/forms/fields.tsx';
+import { TypingField } from '#kit/forms/unsent/typing-field.tsx';
 import { type Form, formOf } from '#kit/http/form.ts';
 import type { Route } from '#kit/http/route.ts';
 import { found } from '#kit/http/stop.ts';
@@ -95,10 +96,12 @@ async function confirmationPage(
           requestHash={request.hash}
         >
           {hidden}
+          <TypingField visit={visit} />
         </PasskeyForm>
       ) : (
         <form class="form" method="post" action={request.address}>
           {hidden}
+          <TypingField visit={visit} />
           <p class="notice" data-kind="warning">
             {w.noApproved}
           </p>

@@ -3,6 +3,7 @@ import { createApp } from '#app/app.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { nobody } from '#kit/context/viewer.ts';
+import { unsentWords } from '#kit/forms/unsent/messages.ts';
 import { Authenticator } from '../../../test/harness/authenticator.ts';
 import { says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -201,6 +202,7 @@ onPeople(
 
     const { who, key } = administrator;
     const off = await who.submit(await who.get(`${allKeys}/exigence`), 'Ne plus exiger de clé d’accès');
+    (await who.get(`${allKeys}/exigence`)).shows(unsentWords.title);
     says(await key.submit(who, off), 200, 'Aucune clé d’accès n’est exigée');
     assert.equal((await eventsLike(world, 'passkey_requirement.%')).at(-1), 'passkey_requirement.disabled');
   },

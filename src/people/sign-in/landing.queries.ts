@@ -1,13 +1,26 @@
 // What differs for a company's people when they sign in: where they land, and how recent a sign-in must be.
+
 import { Stop } from '#kit/http/stop.ts';
+import { keptFormsOf } from '#kit/http/unsent/kept-forms.ts';
+import { personAuthor } from '#kit/http/unsent/typing.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { freshMinutes, isCompanyOnly, sessionCookieName, sessionEnd } from '../core/session.rules.ts';
+import {
+  freshMinutes,
+  isCompanyOnly,
+  localPath,
+  sessionCookieName,
+  sessionEnd,
+} from '../core/session.rules.ts';
 import { findSession, findViewers } from './queries.ts';
 
 /** Where a new session leads. Somebody who asked for no page, and acts only for companies, gets their company's. */
-export async function landingPath({ ctx }: Visit, sessionToken: string, asked: string): Promise<string> {
+export async function landingPath(visit: Visit, sessionToken: string, asked: string): Promise<string> {
   if (asked !== '/mon-espace') return asked;
-  const viewer = (await findViewers(ctx, [sessionToken])).get(sessionToken);
+  const viewer = (await findViewers(visit.ctx, [sessionToken])).get(sessionToken);
+  // A link from the server's operator, or from another tab, does not know which form was interrupted.
+  const own = keptFormsOf(visit, personAuthor(viewer?.personId ?? null));
+  const interrupted = localPath(own.find((one) => one.awaits === 'sign-in')?.back ?? '');
+  if (interrupted) return interrupted;
   return isCompanyOnly(viewer?.mandates ?? []) ? '/mon-entreprise' : asked;
 }
 

@@ -8,9 +8,9 @@ import { readValues } from '#kit/fields/submitted.ts';
 import { TickField } from '#kit/forms/boxes.tsx';
 import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
 import { markSaved } from '#kit/http/just-saved.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { forgetOwnForms } from '#kit/http/unsent/kept-forms.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
@@ -226,9 +226,7 @@ export const postUseLink: Screen = async (visit) => {
   const { sessionToken, extended } = used.value;
   const returnPath = used.value.returnPath === englishWorkspace ? '/mon-espace' : used.value.returnPath;
   const cookie = openingCookie(sessionToken, visit.site.publicUrl, extended ? extendedHours : undefined);
-  // A link from the server's operator does not know which form was interrupted.
-  const resumed = returnPath === '/mon-espace' ? localPath(keptForm(visit)?.back ?? '') : null;
-  return redirect(visit, resumed ?? (await landingPath(visit, sessionToken, returnPath)), {
+  return redirect(visit, await landingPath(visit, sessionToken, returnPath), {
     'set-cookie': cookie,
   });
 };
@@ -275,7 +273,7 @@ export const postLeave: Screen = async (visit) => {
   const sessionToken = visit.cookie(sessionCookieName) ?? '';
   const session = await findSession(visit.ctx, visit.viewer.personId, sessionToken);
   await leaveSession(visit.ctx, visit.viewer, sessionToken);
-  forgetKeptForm(visit);
+  forgetOwnForms(visit);
   const next = session?.method === 'oidc' ? '/sortie/oidc' : '/';
   const redirection = redirect(visit, next, { 'set-cookie': closingCookie(visit.site.publicUrl) });
   return markSaved(visit, redirection, 'signedOut');

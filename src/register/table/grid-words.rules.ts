@@ -28,6 +28,7 @@ export const gridWords = {
   },
   done: { fr: 'Valider', en: 'Done' },
   unsaved: { fr: 'Cellules non enregistrées', en: 'Cells not saved' },
+  recovered: { fr: 'Saisie conservée par ce navigateur.', en: 'This browser kept what you typed.' },
   retry: { fr: 'Enregistrer mes saisies', en: 'Save my entries' },
   discard: { fr: 'Abandonner mes saisies', en: 'Discard my entries' },
   leave: {

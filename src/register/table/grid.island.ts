@@ -38,6 +38,7 @@ import { CellRange } from './range.island.ts';
 import type { Section } from './sections.rules.ts';
 import { Sheet, type SheetRow } from './sheet.island.ts';
 import { Ticks, tickColumn } from './ticks.island.ts';
+import { UnsentCells } from './unsent/cells.island.ts';
 
 const modules = [
   CellStyleModule,
@@ -117,6 +118,7 @@ class ActorGrid {
   readonly #range: CellRange | undefined;
   readonly #headings: GridHeadings;
   readonly #ticks: Ticks;
+  readonly #unsent: UnsentCells;
   readonly #undo: HTMLButtonElement;
   readonly #status = element('p', { role: 'status' });
   readonly #box = element('div', { className: 'grid-box' });
@@ -141,6 +143,7 @@ class ActorGrid {
     this.#root = root;
     this.sheet = sheet;
     this.words = words;
+    this.#unsent = new UnsentCells(sheet);
     this.#headings = new GridHeadings(this, () => this.#api);
     this.#ticks = new Ticks(
       sheet,
@@ -184,6 +187,8 @@ class ActorGrid {
   #events(): GridOptions<SheetRow> {
     const ready = (): void => {
       this.#root.dataset['state'] = 'ready';
+      void this.sheet.load(this.#unsent.open());
+      this.changed([]);
       this.#showOpenRow();
       void this.sheet.load(this.#api.getLastDisplayedRowIndex() + 5);
     };
@@ -319,6 +324,7 @@ class ActorGrid {
       // Before the new rows come, which the scroll would lay out half drawn.
       if (!isSameView && this.sheet.rows.length > 0) api.ensureIndexVisible(0);
       this.sheet.reset(page, foldedGroups());
+      void this.sheet.load(this.#unsent.open());
       this.#ticks.setAll(false);
       this.#range?.clear();
       this.#sayHint();
@@ -442,10 +448,11 @@ class ActorGrid {
 
   changed(rows: readonly SheetRow[]): void {
     const api = this.#api;
+    const restored = this.#unsent.update();
     if (api.isDestroyed()) return;
     if (api.getGridOption('rowData') !== this.sheet.rows) api.setGridOption('rowData', this.sheet.rows);
     this.#countRows();
-    const rowNodes = [...new Set(rows)].flatMap((row) => api.getRowNode(row.localId) ?? []);
+    const rowNodes = [...new Set([...rows, ...restored])].flatMap((row) => api.getRowNode(row.localId) ?? []);
     if (rowNodes.length > 0) api.refreshCells({ rowNodes, force: true });
     const faults = faultList(this.sheet, this.sheet.page.columns, this.words, (row, id) =>
       this.#focus(row, id),

@@ -24,6 +24,9 @@ export interface Entry {
   readonly text: string;
   readonly paste?: Paste | undefined;
   readonly isTyped?: boolean | undefined;
+  /** For an entry of an earlier visit: what the cell showed then. */
+  readonly seen?: string | undefined;
+  readonly isRefused?: boolean;
   /** Why it was not saved; null while it is being sent. */
   fault: string | null;
 }
@@ -178,13 +181,14 @@ export class Sheet {
   }
 
   /** Inserts empty rows before the one at this place. */
-  insert(index: number, count: number): void {
+  insert(index: number, count: number): SheetRow[] {
     const rows = Array.from({ length: count }, () => newRow(null));
     this.#sections.insert(
       rows,
       this.rows.slice(index).find((row) => !row.heads),
     );
     this.#arrange();
+    return rows;
   }
 
   /** Reads blocks until there are that many rows, or no more. False if the server did not answer. */
@@ -232,7 +236,7 @@ export class Sheet {
       if (text === '' && row.saved === null) row.entries.delete(column);
       // A pasted date that looks unchanged may still be another day, and tells how to read the others.
       else if (row.entries.has(column) || text !== textAt(row, column) || (paste && /\d[/.,-]\d/.test(text)))
-        row.entries.set(column, { text, paste, isTyped, fault: null });
+        row.entries.set(column, { text, paste, isTyped, seen: row.entries.get(column)?.seen, fault: null });
       const entry = row.entries.get(column);
       if (entry) sent.set(row, (sent.get(row) ?? new Map()).set(column, entry));
     }
@@ -287,11 +291,11 @@ export class Sheet {
     const rows = [...sent].map(
       ([{ saved }, entries]): TypedRow => ({
         id: saved?.id ?? null,
-        cells: [...entries].map(([column, { text, isTyped }]) => ({
+        cells: [...entries].map(([column, { text, isTyped, seen }]) => ({
           column,
           text,
           isTyped,
-          seen: saved?.cells[column],
+          seen: seen ?? saved?.cells[column],
         })),
       }),
     );
@@ -310,6 +314,9 @@ export class Sheet {
         row.entries.set(column, {
           ...row.entries.get(column),
           text: textAt(row, column),
+          // The refusal of a changed cell shows its new value. A question about a paste does not.
+          seen: answer.questions?.length ? row.entries.get(column)?.seen : undefined,
+          isRefused: true,
           fault: this.#choiceRefusal ?? fault,
         });
     }
