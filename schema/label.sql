@@ -812,9 +812,14 @@ CREATE TABLE label.letter_invitation (
   signatory_lists boolean,
   team_lists boolean,
   to_contact boolean NOT NULL DEFAULT false,
+  signatory_hides boolean NOT NULL DEFAULT false,
+  declined_at timestamptz,
+  declined_by text,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (actor_slug ~ '^[a-z0-9-]{1,120}$'),
+  CHECK ((declined_at IS NULL) = (declined_by IS NULL)),
+  CHECK (declined_by IN ('recipient', 'team')),
   CHECK (lang IN ('fr', 'en')),
   CHECK (recipient_email = lower(recipient_email)),
   CHECK (length(btrim(structure_name)) >= 1 AND length(btrim(structure_name)) <= 200)
@@ -866,6 +871,17 @@ CREATE TABLE label.letter_opening (
   FOREIGN KEY (invitation_id) REFERENCES label.letter_invitation(id)
 );
 CREATE TRIGGER letter_opening_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.letter_opening FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE label.letter_pair (
+  first_id uuid NOT NULL,
+  second_id uuid NOT NULL,
+  is_same boolean NOT NULL,
+  PRIMARY KEY (first_id, second_id),
+  FOREIGN KEY (first_id) REFERENCES label.letter_invitation(id),
+  FOREIGN KEY (second_id) REFERENCES label.letter_invitation(id),
+  CHECK (first_id < second_id)
+);
+CREATE INDEX letter_pair_second ON label.letter_pair (second_id);
 
 CREATE TABLE label.letter_revocation (
   invitation_id uuid NOT NULL,

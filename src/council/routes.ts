@@ -3,7 +3,8 @@ import type { Dossiers } from './agenda/request.page.ts';
 import { agendaRoutes } from './agenda/routes.ts';
 import { assemblyRoutes } from './assemblies/routes.ts';
 import { inAssembly } from './assemblies/scope.page.ts';
-import { convocationRoutes } from './convocations/routes.ts';
+import { convocationRoutes, sendingRoutes } from './convocations/routes.ts';
+import type { WithheldNames } from './convocations/withheld-names.page.tsx';
 import { correctionRoutes } from './corrections/routes.ts';
 import { deliberationRoutes } from './deliberations/routes.ts';
 import type { Recount } from './desks/conduct.page.ts';
@@ -29,17 +30,25 @@ import { videoRoutes } from './video/routes.ts';
 interface Dependencies {
   readonly dossiers: Dossiers;
   readonly papers: PapersSource;
+  readonly withheldNames: WithheldNames;
   readonly mayOpenSubject: MayOpenSubject;
   readonly recount: Recount;
 }
 
-export function councilRoutes({ dossiers, papers, mayOpenSubject, recount }: Dependencies): readonly Route[] {
+export function councilRoutes({
+  dossiers,
+  papers,
+  withheldNames,
+  mayOpenSubject,
+  recount,
+}: Dependencies): readonly Route[] {
   const { proposals, take } = agendaProposals(papers);
   return [
     ...agendaRoutes(dossiers, proposals),
     ...papersRoutes(take),
     ...assemblyRoutes,
     ...convocationRoutes,
+    ...sendingRoutes(withheldNames),
     ...correctionRoutes,
     ...deliberationRoutes(issueCorrectedExtracts),
     ...deskRoutes(recount),

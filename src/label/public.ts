@@ -16,7 +16,7 @@ export {
 export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { isWriterPage } from './candidatures/writer-pages.rules.ts';
 export { examinerPermissions } from './core/permissions.ts';
-export { papersSentTo } from './council-note/queries.ts';
+export { papersSentTo, withheldSupporters } from './council-note/queries.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';

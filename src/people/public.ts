@@ -90,7 +90,7 @@ export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitatio
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
-export { languagesOf, type MessageState, messageStates } from './outbox/queries.ts';
+export { languagesOf, type MessageState, messageStates, undeliveredAbout } from './outbox/queries.ts';
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
 export { listPasskeys } from './passkeys/queries.ts';
 export { passkeysPath } from './passkeys/rules.ts';

@@ -7,7 +7,13 @@ export { someLackAccess } from './access/offer.queries.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { askWhichName, nameSettler } from './actors/doubtful-names.rules.ts';
-export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
+export {
+  type ActorFinder,
+  actorFinder,
+  namedActors,
+  publicActorFinder,
+  slugFinder,
+} from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
 export { readSiren } from './actors/identifier.rules.ts';
 export { compareOrganisations, identityOfName, isSameOrganisation } from './actors/identity.rules.ts';

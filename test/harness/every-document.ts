@@ -25,6 +25,7 @@ import { companyWithManager } from './company-steps.ts';
 import { fileRehearsal, rehearsalFile } from './filed-candidature.ts';
 import { claims } from './follow-up-steps.ts';
 import { anotherFile, fills } from './funding-steps.ts';
+import { inviteLetter, signLetter } from './letter-steps.ts';
 import { accepted } from './own-council.ts';
 import { applyFor, openPlaceCall } from './place-steps.ts';
 import { runTask } from './scheduler.ts';
@@ -83,6 +84,8 @@ async function territoryPapers(world: World): Promise<Downloads> {
   await runTask(world, 'memberships');
   const call = await openPlaceCall(team, '/places', { prize: 'list', places: '1', textFr: 'Un prix.' });
   const application = await applyFor(world, call, 1);
+  const { link } = await inviteLetter(world);
+  await signLetter(world.visitor(), link);
   await fileRehearsal(world);
   const { edition_id } = await storedRow(world, 'label.candidature', {
     id: exampleId('candidature/digital-grenoble-repetition'),
@@ -94,6 +97,7 @@ async function territoryPapers(world: World): Promise<Downloads> {
     'outreach.receipt': [reader, `${call}/dossiers/${application.id}?recepisse=pdf`],
     'label.edition': [reader, `/en/appels/${slug}/edition.pdf`],
     'label.dossier': [reader, `${rehearsalFile}/depots/1/dossier.pdf`],
+    'label.letter': [reader, `${link}/lettre.pdf`],
     'label.receipt': [reader, `${rehearsalFile}/depots/1/recepisse.pdf`],
   };
 }

@@ -1,11 +1,15 @@
 // Asks a directory's company for a letter, and reads what became of its signatories.
+
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { sha256 } from '#kit/base/ids.ts';
+import { type Mail, MailError } from '#kit/context/mail.ts';
 import { isStored } from '#kit/files/file-store.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { fileWords } from '#label/letters/files/messages.ts';
+import { pairWords } from '#label/letters/pairs/messages.ts';
 import { requestWords } from '#label/letters/requests/messages.ts';
+import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { sqlOn } from './other-file.ts';
 import { erasurePath } from './person-steps.ts';
 import type { Answers } from './seen-form.ts';
@@ -76,4 +80,26 @@ export async function filedLetterNames(lead: Visitor, dossier: string): Promise<
 
 export async function openErasure(administrator: Visitor, email: string): Promise<SeenPage> {
   return administrator.get(await erasurePath(administrator, email));
+}
+
+/** Gives this answer to each open question of the list that offers it. */
+export async function answerAllPairs(team: Visitor, list: SeenPage, choice: string): Promise<SeenPage> {
+  const inputs = list.find('region', pairWords.title).root.querySelectorAll(`input[value=${choice}]`);
+  const answers = Object.fromEntries(inputs.map((one) => [one.getAttribute('name'), choice]));
+  return (await team.send(list.form(pairWords.save), answers)).withStatus(200);
+}
+
+/** Sends all that waits, and answers what arrived. The server knows no address that starts with `inconnu`. */
+export async function deliverLetterMail(world: World): Promise<(Mail & { link: string })[]> {
+  const arrived: Mail[] = [];
+  await deliverOutbox(world.ctx, {
+    async send(mail) {
+      if (mail.to.startsWith('inconnu')) throw new MailError('550 5.1.1 User unknown', 'permanent');
+      arrived.push(mail);
+    },
+  });
+  return arrived.flatMap((mail) => {
+    const link = /(\/en)?\/lettres\/(propositions\/)?[\w-]{43}/.exec(mail.text)?.[0];
+    return link ? { ...mail, link } : [];
+  });
 }

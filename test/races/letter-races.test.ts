@@ -46,7 +46,7 @@ async function invite(ctx: Ctx, structure: string) {
     email: 'signataire@exemple.invalid',
     lang: 'fr',
     once: randomUUID(),
-    linkTo: (secret) => secret,
+    publicUrl: '',
   });
   assert.ok(invited.ok);
   return invited.value;

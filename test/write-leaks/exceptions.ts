@@ -49,6 +49,8 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/mon-entreprise/demande/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/lettres/:token/pdf': 'the secret link is the right',
+  '/lettres/:token/refus': 'the secret link is the right',
+  '/lettres/:token/lien': 'the secret link is the right',
   '/lettres/:token/affichage': 'the secret link is the right',
   '/lettres/propositions/:token': 'the secret link is the right',
   '/candidatures/:slug/soutenir': 'anybody may offer a letter, once the team has opened the form',

@@ -91,6 +91,13 @@ export const convocationWords = {
     fr: 'Complétez d’abord ce qui manque, indiqué en haut de la page.',
     en: 'First add the missing information listed at the top of the page.',
   },
+  withheldNames: {
+    fr: (rank: number, names: string) =>
+      `La note du point ${rank} cite des soutiens qui n’acceptent plus d’être nommés : ${names}. Elle sera publique dès l’envoi de la convocation.`,
+    en: (rank: number, names: string) =>
+      `The note for item ${rank} names supporters who no longer agree to be named: ${names}. It becomes public when the notice is sent.`,
+  },
+  correctNote: { fr: 'Corriger la note', en: 'Correct the note' },
   backToDraft: { fr: 'Revenir à la préparation', en: 'Back to the draft' },
   followTitle: { fr: 'Suivi de la convocation', en: 'Meeting notice tracking' },
   followLead: {

@@ -10,8 +10,9 @@ import { downloadConvocation } from './letter.page.ts';
 import { showConvocations } from './list.page.tsx';
 import { postReading, postReply, showOwnConvocation } from './member.page.tsx';
 import { newDateForm, secondConvocationForm } from './reconvene.page.tsx';
-import { postConvocation, showConvocation } from './send.page.tsx';
+import { convocationScreens } from './send.page.tsx';
 import { rulingForm } from './urgency.page.tsx';
+import type { WithheldNames } from './withheld-names.page.tsx';
 
 const prepare = those(convocationPermissions, 'sitting.prepare');
 const sitting = '/conseil/seances/:slug';
@@ -21,9 +22,7 @@ const answer = those(convocationPermissions, 'convocation.answer');
 
 export const convocationRoutes: readonly Route[] = [
   at('GET', '/conseil/convocations', everybody(), showConvocations),
-  at('GET', `${sitting}/convocation`, prepare, showConvocation),
   at('GET', `${sitting}/convocation.pdf`, prepare, downloadConvocation),
-  at('POST', `${sitting}/convocation`, prepare, postConvocation),
   at(
     'POST',
     `${sitting}/convocation/remises/:seat`,
@@ -57,3 +56,11 @@ export const convocationRoutes: readonly Route[] = [
   at('POST', '/convocations/:token/lecture', everybody(), postReading),
   at('POST', '/convocations/:token/reponse', everybody(), postReply),
 ];
+
+export function sendingRoutes(withheldNames: WithheldNames): Route[] {
+  const { show, post } = convocationScreens(withheldNames);
+  return [
+    at('GET', `${sitting}/convocation`, prepare, show),
+    at('POST', `${sitting}/convocation`, prepare, post),
+  ];
+}

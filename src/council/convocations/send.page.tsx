@@ -31,6 +31,7 @@ import { convocationWords } from './messages.ts';
 import { sendConvocation } from './send.actions.ts';
 import { NoticeWarnings } from './warnings.component.tsx';
 import { noticeWarnings } from './warnings.rules.ts';
+import { type WithheldNames, withheldNameWarnings } from './withheld-names.page.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -97,12 +98,6 @@ function LawfulWays({ visit, draft, notice }: Props) {
   );
 }
 
-/** GET /conseil/seances/:slug/convocation: before the sending what it takes, after it what became of it. */
-export const showConvocation: Screen = async (visit) => {
-  const draft = await draftOf(visit);
-  return draft.state === 'drafted' ? drawCheck(visit, draft) : drawFollowUp(visit, draft);
-};
-
 const sendForm = declareForm({
   load: draftOf,
   form: ({ lang }, draft) => ({
@@ -126,10 +121,16 @@ const sendForm = declareForm({
   back: (_visit, draft) => addressOf(draft, '/convocation'),
 });
 
-/** POST: convenes the council, or shows the same page with every reason. */
-export const postConvocation: Screen = sendForm.postOn(showConvocation);
+/** Before the sending, what it takes; after it, what became of it. A refused sending shows the same page with every reason. */
+export function convocationScreens(withheldNames: WithheldNames): Record<'show' | 'post', Screen> {
+  const show: Screen = async (visit) => {
+    const draft = await draftOf(visit);
+    return draft.state === 'drafted' ? drawCheck(visit, draft, withheldNames) : drawFollowUp(visit, draft);
+  };
+  return { show, post: sendForm.postOn(show) };
+}
 
-async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
+async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldNames): Promise<Response> {
   const w = inLang(convocationWords, visit.lang);
   const now = visit.ctx.now();
   const members = await membersInOffice(visit.ctx.db, draft.assembly.id, civilDay(draft.plannedAt));
@@ -145,6 +146,7 @@ async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
     body: (
       <>
         <MailNotice visit={visit} />
+        {await withheldNameWarnings(visit, draft, withheldNames)}
         <section class="stack" aria-labelledby="lacks">
           <h2 id="lacks">{w.lacksTitle}</h2>
           {ready.lacks.length === 0 ? (

@@ -1,4 +1,5 @@
 // The public page of an announced candidature. The team's preview is the same markup.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -8,6 +9,8 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
 import { BlockContent } from '../dossier/embeds/block.component.tsx';
 import { exportedFigure, FigureSource } from '../dossier/figures/figure.component.tsx';
+import { deadlineText } from '../letters/deadline/messages.ts';
+import { letterWords } from '../letters/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { offerWords } from '../letters/offers/messages.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
@@ -52,7 +55,11 @@ export function AnnouncementPage(props: Props): VNode {
       <section class="campaign-join no-print" aria-labelledby="rejoindre">
         <div>
           <h2 id="rejoindre">{shown.isOpen ? w.join : w.share}</h2>
-          {shown.isOpen && <p>{w.joinText}</p>}
+          {shown.isOpen && (
+            <p>
+              {deadlineText(shown.deadline, visit.lang)} {w.joinText}
+            </p>
+          )}
           <SupportButton {...props} />
         </div>
         <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(publicPath(shown.slug))} />
@@ -75,7 +82,7 @@ function SupportButton({ visit, shown, isPreview }: Props): VNode | null {
 function Hero(props: Props): VNode {
   const {
     visit: { lang, href },
-    shown: { slug, content, supporters },
+    shown: { slug, content, supporters, supporterCount },
     isPreview,
   } = props;
   const w = inLang(campaignWords, lang);
@@ -94,12 +101,12 @@ function Hero(props: Props): VNode {
         </p>
         <div class="campaign-actions">
           <SupportButton {...props} />
-          {supporters.length > 0 && (
+          {supporterCount > 0 && (
             <a class="campaign-count" href="#soutiens">
               {logos.map(({ name, logo }) => (
                 <Logo key={name} name={name} logo={logo} />
               ))}
-              <strong>{w.supporterCount(supporters.length)}</strong>
+              <strong>{w.supporterCount(supporterCount)}</strong>
             </a>
           )}
         </div>
@@ -176,8 +183,8 @@ function Champions({ visit: { lang, href }, shown }: Props): VNode | null {
   );
 }
 
-function Supporters({ visit: { lang, href }, shown: { supporters } }: Props): VNode | null {
-  if (supporters.length === 0) return null;
+function Supporters({ visit: { lang, href }, shown: { supporters, supporterCount } }: Props): VNode | null {
+  if (supporterCount === 0) return null;
   return (
     <section aria-labelledby="soutiens">
       <h2 id="soutiens">{campaignWords.supporters[lang]}</h2>
@@ -189,7 +196,9 @@ function Supporters({ visit: { lang, href }, shown: { supporters } }: Props): VN
           </li>
         ))}
       </ul>
-      <p class="answer-note">{campaignWords.supportersNote[lang]}</p>
+      <p class="answer-note">
+        {letterWords.supportedBy[lang](supporterCount, supporterCount - supporters.length)}
+      </p>
     </section>
   );
 }

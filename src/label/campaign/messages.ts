@@ -68,10 +68,6 @@ export const campaignWords = {
     fr: (count: number) => counted(count, 'fr', 'soutien'),
     en: (count: number) => counted(count, 'en', 'supporter'),
   },
-  supportersNote: {
-    fr: 'Les organisations qui ont signé une lettre de soutien et accepté d’être citées.',
-    en: 'The organisations that signed a letter of support and agreed to be named.',
-  },
   join: { fr: 'Ajoutez votre soutien', en: 'Add your support' },
   joinText: {
     fr: 'Entreprise, école, laboratoire, collectivité : votre lettre compte. Le modèle est prêt, et aucun compte n’est nécessaire.',

@@ -13,6 +13,9 @@ import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { MailNotice } from '#people/parts.tsx';
+import { closedLinkPage } from '../letters/closed-link.page.tsx';
+import { deadlineText } from '../letters/deadline/messages.ts';
+import { letterDeadline } from '../letters/deadline/queries.ts';
 import { bodyField, listingField, signerFields } from '../letters/fields.component.ts';
 import { pdfLetter } from '../letters/files/rules.ts';
 import { DataUse, LetterSheet } from '../letters/letter.component.tsx';
@@ -25,7 +28,6 @@ import { isUndecided, type Offer, type OfferContent, offerLimits } from '../lett
 import { offeredPdf } from '../letters/offers/team.page.tsx';
 import { privateHeaders } from '../letters/paths.rules.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
-import { letterNoticePage } from '../letters/signing.page.tsx';
 import { announcedAt } from './public.page.tsx';
 import { listAnnounced, takesOffers } from './queries.ts';
 import { publicPath, supportPath } from './rules.ts';
@@ -57,18 +59,22 @@ function contentOf(
 export const offerForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const announced = found(await announcedAt(visit));
-    return { ...announced, isOpen: await takesOffers(visit.ctx, announced) };
+    return {
+      ...announced,
+      isOpen: await takesOffers(visit.ctx, announced),
+      deadline: await letterDeadline(visit.ctx, announced.id),
+    };
   },
   files: pdfLimits,
   fields: { ...signerFields, email: ask.email(offerWords.email, { autocomplete: 'email' }), ...letterFields },
-  page: (visit, { slug, content, isOpen, isExternal }) => {
+  page: (visit, { slug, content, isOpen, isExternal, deadline }) => {
     const { lang, site, url } = visit;
     const w = inLang(offerWords, lang);
     const isSent = url.searchParams.has('envoi');
     const thanks = ifMailed(visit, w.checkMail(offerLimits.unconfirmedDays), w.waiting);
     return {
       title: w.support,
-      lead: isSent || !isOpen ? undefined : w.lead,
+      lead: (isOpen && `${deadlineText(deadline, lang)} ${isSent ? '' : w.lead}`.trim()) || undefined,
       crumbs: [{ path: publicPath(slug), label: content.title[lang] }],
       closed: isOpen ? null : w.closed,
       sent: isSent ? thanks : null,
@@ -105,22 +111,25 @@ const ownOffer = fieldScreens({
     const crumbs = announced
       ? [{ path: publicPath(announced.slug), label: announced.content.title[visit.lang] }]
       : [];
-    return { offer, crumbs };
+    return { offer, crumbs, deadline: await letterDeadline(visit.ctx, offer.candidatureId) };
   },
   files: pdfLimits,
   fields: {
     act: ask.hidden(),
     ...ask.section(offerWords.edit, { ...signerFields, ...letterFields }, { folded: 'always' }),
   },
-  page: (visit, { offer, crumbs }) => {
+  page: (visit, { offer, crumbs, deadline }) => {
     const w = inLang(offerWords, visit.lang);
     const { state, content } = offer;
     const shared = { title: w.own, crumbs, headers: privateHeaders };
-    if (!isUndecided(offer)) return { ...shared, closed: w[state] };
+    const sheet = <LetterSheet visit={visit} letter={{ ...content, signedAt: offer.confirmedAt }} />;
+    // An accepted letter has its own link.
+    if (!isUndecided(offer)) return { ...shared, closed: w[state], after: state === 'declined' && sheet };
     return {
       ...shared,
+      lead: (state === 'unconfirmed' && deadlineText(deadline, visit.lang)) || undefined,
       notice: { kind: state === 'waiting' ? 'success' : 'info', text: w[state] },
-      before: <LetterSheet visit={visit} letter={{ ...content, signedAt: offer.confirmedAt }} />,
+      before: sheet,
       intro: letterSigningWords.signMeans[visit.lang],
       saved: { ...content, body: content.fileSha256 ? '' : content.body },
       button: [
@@ -140,7 +149,8 @@ const ownOffer = fieldScreens({
 
 export const ownOfferForm: ActScreens = {
   ...ownOffer,
-  show: async (visit) => ((await offerAt(visit)) ? ownOffer.show(visit) : letterNoticePage(visit, 'unknown')),
+  show: async (visit) =>
+    (await offerAt(visit)) ? ownOffer.show(visit) : closedLinkPage(visit, { door: 'unknown' }),
 };
 
 export const downloadOwnOffer: Screen = async (visit) => offeredPdf(visit, found(await offerAt(visit)));

@@ -4,14 +4,16 @@ import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { findScope } from '#people/public.ts';
-import { actorLogos, listedActors, publicActorFinder, type StoredLogo } from '#register/public.ts';
+import { actorLogos, listedActors, type StoredLogo } from '#register/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { openDrafts } from '../drafting/drafts.queries.ts';
 import { readFiling } from '../filing/queries.ts';
+import { letterDeadline } from '../letters/deadline/queries.ts';
+import type { LetterDeadline } from '../letters/deadline/rules.ts';
 import { readModel } from '../letters/model/queries.ts';
-import { teamLetters } from '../letters/queries.ts';
-import { isSameSupporter } from '../letters/requests/rules.ts';
+import { readSupporters } from '../letters/supporters/queries.ts';
+import type { NamedSupporter } from '../letters/supporters/rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import type { AnswerBlock } from '../model/rich-answer.rules.ts';
 import type { AnnouncedFigure, Announcement, AnnouncementDraft } from './rules.ts';
@@ -97,39 +99,29 @@ export interface Supporter {
   readonly logo: StoredLogo | undefined;
 }
 
-async function readSupporters(ctx: Ctx, candidatureId: string): Promise<Supporter[]> {
-  const letters = (await teamLetters(ctx, candidatureId)).filter(
-    (one) => one.state === 'signed' && one.isListed,
-  );
-  if (letters.length === 0) return [];
-  const find = ctx.territory && (await publicActorFinder(ctx));
-  const named = letters
-    .map(({ structureName, actorSlug }) => ({
-      structureName,
-      actorSlug: actorSlug ?? find?.({ name: structureName }).actor?.slug ?? null,
-    }))
-    .filter((one, rank, all) => !all.slice(0, rank).some((other) => isSameSupporter(one, other)));
+async function withLogos(ctx: Ctx, named: readonly NamedSupporter[]): Promise<Supporter[]> {
   const slugs = (
     await listedActors(
       ctx,
-      named.flatMap((one) => one.actorSlug ?? []),
+      named.flatMap((one) => (one.showsLogo && one.actorSlug) || []),
     )
   ).map((one) => one.slug);
   const logos = await actorLogos(ctx, slugs);
-  return named
-    .map(({ structureName, actorSlug }) => ({
-      name: structureName,
-      path: slugs.includes(actorSlug ?? '')
-        ? scopedPath('territory', ctx.territory, `/acteurs/${actorSlug}`)
-        : null,
-      logo: logos.get(actorSlug ?? ''),
-    }))
-    .sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+  return named.map(({ structureName, actorSlug }) => ({
+    name: structureName,
+    path: slugs.includes(actorSlug ?? '')
+      ? scopedPath('territory', ctx.territory, `/acteurs/${actorSlug}`)
+      : null,
+    logo: logos.get(actorSlug ?? ''),
+  }));
 }
 
 export interface ShownPage extends Page {
   readonly blocks: readonly AnswerBlock[];
   readonly supporters: readonly Supporter[];
+  /** With those that are not named. */
+  readonly supporterCount: number;
+  readonly deadline: LetterDeadline | null;
   readonly championsPath: string;
   readonly isOpen: boolean;
 }
@@ -140,10 +132,13 @@ export async function readShownPage(reader: Ctx, page: Page): Promise<ShownPage>
   const ctx = { ...reader, territory, seesTeamOnly: false };
   const blocks: (AnswerBlock | null)[] = [];
   for (const id of page.content.blocks) blocks.push(await findBlock(ctx, page, [], id));
+  const { count, named } = await readSupporters(ctx, page.id);
   return {
     ...page,
     blocks: blocks.flatMap((one) => (one?.fr.items.length ? one : [])),
-    supporters: await readSupporters(ctx, page.id),
+    supporters: await withLogos(ctx, named),
+    supporterCount: count,
+    deadline: await letterDeadline(ctx, page.id),
     championsPath: scopedPath('territory', territory, '/champions'),
     isOpen: await takesOffers(ctx, page),
   };

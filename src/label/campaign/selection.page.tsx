@@ -22,10 +22,10 @@ import { modelField } from '../letters/model/fields.component.ts';
 import { readModel } from '../letters/model/queries.ts';
 import type { LetterModel } from '../letters/model/rules.ts';
 import { lettersPath } from '../letters/paths.rules.ts';
-import { teamLetters } from '../letters/queries.ts';
 import { requestLetters } from '../letters/requests/actions.ts';
 import { mailingOf, messageField } from '../letters/requests/forms.page.ts';
 import { requestRefusals, requestWords } from '../letters/requests/messages.ts';
+import { teamLetters } from '../letters/requests/queries.ts';
 import { type Addressee, requestsMax, wasAsked } from '../letters/requests/rules.ts';
 
 type Table = List<StoredActor> & { readonly address: string };

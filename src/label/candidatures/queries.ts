@@ -185,3 +185,9 @@ export async function pastSources(
   const territory = await findScope(ctx, 'territory', organisationId);
   return listSources(territory ? { ...ctx, territory } : ctx);
 }
+
+/** For a record that refers to it. It checks no right. */
+export async function candidatureById(ctx: Pick<Ctx, 'db'>, id: string): Promise<Candidature | null> {
+  const row = await selectCandidatures(ctx).where('candidature.id', '=', id).executeTakeFirst();
+  return row ? candidatureOf(row) : null;
+}

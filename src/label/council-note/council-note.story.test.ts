@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
+import { convocationWords } from '#council/convocations/messages.ts';
 import { papersRefusals, papersWords } from '#council/papers/messages.ts';
 import { commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
@@ -146,5 +148,34 @@ story(
       /90\s000/,
       'the chart keeps the known part',
     );
+  },
+);
+
+story(
+  'a supporter who hides after the note was sent is left out, or else the clerk is told',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const clerk = await world.enter('mandate/council-secretariat');
+    const sitting = await draftSitting(clerk, { day: '2026-12-10' });
+    const names = ['Muet, Fils & Cie', 'Tardive', '3. Rive_Sud *'];
+    for (const name of names) await uploadLetter(lead, `/candidatures/${slug}`, name, { listed: true });
+    const hide = async (structure_name: string) => {
+      const { id } = await storedRow(world, 'label.letter_invitation', { structure_name });
+      await lead.post(`/candidatures/${slug}/dossier/lettres/${id}/affichage`, { listed: 'no' });
+    };
+    await lead.send((await lead.get(exampleNote)).form(w.send), {});
+    await hide(names[0]);
+    const offered = (await clerk.get(`${sitting}/preparation`))
+      .shows(names[1], names[2])
+      .lacks('Muet', 'Fils');
+    await clerk.send(offered.form(papersWords.add), {});
+    (await clerk.get(`${sitting}/convocation`)).lacks(convocationWords.correctNote);
+    await hide(names[1]);
+    const warned = (await clerk.get(`${sitting}/convocation`)).shows(names[1]);
+    await clerk.send(
+      (await clerk.follow(warned, convocationWords.correctNote)).form(papersWords.replace),
+      {},
+    );
+    (await clerk.get(`${sitting}/convocation`)).lacks(convocationWords.correctNote);
   },
 );

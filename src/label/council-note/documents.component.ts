@@ -4,7 +4,6 @@ import { shortened } from '#champions/public.ts';
 import { draftText } from '#council/parts.tsx';
 import type { ItemPapers } from '#council/public.ts';
 import { sumAmounts } from '#evidence/public.ts';
-import { counted } from '#kit/base/grammar.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -14,8 +13,8 @@ import { PrintedFigures } from '../downloads/figures.component.ts';
 import { sourceLine } from '../model/rich-answer-text.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
 import { commitmentOf, type NoteContent, type Pledge, type SentNote } from './rules.ts';
+import { receivedText, supportText } from './supporters.rules.ts';
 
-const supportersMax = 50;
 const championsMax = 15;
 /** With its opening words, it fits an item's title. */
 const titleMax = 160;
@@ -70,14 +69,6 @@ function requestBlocks({ council, pledges }: NoteContent): PdfBlock[] {
   ];
 }
 
-function supportBlocks({ letters, supporters }: NoteFacts): PdfBlock[] {
-  if (letters === 0) return [];
-  const names = supporters.slice(0, supportersMax);
-  const named = `${names.length < letters ? 'Parmi les signataires' : 'Signataires'}\u00a0: ${names.join(', ')}.`;
-  const received = `La candidature a reçu ${counted(letters, 'fr', 'lettre')} de soutien.`;
-  return [paragraph(names.length > 0 ? `${received} ${named}` : received)];
-}
-
 function championBlocks({ champions }: NoteFacts): PdfBlock[] {
   if (!champions) return [];
   const names = champions.fr.items.slice(0, championsMax).map(({ label }) => label);
@@ -117,7 +108,10 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
       ...section('Ce qui est demandé à l’assemblée', [paragraph(purpose + closing), ...requestBlocks(note)]),
       ...section('Le projet', [{ kind: 'markdown', text: note.project }]),
       ...section('Le territoire en chiffres', [...cards, ...championBlocks(facts)]),
-      ...section('Les soutiens', supportBlocks(facts)),
+      ...section(
+        'Les soutiens',
+        facts.supporters.count > 0 ? [paragraph(supportText(facts.supporters))] : [],
+      ),
       ...section('Sources', sources),
     ],
     footer: candidature.standing === 'rehearsal' ? 'Document fictif.' : '',
@@ -126,7 +120,7 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
 }
 
 function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers['text'] {
-  const { candidature, letters } = facts;
+  const { candidature, supporters } = facts;
   const title = quoted(candidature.title.fr);
   const visas = [
     'le code général des collectivités territoriales',
@@ -135,7 +129,7 @@ function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers[
   ];
   const recitals = [
     `que la candidature ${title}, portée par ${candidature.carrier}, répond à cet appel`,
-    ...(letters > 0 ? [`qu’elle a reçu ${counted(letters, 'fr', 'lettre')} de soutien`] : []),
+    ...(supporters.count > 0 ? [`qu’elle a reçu ${receivedText(supporters)}`] : []),
     'l’intérêt de cette candidature pour le développement économique du territoire',
   ];
   const articles = [

@@ -5,7 +5,8 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { championsId } from '../dossier/embeds/champions.queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { readFiling } from '../filing/queries.ts';
-import { teamLetters } from '../letters/queries.ts';
+import { readSupporters } from '../letters/supporters/queries.ts';
+import type { Supporters } from '../letters/supporters/rules.ts';
 import { type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
 import type { AnswerBlock } from '../model/rich-answer.rules.ts';
 
@@ -18,9 +19,8 @@ export interface NoteFacts {
   readonly draft: Frozen;
   readonly directory: AnswerBlock | null;
   readonly champions: AnswerBlock | null;
-  readonly letters: number;
   /** A note is published with the agenda, so it names only those who agreed to be named. */
-  readonly supporters: readonly string[];
+  readonly supporters: Supporters;
   readonly at: Date;
 }
 
@@ -29,8 +29,6 @@ export async function readDraftContent(ctx: Ctx, candidature: Candidature): Prom
 }
 
 export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
-  const letters = (await teamLetters(ctx, candidature.id)).filter(({ state }) => state === 'signed');
-  const named = letters.filter((one) => one.isListed).map((one) => one.structureName);
   const external = candidature.isExternal ? await externalCall(ctx, candidature.id) : null;
   const call = external ? candidature.call : await lastEdition(ctx, candidature.call.slug);
   const isDue = candidature.state === 'draft' && !external?.filed_on && candidature.renews === null;
@@ -41,8 +39,7 @@ export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise
     draft: await readDraftContent(ctx, candidature),
     directory: await findBlock(ctx, candidature, [], 'figures'),
     champions: await findBlock(ctx, candidature, [], championsId),
-    letters: letters.length,
-    supporters: [...new Set(named)].sort((a, b) => a.localeCompare(b, 'fr')),
+    supporters: await readSupporters(ctx, candidature.id),
     at: ctx.now(),
   };
 }

@@ -79,7 +79,9 @@ export async function showNote(visit: Visit): Promise<Response> {
               <div class="panel" lang="fr">
                 <DocumentBlocks blocks={documents[name](note, facts).blocks} />
               </div>
-              {name === 'note' && facts.supporters.length < facts.letters && <p class="muted">{w.unnamed}</p>}
+              {name === 'note' && facts.supporters.named.length < facts.supporters.count && (
+                <p class="muted">{w.unnamed}</p>
+              )}
             </section>
           ))}
         </div>

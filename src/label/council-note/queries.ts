@@ -8,11 +8,13 @@ import {
   type SentPapers,
 } from '#council/public.ts';
 import { commitmentsOf } from '#evidence/public.ts';
+import { isId } from '#kit/base/ids.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isSameOrganisation } from '#register/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { resembles } from '../letters/pledge.rules.ts';
+import { readSupporters } from '../letters/supporters/queries.ts';
 import { mayAddCommitment } from '../model/support-window.rules.ts';
 import {
   type CouncilNote,
@@ -22,6 +24,7 @@ import {
   type UncountedPledge,
   uncountedPledges,
 } from './rules.ts';
+import { namesIn, withoutWithheldNames } from './supporters.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -44,14 +47,25 @@ export async function hostedCouncils(ctx: Ctx): Promise<Council[]> {
 }
 
 /** All that a clerk reads of a dossier. */
-export async function papersSentTo(ctx: Reader, councilId: string): Promise<SentPapers[]> {
-  const { rows } = await sql<{ sent: SentNote; subject: string; sender: string; at: Date }>`
-    select n.sent, 'label/candidature/' || c.id as subject, c.carrier as sender, n.sent_at as at
+export async function papersSentTo(ctx: Ctx, councilId: string): Promise<SentPapers[]> {
+  const { rows } = await sql<{ sent: SentNote; id: string; sender: string; at: Date }>`
+    select n.sent, c.id, c.carrier as sender, n.sent_at as at
     from label.council_note as n join label.candidature as c on c.id = n.candidature_id
     where n.council_id = ${councilId} and c.state not in ('abandoned', 'closed') order by n.sent_at`.execute(
     ctx.db,
   );
-  return rows.map(({ sent: { title, note, text }, ...rest }) => ({ title, note, text, ...rest }));
+  const papers: SentPapers[] = [];
+  for (const { sent, id, sender, at } of rows) {
+    const note = withoutWithheldNames(sent.note, await readSupporters(ctx, id));
+    papers.push({ title: sent.title, note, text: sent.text, subject: `label/candidature/${id}`, sender, at });
+  }
+  return papers;
+}
+
+/** The supporters that an agenda item's note names, and that no longer agree to it. */
+export async function withheldSupporters(ctx: Ctx, subject: string, note: string): Promise<string[]> {
+  const id = subject.replace('label/candidature/', '');
+  return isId(id) ? namesIn(note, await readSupporters(ctx, id)).withheld : [];
 }
 
 export interface NoteVote {

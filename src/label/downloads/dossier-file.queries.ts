@@ -144,7 +144,6 @@ function fileFigureOf({ indicator, figure }: CitedFigure): FileFigure {
 
 function letterOf({
   candidatureId,
-  structureKey,
   hashHolds,
   addedBy,
   promise,

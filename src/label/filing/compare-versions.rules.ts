@@ -1,8 +1,8 @@
-import { structureKey } from '#kit/base/structure-key.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import type { Difference } from '#kit/questionnaire/summary.ts';
+import { isSameOrganisation, nameKey } from '#register/public.ts';
 import type {
   DepositCommitment,
   DepositContent,
@@ -54,7 +54,9 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
       ...{ key: one.key, before: one.before?.piece ?? null, after: one.after?.piece ?? null },
     })),
     // A corrected letter is another version of the same structure's.
-    letters: changes(before.letters, after.letters, (one) => structureKey(one.structure)),
+    letters: changes(before.letters, after.letters, (one) =>
+      letterKey(one, before.letters.includes(one) ? before : after),
+    ),
     commitments: changes(before.commitments, after.commitments, (one) => one.id),
     governance: governance ?? null,
     covers: changes(before.cover ? [before.cover] : [], after.cover ? [after.cover] : [], () => 'cover'),
@@ -67,6 +69,13 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
 export function isSameVersion(difference: VersionDifference): boolean {
   const { governance, ...lists } = difference;
   return governance === null && Object.values(lists).every((list) => list.length === 0);
+}
+
+/** An organisation may have several letters. */
+function letterKey(letter: Frozen['letters'][number], { letters }: Frozen): string {
+  const key = nameKey(letter.structure);
+  const rank = letters.filter((one) => isSameOrganisation(one.structure, letter.structure)).indexOf(letter);
+  return rank > 0 ? `${key}-${rank}` : key;
 }
 
 const bodies = ({ governance }: Frozen): GovernanceContent[] => (governance ? [governance] : []);

@@ -1,10 +1,12 @@
 // The letters, commitments and votes that an import would add, change or withdraw. Those that were entered here stay.
+
 import { isDeepStrictEqual } from 'node:util';
 import { type OutsideVote, outsideVotes } from '#council/public.ts';
 import { commitmentsOf, findPiece, type Piece } from '#evidence/public.ts';
 import { nameBasedId } from '#kit/base/ids.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isSameOrganisation } from '#register/public.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { homeCommitmentIds, importedKey } from '../commitments/origin.queries.ts';
 import { draftOf, isSameCommitment } from '../commitments/revision.rules.ts';
@@ -72,17 +74,20 @@ async function letterChanges(
   const unmatched = new Map(
     inForce.flatMap((one) => (one.origin ? [[one.origin.invitationId, one] as const] : [])),
   );
-  const structures = new Set(inForce.filter((one) => !one.origin).map((one) => one.structureKey));
+  const structures = inForce.filter((one) => !one.origin).map((one) => one.structureName);
   const addedLetters: SupportChanges['addedLetters'][number][] = [];
   const refusedLetters: FileLetter[] = [];
   for (const given of file.letters) {
-    const structure = structureKey(given.structureName);
-    if (call.content.parameters.oneSignatoryPerStructure === 'yes' && structures.has(structure)) {
+    const held = unmatched.get(given.invitationId);
+    // An earlier release's rule may have taken two letters that are now one organisation's.
+    const isRepeated =
+      held?.structureName !== given.structureName &&
+      structures.some((name) => isSameOrganisation(name, given.structureName));
+    if (call.content.parameters.oneSignatoryPerStructure === 'yes' && isRepeated) {
       refusedLetters.push(given);
       continue;
     }
-    structures.add(structure);
-    const held = unmatched.get(given.invitationId);
+    structures.push(given.structureName);
     // A signatory's correction is never undone by an older file.
     unmatched.delete(given.invitationId);
     if (held && held.version >= given.version) continue;

@@ -9,7 +9,9 @@ import { candidatureFor } from '../core/permissions.ts';
 import { findLetterLink, type OpenLetterLink } from './link.queries.ts';
 import { letterWords } from './messages.ts';
 import { lettersPath } from './paths.rules.ts';
-import { letterVersions, type SignedLetter, type TeamLetter, teamLetters } from './queries.ts';
+import { letterVersions, type SignedLetter } from './queries.ts';
+import { visibleLetters } from './requests/queries.ts';
+import type { TeamLetter } from './requests/rules.ts';
 
 /** The candidature at this address, for those who manage its letters. */
 export async function supportedCandidature({
@@ -51,7 +53,7 @@ export async function managedLetter(visit: Visit): Promise<ManagedLetter> {
   const candidature = await supportedCandidature(visit);
   const letter = found(isId(id) ? (await letterVersions(ctx, id))[0] : null);
   const request = found(
-    (await teamLetters(ctx, candidature.id)).find((one) => one.invitationId === letter.invitationId),
+    (await visibleLetters(visit, candidature.id)).find((one) => one.invitationId === letter.invitationId),
   );
   const isFiled = (await filedLetters(ctx.db, candidature.id)).has(letter.id);
   return { path: `${lettersPath(candidature.slug)}/${letter.invitationId}`, letter, request, isFiled };

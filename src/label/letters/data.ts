@@ -1,18 +1,22 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { letterCopy } from './copies/document.component.ts';
 import { erasedSignatories, eraseLetters } from './files/erasure.actions.ts';
 import { findSignedLetters } from './files/erasure.page.ts';
 import { deleteExpiredPdfs, hasPdf, removeUnusedPdfs } from './files/retention.actions.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
-import { letterTopic } from './mail-topic.queries.ts';
+import { hiddenSupporters } from './listing.actions.ts';
+import { copyTopic, letterTopic } from './mail-topic.queries.ts';
 import { deleteUnconfirmedOffers } from './offers/actions.ts';
 import { offerWords } from './offers/messages.ts';
 import { offerLimits, offerLinkKind } from './offers/rules.ts';
 import { moveLetters } from './recipient.actions.ts';
+import { declinedRequests } from './refusals/actions.ts';
 
 export const lettersData: DataDeclaration = {
   purpose: 'labels',
   download: 'candidatures/',
-  mail: [letterTopic],
+  mail: [letterTopic, copyTopic],
+  documents: [letterCopy],
   tables: {
     'label.letter': {
       plain: 'promise_kind promise_due publication lang sha256 origin file_sha256',
@@ -38,7 +42,7 @@ export const lettersData: DataDeclaration = {
       download: { none: 'An accepted offer is among the letters' },
     },
     'label.letter_invitation': {
-      plain: 'actor_slug lang',
+      plain: 'actor_slug lang declined_by',
       text: 'structure_name',
       people: { recipient_email: { kind: 'outside', erase: { clear: 'recipient_email' }, exported: 'rows' } },
       authors: { label: 'person_id mandate_id' },
@@ -48,6 +52,7 @@ export const lettersData: DataDeclaration = {
     },
     'label.letter_link': { plain: 'token_hash', download: { none: 'Means of access' } },
     'label.letter_opening': {},
+    'label.letter_pair': {},
     'label.letter_revocation': { authors: { label: 'person_id mandate_id' } },
     'label.letter_signatory': {
       personal: 'name',
@@ -61,7 +66,7 @@ export const lettersData: DataDeclaration = {
   signedDocuments: { find: findSignedLetters, erase: eraseLetters },
   afterErasure: removeUnusedPdfs,
   followAddresses: moveLetters,
-  obligations: [erasedSignatories],
+  obligations: [erasedSignatories, hiddenSupporters, declinedRequests],
   retention: [
     { name: 'letter-offers', run: deleteUnconfirmedOffers },
     { name: 'letter-files', run: deleteExpiredPdfs },

@@ -15,6 +15,7 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, supportPermissions } from '../core/permissions.ts';
 import { letterCrumbs, type ManagedLetter, managedLetter } from './access.page.ts';
+import { teamCopies } from './copies/page.ts';
 import { eraseSignatory } from './files/erasure.actions.ts';
 import { erasureWords, fileWords } from './files/messages.ts';
 import { letterPdf } from './files/page.tsx';
@@ -25,8 +26,10 @@ import { teamListing } from './listing.page.ts';
 import { letterWords } from './messages.ts';
 import { lettersPath } from './paths.rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
+import { copyAddress } from './requests/rules.ts';
 import { unreachableSignatories } from './signatory.queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
+import { consentOf } from './supporters/rules.ts';
 
 interface Readable {
   readonly candidature: Candidature;
@@ -93,16 +96,15 @@ export const signatoryErasure: DeclaredForm<Erasable> = fieldForm({
 function TeamForms({ visit, managed }: { visit: Visit; managed: ManagedLetter }): VNode {
   const w = inLang(listingWords, visit.lang);
   const { request } = managed;
+  const isRefused = consentOf({ ...request, teamLists: null }) === 'refused';
   return (
     <>
-      {request.refusesListing && (
+      {isRefused && (
         <p>
           {w.unlisted} {w.refused}
         </p>
       )}
-      {!request.refusesListing && request.state === 'signed' && (
-        <teamListing.Form visit={visit} thing={managed} />
-      )}
+      {!isRefused && request.state === 'signed' && <teamListing.Form visit={visit} thing={managed} />}
     </>
   );
 }
@@ -138,11 +140,21 @@ export const showLetter: Screen = async (visit) => {
       <>
         {sheet(current)}
         {!candidature.isExternal && (
-          <p>{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+          <p>
+            {current.publication === 'published' && managed?.request.consent !== 'refused'
+              ? w.willPublish
+              : w.wontPublish}
+          </p>
         )}
         <LetterProof visit={visit} letter={current} />
         {current.hashHolds === 'no' && <Notice kind="error" text={w.hashBroken} />}
         {managed && <TeamForms visit={visit} managed={managed} />}
+        {managed && copyAddress(managed.request) && visit.site.mail !== 'none' && (
+          <teamCopies.Form
+            visit={visit}
+            thing={{ candidature, letters: [managed.request], only: managed.request }}
+          />
+        )}
         {erasable.map((one) => (
           <signatoryErasure.Form key={one.letter.id} visit={visit} thing={one} />
         ))}

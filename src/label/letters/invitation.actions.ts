@@ -3,25 +3,23 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { aboutLink, addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
+import type { LetterState } from './letter.rules.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
-import { letterLinkKind } from './link-kind.rules.ts';
-import { letterTopic } from './mail-topic.queries.ts';
-import { letterMessage } from './messages.ts';
-import { withOrganisation } from './model/rules.ts';
 import { withdrawPledge } from './pledge.actions.ts';
 import { markContacts, storeRecipient } from './recipient.actions.ts';
 import { type ReminderObstacle, readRecipients } from './recipient.queries.ts';
+import { storeRefusal } from './refusals/actions.ts';
+import { type Mailing, mailRequest } from './requests/mail.actions.ts';
+import { teamLetters } from './requests/queries.ts';
+import { hasReached } from './requests/rules.ts';
 
 export type InviteLetterRefusal = 'FILE_CLOSED';
 
@@ -31,25 +29,15 @@ export interface LetterInvited {
   readonly secret: string;
 }
 
-/**
- * Invites somebody outside to write a letter of support (J2.21): an invitation, a personal link of thirty days of which
- * only the hash is kept, and the message that carries it, in one act. `linkTo` writes the public address of a secret.
- */
+/** Invites somebody outside to write a letter of support: the invitation, a personal link, and the message that carries it. */
 export async function inviteLetter(
   ctx: Ctx,
   viewer: Viewer,
-  input: InvitationDraft & {
-    message?: string;
-    slug: string | undefined;
-    once: string;
-    linkTo: (secret: string) => string;
-  },
+  input: InvitationDraft & Mailing & { slug: string | undefined; once: string },
 ): Promise<Result<LetterInvited, InviteLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const invitationId = newId(at);
-  const link = newLink(letterLinkKind, at);
-  const { secret, expiresAt } = link;
   const event = {
     event: 'letter.invited',
     subject: `label/draft/${candidature.id}`,
@@ -76,45 +64,38 @@ export async function inviteLetter(
         })
         .execute();
       await markContacts(tx, [invitationId]);
-      await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
-      const mail = letterMessage(input.lang, 'first', {
-        carrier: held.carrier,
-        candidature: input.lang === 'fr' ? held.title_fr : held.title_en,
-        structure: input.structure,
-        until: formatDay(expiresAt, input.lang),
-        link: input.linkTo(secret),
-        message: withOrganisation(input.message ?? '', input.structure),
-      });
-      const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
-      await addMessage(tx, { recipient: input.email, ...mail, about, usefulUntil: expiresAt }, at);
-      return ok({ invitationId, secret });
+      const request = { ...input, invitationId, structureName: input.structure };
+      return ok({ invitationId, secret: await mailRequest(tx, candidature.id, request, input, at) });
     },
   });
 }
 
-export type RemindLetterRefusal = 'FILE_CLOSED' | 'ALREADY_REVOKED' | 'ALREADY_SIGNED' | ReminderObstacle;
+const notReminded = {
+  revoked: 'ALREADY_REVOKED',
+  signed: 'ALREADY_SIGNED',
+  answered: 'ALREADY_SIGNED',
+  offered: 'LETTER_OFFERED',
+  declined: 'DECLINED',
+} as const;
 
-/**
- * Writes again to somebody invited. The first secret is not kept, so the reminder carries a new link of thirty days; the
- * earlier one still opens until its own end.
- */
+export type RemindLetterRefusal =
+  | 'FILE_CLOSED'
+  | (typeof notReminded)[keyof typeof notReminded]
+  | ReminderObstacle;
+
+const whyNotReminded: Readonly<Partial<Record<LetterState, RemindLetterRefusal>>> = notReminded;
+
+/** Writes again, with a new link. With another `email`, the request goes to somebody else, and the earlier links close. */
 export async function remindLetter(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string | undefined;
-    invitationId: string;
-    once: string;
-    linkTo: (secret: string, lang: 'fr' | 'en') => string;
-  },
-): Promise<Result<{ invitationId: string; secret: string }, RemindLetterRefusal | Repeated>> {
+  input: Mailing & { slug: string | undefined; invitationId: string; once: string; email?: string },
+): Promise<Result<LetterInvited, RemindLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const { invitationId } = input;
-  const link = newLink(letterLinkKind, at);
-  const { secret, expiresAt } = link;
   const event = {
-    event: 'letter.reminded',
+    event: input.email ? 'letter.invited' : 'letter.reminded',
     subject: `label/draft/${candidature.id}`,
     data: { invitation: invitationId },
   };
@@ -124,32 +105,25 @@ export async function remindLetter(
     events: event,
     lock: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
-      const invitation = await holdInvitation(tx, candidature.id, invitationId);
-      if (!invitation) throw new Stop('NOT_FOUND');
-      return { held, invitation };
+      found(await holdInvitation(tx, candidature.id, invitationId));
+      return held;
     },
-    work: async (tx, { held, invitation }): Promise<Result<LetterInvited, RemindLetterRefusal>> => {
-      const refusals: RemindLetterRefusal[] = [];
-      if (!mayStillChange(held.state)) refusals.push('FILE_CLOSED');
-      if (invitation.revokedAt !== null) refusals.push('ALREADY_REVOKED');
-      if (invitation.version > 0) refusals.push('ALREADY_SIGNED');
-      const recipients = await readRecipients({ db: readOnly(tx), now: ctx.now }, [invitationId]);
-      const { email: to, obstacle } = found(recipients.get(invitationId));
-      if (to === null) return refuse(...refusals, obstacle);
-      if (refusals.length > 0) return refuse(...refusals);
-      await storeRecipient(tx, invitationId, to, at);
-      await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
-      const { lang } = invitation;
-      const mail = letterMessage(lang, 'reminder', {
-        carrier: held.carrier,
-        candidature: lang === 'fr' ? held.title_fr : held.title_en,
-        structure: invitation.structure_name,
-        until: formatDay(expiresAt, lang),
-        link: input.linkTo(secret, lang),
-      });
-      const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
-      await addMessage(tx, { recipient: to, ...mail, about, usefulUntil: expiresAt }, at);
-      return ok({ invitationId, secret });
+    work: async (tx, held): Promise<Result<LetterInvited, RemindLetterRefusal>> => {
+      const reader = { ...ctx, db: readOnly(tx) };
+      const request = found(
+        (await teamLetters(reader, candidature.id)).find((one) => one.invitationId === invitationId),
+      );
+      const other = input.email === request.email ? undefined : input.email;
+      const refusal = other && request.state === 'declined' ? undefined : whyNotReminded[request.state];
+      if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
+      if (refusal) return refuse(refusal);
+      if (other) await storeRecipient(tx, invitationId, other, at);
+      if (other) await storeRefusal(tx, [invitationId], null);
+      const { email, obstacle } = found((await readRecipients(reader, [invitationId])).get(invitationId));
+      if (email === null) return refuse(obstacle);
+      await storeRecipient(tx, invitationId, email, at);
+      const mailed = { ...request, email, isReminder: hasReached(request, email) };
+      return ok({ invitationId, secret: await mailRequest(tx, candidature.id, mailed, input, at) });
     },
   });
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { inviteLetter, letters, rehearsal, signLetter } from '../../../test/harness/letter-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
+import { listingWords } from './listing.messages.ts';
 
 story(
   'one signatory per structure, where the call says so: the second is refused at its field',
@@ -17,7 +18,7 @@ story(
       const second = await inviteLetter(world, 'Quelqu’un', path, 'autre-territoire-lead');
       await signLetter(world.visitor(), first.link);
       const outcome = await signLetter(world.visitor(), second.link, {
-        Organisation: 'Association MINALOGIC',
+        Organisation: 'Association Mina Logic',
       });
       assert.equal(outcome.status, expected, slug);
       if (rule === 'no') continue;
@@ -25,7 +26,7 @@ story(
       assert.equal(outcome.root.querySelector('#f-structure')?.getAttribute('aria-invalid'), 'true');
       // Setting the first aside frees the place.
       await first.team.submit(await first.team.get(path), 'Retirer définitivement, Minalogic');
-      const now = await signLetter(world.visitor(), second.link, { Organisation: 'Association MINALOGIC' });
+      const now = await signLetter(world.visitor(), second.link, { Organisation: 'Association Mina Logic' });
       assert.equal(now.status, 200);
     }
   },
@@ -37,12 +38,13 @@ story(
     await addTerritory(world, 'autre-territoire');
     await addCandidature(world, { slug: 'deposee', territory: 'autre-territoire' });
     await addCandidature(world, { slug: 'brouillon', territory: 'autre-territoire' });
-    for (const slug of ['deposee', 'brouillon']) {
+    await addCandidature(world, { slug: 'discrete', territory: 'autre-territoire' });
+    for (const slug of ['deposee', 'brouillon', 'discrete']) {
       const path = `/candidatures/${slug}/dossier/lettres`;
       const { link } = await inviteLetter(world, 'Minalogic', path, 'autre-territoire-lead');
-      await signLetter(world.visitor(), link);
+      await signLetter(world.visitor(), link, slug === 'discrete' ? {} : { [listingWords.agree.fr]: 'yes' });
     }
-    await sqlOn(world, `update label.candidature set state = 'filed' where slug = 'deposee'`);
+    await sqlOn(world, `update label.candidature set state = 'filed' where slug in ('deposee', 'discrete')`);
     const { team } = await inviteLetter(world, 'Minalogic');
     const also = (await team.get(letters)).root.querySelectorAll(
       'td a[href^="/candidatures/"]:not([href*=dossier])',
@@ -77,11 +79,14 @@ story(
       page.text,
       /Structure ouverte \(fictive\) Directrice générale, 23 novembre 2026 \D+sha256:[0-9a-f]{64}/,
     );
-    assert.match(page.text, /Structure discrète/);
+    page.lacks('Structure discrète');
+    (await visitor.get(rehearsal)).shows('Structure ouverte').lacks('Structure discrète');
     assert.match(page.text, /Texte public/);
     assert.doesNotMatch(page.body, /Texte discret|Signataire 1|exemple\.invalid/);
     const english = await visitor.get(`/en${rehearsal}/lettres`);
     assert.match(english.text, /Letters of support/);
+    await visitor.send((await visitor.get(open.link)).form(listingWords.hide));
+    (await visitor.get(page.path)).lacks('Structure ouverte', 'Texte public');
   },
 );
 

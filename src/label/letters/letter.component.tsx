@@ -15,8 +15,8 @@ import {
   letterParagraphs,
   type StoredLetter,
 } from './letter.rules.ts';
-import type { AlsoSupported } from './queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
+import type { AlsoSupported } from './supporters/queries.ts';
 
 type Props = { readonly visit: Visit; readonly also: readonly AlsoSupported[] };
 

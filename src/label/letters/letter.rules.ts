@@ -2,14 +2,29 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { LetterOrigin, PromiseKind, TextPublication } from '../model/deposit-content.rules.ts';
 
-/** What the team sees of an invitation. One word per invitation, from records only. */
-const letterStates = ['awaited', 'invited', 'opened', 'signed', 'expired', 'revoked'] as const;
-export type LetterState = (typeof letterStates)[number];
+/**
+ * What the team sees of a request. `invited`, `opened` and `expired` are kinds of `awaited`. `offered`: a letter that may answer it
+ * waits for the team. `answered`: its organisation's letter came another way.
+ */
+export type LetterState =
+  | 'awaited'
+  | 'invited'
+  | 'opened'
+  | 'expired'
+  | 'undelivered'
+  | 'declined'
+  | 'offered'
+  | 'answered'
+  | 'signed'
+  | 'revoked';
 
 export interface LetterRecords {
   readonly revokedAt: Date | null;
   readonly signedAt: Date | null;
   readonly openedAt: Date | null;
+  readonly declinedAt?: Date | null;
+  /** When its last mail was queued, if that mail did not arrive. */
+  readonly undeliveredAt?: Date | undefined;
   /** End of the last link sent (half-open: at this moment it no longer opens). Null if none was sent. */
   readonly linksEndAt: Date | null;
 }
@@ -21,6 +36,9 @@ export interface LetterRecords {
 export function letterState(records: LetterRecords, now: Date): LetterState {
   if (records.revokedAt !== null) return 'revoked';
   if (records.signedAt !== null) return 'signed';
+  if (records.declinedAt) return 'declined';
+  if (records.undeliveredAt && !(records.openedAt && records.openedAt > records.undeliveredAt))
+    return 'undelivered';
   if (records.linksEndAt === null) return 'awaited';
   if (records.linksEndAt.getTime() <= now.getTime()) return 'expired';
   return records.openedAt === null ? 'invited' : 'opened';
@@ -100,9 +118,4 @@ export function letterParagraphs(body: string): string[] {
     .split(/\n\s*\n/)
     .map((paragraph) => paragraph.trim())
     .filter((paragraph) => paragraph !== '');
-}
-
-/** A supporter is named on the public page if one side recorded its agreement, and neither hid it. */
-export function isListed(signatory: boolean | null, team: boolean | null): boolean {
-  return (signatory ?? team) === true && team !== false;
 }

@@ -37,7 +37,7 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   assert.match(preview.text, /Nos équipes y prendront part/);
   assert.match(preview.text, /Montant non connu/);
   const signed = await outsider.submit(preview, 'Signer la lettre');
-  assert.match(signed.text, /Lettre signée Signée le 23 novembre 2026/);
+  assert.match(signed.text, /Signée le 23 novembre 2026/);
   assert.match(signed.text, /Empreinte \(SHA-256\) : [0-9a-f]{64}/);
   const table = await team.get(letters);
   assert.match(table.text, /Structure 1 \(fictive\) signataire-1@exemple.invalid Signée/);

@@ -1,15 +1,20 @@
 import { sql } from 'kysely';
+import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { hasSecret, linkState } from '#people/public.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
-import { isNotDeleted } from '../candidatures/queries.ts';
+import { candidatureById, isNotDeleted } from '../candidatures/queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
-import type { LabelTables, SupportTables } from '../model/tables.ts';
+import { letterDeadline } from './deadline/queries.ts';
+import type { LetterDeadline } from './deadline/rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { readModel } from './model/queries.ts';
 import type { LetterModel } from './model/rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
 import { linksOpen } from './recipient.queries.ts';
+import { storedRequests } from './requests/queries.ts';
+import { keptInsteadOf } from './requests/rules.ts';
+import { type Consent, consentOf } from './supporters/rules.ts';
 
 /** What an open link shows: who asks, for what, and what may be done. */
 export interface OpenLetterLink {
@@ -19,9 +24,12 @@ export interface OpenLetterLink {
     readonly candidatureId: string;
     readonly structureName: string;
     readonly openedAt: Date | null;
-    readonly expiresAt: Date;
+    readonly isDeclined: boolean;
     /** The signatory's agreement to be on the public page, or else the one that the team recorded. */
     readonly isListed: boolean;
+    /** Apart from the team's own choice to hide it. */
+    readonly consent: Consent;
+    readonly signatoryHides: boolean;
   };
   readonly candidature: {
     readonly title: { readonly fr: string; readonly en: string };
@@ -33,73 +41,79 @@ export interface OpenLetterLink {
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
   };
   readonly model: LetterModel;
+  readonly deadline: LetterDeadline | null;
   readonly window: LetterWindow;
   /** Every version signed so far, the current one first. */
   readonly letters: readonly SignedLetter[];
 }
 
-export type LetterLink = OpenLetterLink | { readonly door: 'unknown' | 'expired' | 'revoked' };
+/** `replaced`: its letter came twice, and the team kept the other copy. */
+export interface RenewableLink {
+  readonly door: 'expired' | 'replaced';
+  readonly invitation: { readonly id: string; readonly candidatureId: string };
+}
+
+export type LetterLink = OpenLetterLink | RenewableLink | { readonly door: 'unknown' | 'revoked' };
+
+interface LinkRow {
+  readonly id: string;
+  readonly candidatureId: string;
+  readonly structureName: string;
+  readonly expiresAt: Date;
+  readonly openedAt: Date | null;
+  readonly isExternal: boolean;
+  readonly isFiled: boolean;
+}
+
+async function readLinkRow({ db }: Pick<Ctx, 'db'>, secret: string): Promise<LinkRow | undefined> {
+  const { rows } = await sql<LinkRow>`
+    select invitation.id, candidature.id as "candidatureId", structure_name as "structureName", expires_at as "expiresAt",
+      (select at from label.letter_opening where invitation_id = invitation.id) as "openedAt",
+      exists (select from label.external_call where candidature_id = candidature.id and office_url is null) as "isExternal",
+      exists (select from label.deposit where candidature_id = candidature.id) as "isFiled"
+    from label.letter_link as link join label.letter_invitation as invitation on invitation.id = link.invitation_id
+    join label.candidature as candidature on candidature.id = invitation.candidature_id
+    where ${hasSecret(letterLinkKind, secret)} and ${linksOpen} and ${isNotDeleted}`.execute(db);
+  return rows[0];
+}
 
 /** What a personal link opens onto, by its secret. An unknown one says nothing more than that. */
-export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: string): Promise<LetterLink> {
-  const row = await ctx.db
-    .withTables<SupportTables & LabelTables>()
-    .selectFrom('label.letter_link as link')
-    .innerJoin('label.letter_invitation as invitation', 'invitation.id', 'link.invitation_id')
-    .innerJoin('label.candidature as candidature', 'candidature.id', 'invitation.candidature_id')
-    .innerJoin('label.edition as edition', 'edition.id', 'candidature.edition_id')
-    .leftJoin('label.letter_opening as opening', 'opening.invitation_id', 'invitation.id')
-    .leftJoin('label.letter_revocation as revocation', 'revocation.invitation_id', 'invitation.id')
-    .select(['link.expires_at', 'invitation.id', 'invitation.candidature_id', 'invitation.structure_name'])
-    .select(['opening.at as openedAt', 'revocation.at as revokedAt'])
-    .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
-    .select(
-      sql<boolean>`exists (select from label.external_call where candidature_id = candidature.id and office_url is null)`.as(
-        'isExternal',
-      ),
-    )
-    .select([
-      'candidature.about_fr',
-      'candidature.about_en',
-      'invitation.signatory_lists',
-      'invitation.team_lists',
-    ])
-    .select(
-      sql<boolean>`exists (select from label.deposit where candidature_id = candidature.id)`.as('isFiled'),
-    )
-    .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
-    .where(hasSecret(letterLinkKind, secret))
-    .where(linksOpen)
-    .where(isNotDeleted)
-    .executeTakeFirst();
-  if (!row) return { door: 'unknown' };
-  const door = linkState(row.expires_at, ctx.now(), row.revokedAt && 'revoked');
-  if (door !== 'open') return { door };
+export async function findLetterLink(
+  { db, now }: Pick<Ctx, 'db' | 'now'>,
+  secret: string,
+): Promise<LetterLink> {
+  const ctx = { db, now };
+  const row = await readLinkRow(ctx, secret);
+  const candidature = row && (await candidatureById(ctx, row.candidatureId));
+  if (!row || !candidature) return { door: 'unknown' };
+  const { isExternal, isFiled, expiresAt, ...invitation } = row;
+  const requests = await storedRequests(ctx, candidature.id, row.id);
+  const request = present(
+    requests.find((one) => one.invitationId === row.id),
+    'a link has its request',
+  );
+  if (request.state === 'revoked')
+    return keptInsteadOf(request, requests) ? { door: 'replaced', invitation } : { door: 'revoked' };
+  if (linkState(expiresAt, now(), null) !== 'open') return { door: 'expired', invitation };
   const letters = await letterVersions(ctx, row.id);
-  const filed = await filedLetters(ctx.db, row.candidature_id);
-  const title = { fr: row.title_fr, en: row.title_en };
-  const about = { fr: row.about_fr, en: row.about_en };
+  const filed = await filedLetters(db, candidature.id);
+  const { title, carrier, call, state } = candidature;
+  const { oneSignatoryPerStructure } = call.content.parameters;
+  const consent = consentOf({ ...request, teamLists: request.teamLists || null });
   return {
-    door,
-    model: await readModel(ctx, { id: row.candidature_id, title, about, carrier: row.carrier }),
+    door: 'open',
+    model: await readModel(ctx, candidature),
+    deadline: await letterDeadline(ctx, candidature.id),
     invitation: {
-      id: row.id,
-      candidatureId: row.candidature_id,
-      structureName: row.structure_name,
-      openedAt: row.openedAt,
-      expiresAt: row.expires_at,
-      isListed: row.signatory_lists ?? row.team_lists ?? false,
+      ...invitation,
+      isDeclined: request.state === 'declined',
+      isListed: consent === 'listed',
+      consent,
+      signatoryHides: request.signatoryHides,
     },
-    candidature: {
-      title,
-      carrier: row.carrier,
-      isExternal: row.isExternal,
-      isFiled: row.isFiled,
-      call: { fr: row.name_fr, en: row.name_en },
-      oneSignatoryPerStructure: row.content.parameters.oneSignatoryPerStructure,
-    },
+    candidature: { title, carrier, isExternal, isFiled, call: call.name, oneSignatoryPerStructure },
     window: letterWindow({
-      state: row.state,
+      state,
       signed: letters.length > 0 ? 'yes' : 'no',
       filed: letters.some((letter) => filed.has(letter.id)) ? 'yes' : 'no',
     }),

@@ -1,45 +1,43 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { isId } from '#kit/base/ids.ts';
-import { ok } from '#kit/base/result.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { scopedPath } from '#kit/context/scope.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import type { Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
-import { findScope, personName } from '#people/public.ts';
+import { findScope } from '#people/public.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { namedActors, slugInLink } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
+import { teamCopies } from './copies/page.ts';
+import { deadlineWords } from './deadline/messages.ts';
+import { letterDeadline } from './deadline/queries.ts';
 import { invitationFields } from './fields.component.ts';
 import { attachmentWarnings } from './files/attachments.component.tsx';
 import { fileWords } from './files/messages.ts';
-import { inviteLetter, remindLetter, revokeLetter } from './invitation.actions.ts';
-import { AlsoSupports } from './letter.component.tsx';
-import type { LetterState } from './letter.rules.ts';
+import { inviteLetter } from './invitation.actions.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './link-cookie.page.ts';
-import { letterRefusals, letterWords } from './messages.ts';
+import { letterWords } from './messages.ts';
 import { mergedText } from './model/fields.component.ts';
 import { modelWords } from './model/messages.ts';
 import { offerWords } from './offers/messages.ts';
 import { countWaitingOffers } from './offers/queries.ts';
+import { pairQuestions } from './pairs/page.tsx';
 import { directoryTablePath, lettersPath, offersPath } from './paths.rules.ts';
-import { type TeamLetter, visibleLetters } from './queries.ts';
-import { bulkWithdrawal, loadRequests, type Requests } from './requests/forms.page.ts';
+import { mayRecordRefusal, teamRefusals } from './refusals/page.ts';
+import { bulkWithdrawal, loadRequests, mailingOf, type Requests } from './requests/forms.page.ts';
 import { requestRefusals, requestWords } from './requests/messages.ts';
 import { RequestProgress } from './requests/progress.page.tsx';
-import { isAwaited } from './requests/rules.ts';
+import { copyAddress, isUnsigned } from './requests/rules.ts';
+import { requestTable } from './requests/table.page.tsx';
 
 /** Invites a signatory; each personal datum says what it is for. */
 export const invitation = fieldForm({
@@ -72,10 +70,13 @@ export const invitation = fieldForm({
     },
   }),
   mails: toOne,
-  act: (visit, slug, { values: { invited, message }, key }) => {
-    const linkTo = (secret: string): string => letterAddress(visit, secret, invited.lang);
-    return inviteLetter(visit.ctx, visit.viewer, { ...invited, message, slug, once: key, linkTo });
-  },
+  act: async (visit, slug, { values: { invited, message }, key }) =>
+    inviteLetter(visit.ctx, visit.viewer, {
+      ...invited,
+      ...(await mailingOf(visit, message)),
+      slug,
+      once: key,
+    }),
   refusals: requestRefusals,
   next: ({ secret }, visit, slug) =>
     redirect(visit, lettersPath(slug), carryLetterLink(visit, lettersPath(slug), secret)),
@@ -88,207 +89,6 @@ async function slugOfTyped({ ctx, viewer: { acting } }: Visit, typed: string): P
   const territory = (await findScope(ctx, 'territory', acting.organisationId)) ?? undefined;
   const [named, namesake] = await namedActors({ ...ctx, territory }, typed);
   return slugInLink(typed) ?? (named && !namesake ? named.slug : typed);
-}
-
-interface InvitationRow {
-  readonly slug: string;
-  readonly invitationId: string;
-}
-
-function invitationOf({ params: { slug = '', id = '' } }: Visit): InvitationRow {
-  if (!isId(id)) throw new Stop('NOT_FOUND');
-  return { slug, invitationId: id };
-}
-
-/** Writes again, with a new link. */
-export const reminder = fieldForm({
-  load: invitationOf,
-  form: ({ lang }, { slug, invitationId }) => ({
-    path: `${lettersPath(slug)}/${invitationId}/rappel`,
-    button: { label: letterWords.remind[lang], kind: 'quiet' },
-  }),
-  mails: toOne,
-  act: (visit, row, { once }) =>
-    remindLetter(visit.ctx, visit.viewer, {
-      ...row,
-      once,
-      linkTo: (secret, lang) => letterAddress(visit, secret, lang),
-    }),
-  refusals: letterRefusals,
-  next: async ({ secret }, visit, { slug, invitationId }) => {
-    const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
-    const letter = (await visibleLetters(visit, own.id)).find((one) => one.invitationId === invitationId);
-    const path = lettersPath(slug);
-    // Whoever may not see the address does not get its personal link either.
-    return redirect(visit, path, letter?.email ? carryLetterLink(visit, path, secret) : {});
-  },
-  back: (_, { slug }) => lettersPath(slug),
-});
-
-/** Withdraws an invitation, with its letter if there is one. */
-const revocation = fieldForm({
-  load: invitationOf,
-  form: ({ lang }, { slug, invitationId }) => ({
-    path: `${lettersPath(slug)}/${invitationId}/revocation`,
-    folded: letterWords.revoke[lang],
-    intro: letterWords.revokeMeans[lang],
-    button: { label: letterWords.revokeNow[lang], kind: 'danger' },
-  }),
-  act: async ({ ctx, viewer }, row) => {
-    const done = await revokeLetter(ctx, viewer, row);
-    // A second click changes nothing.
-    return !done.ok && done.refusals.includes('ALREADY_REVOKED') ? ok(null) : done;
-  },
-  refusals: letterRefusals,
-  back: (_, { slug }) => lettersPath(slug),
-});
-
-export const postLetterRevocation: Screen = revocation.postOn(showLetters);
-
-type Names = ReadonlyMap<string, string | null>;
-
-const tones: Readonly<Record<LetterState, string>> = {
-  awaited: 'todo',
-  invited: 'todo',
-  opened: 'info',
-  signed: 'success',
-  expired: 'warning',
-  revoked: 'blank',
-};
-
-/** Every invitation with where it stands and what the team may do about it. `open` is false once the file is closed. */
-export function LetterTable({
-  visit,
-  path,
-  letters,
-  changes,
-  names,
-  recipients,
-}: {
-  visit: Visit;
-  names: Names;
-  recipients: Requests['recipients'];
-  /** `/candidatures/:slug/dossier/lettres` */
-  path: string;
-  letters: readonly TeamLetter[];
-  changes: 'possible' | 'closed';
-}) {
-  const w = inLang(letterWords, visit.lang);
-  const obstacleOf = ({ invitationId }: TeamLetter): string | undefined => {
-    const obstacle = visit.site.mail !== 'none' && recipients.get(invitationId)?.obstacle;
-    return obstacle ? letterRefusals[obstacle]?.[visit.lang] : undefined;
-  };
-  const hasOthers = letters.some((one) => one.elsewhere.length > 0);
-  return (
-    <DataTable
-      caption={w.title}
-      id="letters-caption"
-      note={hasOthers ? w.elsewhereHint : undefined}
-      rows={letters}
-      rowAttributes={(letter) => ({ id: `lettre-${letter.invitationId}` })}
-      columns={[
-        {
-          head: w.structure,
-          cell: (letter) => (
-            <>
-              {letter.structureName}
-              <Addresses lang={visit.lang} letter={letter} />
-            </>
-          ),
-        },
-        {
-          head: w.state,
-          cell: (letter) => (
-            <span class="badge" data-tone={tones[letter.state]}>
-              {w[letter.state === 'invited' && visit.site.mail === 'none' ? 'awaited' : letter.state]}
-            </span>
-          ),
-        },
-        {
-          head: w.since,
-          cell: (letter) => (
-            <time datetime={letter.since.toISOString()}>{formatDay(letter.since, visit.lang)}</time>
-          ),
-        },
-        { head: w.details, cell: (letter) => obstacleOf(letter) ?? detailOf(visit, letter, names) },
-        hasOthers && {
-          head: w.elsewhere,
-          cell: (letter) =>
-            letter.elsewhere.length === 0 ? (
-              w.elsewhereNone
-            ) : (
-              <AlsoSupports visit={visit} also={letter.elsewhere} />
-            ),
-        },
-        {
-          head: w.actions,
-          cell: (letter) => (
-            <LetterActs {...{ visit, path, letter, changes }} mayRemind={!obstacleOf(letter)} />
-          ),
-        },
-      ]}
-    />
-  );
-}
-
-function Addresses({ lang, letter: { email, signatoryEmail } }: { lang: Lang; letter: TeamLetter }): VNode {
-  return (
-    <>
-      {email && <p class="muted">{email}</p>}
-      {signatoryEmail && signatoryEmail !== email && (
-        <p class="muted">{fileWords.signatory[lang](signatoryEmail)}</p>
-      )}
-    </>
-  );
-}
-
-function LetterActs({
-  visit,
-  path,
-  letter,
-  changes,
-  mayRemind,
-}: {
-  mayRemind: boolean;
-  visit: Visit;
-  path: string;
-  letter: TeamLetter;
-  changes: 'possible' | 'closed';
-}) {
-  const w = inLang(letterWords, visit.lang);
-  const named = <span class="visually-hidden">{w.forStructure(letter.structureName)}</span>;
-  const row = { slug: visit.params['slug'] ?? '', invitationId: letter.invitationId };
-  const waiting = changes === 'possible' && isAwaited(letter);
-  return (
-    <div class="row">
-      {letter.version > 0 && (
-        <a href={visit.href(`${path}/${letter.invitationId}`)}>
-          {w.read}
-          {named}
-        </a>
-      )}
-      {waiting && (
-        <a href={visit.href(`${path}/${letter.invitationId}/pdf`)}>
-          {fileWords.addHere[visit.lang]}
-          {named}
-        </a>
-      )}
-      {waiting && mayRemind && visit.site.mail !== 'none' && (
-        <reminder.Form mails={null} visit={visit} thing={row} about={letter.structureName} />
-      )}
-      {changes === 'possible' && letter.state !== 'revoked' && (
-        <revocation.Form visit={visit} thing={row} about={letter.structureName} />
-      )}
-    </div>
-  );
-}
-
-function detailOf({ lang, site }: Visit, letter: TeamLetter, names: Names): string {
-  if (letter.addedBy) return fileWords.addedBy[lang](names.get(letter.addedBy) ?? null);
-  if (letter.isPdf) return fileWords.bySignatory[lang];
-  if (site.mail === 'none' || !['invited', 'opened'].includes(letter.state)) return '';
-  if (letter.remindedAt) return requestWords.remindedOn[lang](formatDay(letter.remindedAt, lang));
-  return `${letterWords.linkEnds[lang]} ${formatDay(letter.linksEndAt, lang)}`;
 }
 
 function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): PageAction[] {
@@ -309,11 +109,31 @@ function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): P
   ];
 }
 
-/** Received letters first, withdrawn ones last. */
-function inReadingOrder(letters: readonly TeamLetter[], lang: Lang): TeamLetter[] {
-  const rank = (one: TeamLetter): number => Number(one.state === 'revoked') - Number(one.state === 'signed');
-  const { compare } = new Intl.Collator(lang, { numeric: true });
-  return letters.toSorted((a, b) => rank(a) - rank(b) || compare(a.structureName, b.structureName));
+async function deadlineLine({ ctx, lang, href }: Visit, { candidature }: Requests): Promise<VNode> {
+  const w = inLang(deadlineWords, lang);
+  const deadline = await letterDeadline(ctx, candidature.id);
+  return (
+    <p>
+      {deadline ? w.announced(deadline.text[lang]) : w.none}{' '}
+      <a href={href(`${lettersPath(candidature.slug)}/modele`)}>{w.change}</a>
+    </p>
+  );
+}
+
+function SelectionForms({ visit, requests }: { visit: Visit; requests: Requests }): VNode {
+  const { candidature, letters } = requests;
+  const isOpen = mayStillChange(candidature.state);
+  return (
+    <>
+      {isOpen && letters.some(mayRecordRefusal) && <teamRefusals.Form visit={visit} thing={requests} />}
+      {visit.site.mail !== 'none' && letters.some(copyAddress) && (
+        <teamCopies.Form visit={visit} thing={requests} />
+      )}
+      {isOpen && letters.filter(isUnsigned).length > 1 && (
+        <bulkWithdrawal.Form visit={visit} thing={requests} />
+      )}
+    </>
+  );
 }
 
 /** GET /candidatures/:slug/dossier/lettres: who was invited, who opened, who signed. */
@@ -321,16 +141,12 @@ export async function showLetters(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(letterWords, lang);
   const requests = await loadRequests(visit);
-  const { candidature, letters, recipients } = requests;
+  const { candidature, letters } = requests;
   const { slug } = candidature;
   const isOpen = mayStillChange(candidature.state);
-  const changes = isOpen ? 'possible' : 'closed';
   const path = lettersPath(slug);
   const link = takeLetterLink(visit, path);
-  const names = await personName(
-    ctx,
-    letters.flatMap((one) => one.addedBy ?? []),
-  );
+  const questions = await pairQuestions(visit, candidature, isOpen ? letters : []);
   const offers = isOpen ? await countWaitingOffers(ctx, candidature.id) : 0;
   return page(visit, {
     title: w.title,
@@ -354,21 +170,19 @@ export async function showLetters(visit: Visit): Promise<Response> {
             </p>
           </Notice>
         )}
+        {questions.open}
+        {isOpen && (await deadlineLine(visit, requests))}
         {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}
         {letters.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
           <>
             <RequestProgress visit={visit} requests={requests} />
-            <LetterTable
-              {...{ visit, path, changes, names, recipients }}
-              letters={inReadingOrder(letters, lang)}
-            />
+            {await requestTable(visit, requests)}
           </>
         )}
-        {isOpen && letters.filter(isAwaited).length > 1 && (
-          <bulkWithdrawal.Form visit={visit} thing={requests} />
-        )}
+        <SelectionForms visit={visit} requests={requests} />
+        {questions.answered}
         {isOpen ? (
           <section aria-labelledby="invite-title">
             <h2 id="invite-title">{w.inviteTitle}</h2>

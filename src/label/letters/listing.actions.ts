@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { changedRows, type Obligation } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../core/permissions.ts';
@@ -15,9 +16,9 @@ export async function storeListing(
   side: Side,
   lists: boolean | null,
 ): Promise<void> {
-  await sql`update label.letter_invitation set ${sql.id(`${side}_lists`)} = ${lists} where id = ${invitationId}`.execute(
-    tx,
-  );
+  const agrees = side === 'signatory' && lists === true;
+  await sql`update label.letter_invitation set ${sql.id(`${side}_lists`)} = ${lists},
+    signatory_hides = signatory_hides and not ${agrees} where id = ${invitationId}`.execute(tx);
 }
 
 /** Either side can change its answer at any time, even after filing. The caller has checked the link, or the team. */
@@ -39,7 +40,29 @@ export function changeListing(
         subject: `label/draft/${candidatureId}`,
         data: { invitation: invitationId },
       },
-      work: async (tx) => ok(await storeListing(tx, invitationId, side, lists)),
+      work: async (tx) => {
+        if (side === 'signatory' && !lists)
+          await sql`update label.letter_invitation set signatory_hides = true where id = ${invitationId}`.execute(
+            tx,
+          );
+        return ok(await storeListing(tx, invitationId, side, lists));
+      },
     },
   );
 }
+
+export const hiddenSupporters: Obligation = {
+  name: 'label.letter_listing',
+  kind: 'hidden',
+  rows: () => sql`select id, signatory_hides, signatory_lists is false as unticked, team_lists is false as team_hides
+    from label.letter_invitation where signatory_hides or not signatory_lists or not team_lists`,
+  apply: (tx, rows) =>
+    changedRows(
+      tx,
+      sql`update label.letter_invitation as own set signatory_hides = own.signatory_hides or recorded.signatory_hides,
+          signatory_lists = signatory_lists and not unticked, team_lists = team_lists and not team_hides
+        from jsonb_to_recordset(${rows}) as recorded (id uuid, signatory_hides boolean, unticked boolean, team_hides boolean)
+        where own.id = recorded.id and (recorded.signatory_hides and not own.signatory_hides
+          or unticked and signatory_lists is not false or team_hides and team_lists is not false)`,
+    ),
+};

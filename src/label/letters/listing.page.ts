@@ -9,19 +9,21 @@ import { found } from '#kit/http/stop.ts';
 import { linkPath, type ManagedLetter, managedLetter, openLink } from './access.page.ts';
 import type { OpenLetterLink } from './link.queries.ts';
 import { changeListing } from './listing.actions.ts';
-import { listingWords as w } from './listing.messages.ts';
+import { consentWords, listingWords as w } from './listing.messages.ts';
+import type { Consent } from './supporters/rules.ts';
 
 const fields = { listed: ask.hidden() };
 
 function toggle(
   lang: Lang,
   path: string,
-  isListed: boolean,
+  consent: Consent,
   show: Said,
 ): Pick<FormSpec, 'path' | 'intro' | 'hidden' | 'button'> {
+  const isListed = consent === 'listed' || consent === 'with_text';
   return {
     path: `${path}/affichage`,
-    intro: (isListed ? w.listed : w.unlisted)[lang],
+    intro: consentWords[consent][lang],
     hidden: { listed: isListed ? 'no' : 'yes' },
     button: { label: (isListed ? w.hide : show)[lang], kind: 'secondary' },
   };
@@ -30,7 +32,7 @@ function toggle(
 export const ownListing: DeclaredForm<OpenLetterLink> = fieldForm({
   load: openLink,
   fields,
-  form: (visit, { invitation }) => toggle(visit.lang, linkPath(visit), invitation.isListed, w.show),
+  form: (visit, { invitation }) => toggle(visit.lang, linkPath(visit), invitation.consent, w.show),
   act: ({ ctx }, { letters }, { values }) =>
     changeListing(ctx, found(letters[0]), 'signatory', values.listed === 'yes'),
   refusals: {},
@@ -40,7 +42,7 @@ export const ownListing: DeclaredForm<OpenLetterLink> = fieldForm({
 export const teamListing: DeclaredForm<ManagedLetter> = fieldForm({
   load: managedLetter,
   fields,
-  form: ({ lang }, { path, request }) => toggle(lang, path, request.isListed, w.showAgreed),
+  form: ({ lang }, { path, request }) => toggle(lang, path, request.consent, w.showAgreed),
   act: ({ ctx }, { letter }, { values }) => changeListing(ctx, letter, 'team', values.listed === 'yes'),
   refusals: {},
   back: (_, { path }) => path,

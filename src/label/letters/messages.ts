@@ -1,6 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { withGreeting } from '#kit/base/mail-text.ts';
 
 /** What the letters of support say to the team, to the public, and in the e-mail. */
 export const letterWords = {
@@ -27,12 +26,17 @@ export const letterWords = {
     fr: 'La candidature est en préparation : ses lettres seront publiques quand le dossier sera déposé.',
     en: 'The application is being prepared. Its letters will be public once it is submitted.',
   },
+  supportedBy: {
+    fr: (count: number, unnamed: number) =>
+      `${counted(count, 'fr', 'organisation a signé', 'organisations ont signé')} une lettre de soutien${unnamed > 0 ? `, dont ${counted(unnamed, 'fr', 'qui n’est pas citée', 'qui ne sont pas citées')}` : ''}.`,
+    en: (count: number, unnamed: number) =>
+      `${counted(count, 'en', 'organisation')} signed a letter of support${unnamed > 0 ? `, of which ${counted(unnamed, 'en', 'is', 'are')} not named` : ''}.`,
+  },
   letterKind: { fr: 'Lettre', en: 'Letter' },
   readText: { fr: 'Lire le texte', en: 'Read the text' },
   structure: { fr: 'Organisation', en: 'Organisation' },
   state: { fr: 'État', en: 'Status' },
   since: { fr: 'Depuis', en: 'Since' },
-  linkEnds: { fr: 'Lien valable jusqu’au', en: 'Link valid until' },
   elsewhere: { fr: 'Autres candidatures soutenues', en: 'Other applications supported' },
   elsewhereNone: { fr: 'aucune connue', en: 'none known' },
   alsoSupports: { fr: 'Soutient aussi :', en: 'Also supports:' },
@@ -48,6 +52,10 @@ export const letterWords = {
   opened: { fr: 'Lien ouvert', en: 'Link opened' },
   signed: { fr: 'Signée', en: 'Signed' },
   expired: { fr: 'Lien expiré', en: 'Link expired' },
+  undelivered: { fr: 'Non distribuée', en: 'Not delivered' },
+  declined: { fr: 'Déclinée', en: 'Declined' },
+  offered: { fr: 'Lettre proposée', en: 'Letter offered' },
+  answered: { fr: 'Lettre reçue', en: 'Letter received' },
   revoked: { fr: 'Retirée', en: 'Withdrawn' },
   read: { fr: 'Lire la lettre', en: 'Read the letter' },
   remind: { fr: 'Relancer', en: 'Send a reminder' },
@@ -98,9 +106,9 @@ export const letterWords = {
   },
   mailBody: {
     fr: (m: LetterMail) =>
-      `L’équipe de la candidature « ${m.candidature} » (${m.carrier}) invite ${m.structure} à la soutenir.\n\nVoici votre lien personnel, valable jusqu’au ${m.until}. Aucun compte n’est nécessaire :\n\n${m.link}\n\nLa page explique comment vos données sont utilisées. Si ce message ne vous concerne pas, ignorez-le : rien ne sera signé.\n`,
+      `L’équipe de la candidature « ${m.candidature} » (${m.carrier}) invite ${m.structure} à la soutenir.\n\nVotre lien personnel permet de signer la lettre, d’envoyer la vôtre ou de décliner. Aucun compte n’est nécessaire :\n\n${m.link}\n\nLa page explique comment vos données sont utilisées. Si ce message ne vous concerne pas, ignorez-le : rien ne sera signé.\n`,
     en: (m: LetterMail) =>
-      `The team behind the application “${m.candidature}” (${m.carrier}) invites ${m.structure} to support it.\n\nHere is your personal link, valid until ${m.until}. You do not need an account:\n\n${m.link}\n\nThe page explains how your data is used. If this message is not meant for you, you can ignore it. Nothing will be signed.\n`,
+      `The team behind the application “${m.candidature}” (${m.carrier}) invites ${m.structure} to support it.\n\nUse your personal link to sign the letter, send your own or decline. You do not need an account:\n\n${m.link}\n\nThe page explains how your data is used. If this message is not meant for you, you can ignore it. Nothing will be signed.\n`,
   },
 } as const;
 
@@ -130,13 +138,21 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
     fr: 'La lettre est déjà signée : la relance est inutile.',
     en: 'The letter is already signed, so no reminder is needed.',
   },
+  DECLINED: {
+    fr: 'Cette personne a décliné la demande : elle n’est pas relancée.',
+    en: 'This person declined the request, so they are not reminded.',
+  },
+  LETTER_OFFERED: {
+    fr: 'Une lettre reçue répond peut-être à cette demande. Vérifiez-la d’abord.',
+    en: 'A letter that you received may answer this request. Check it first.',
+  },
   NO_ADDRESS: {
-    fr: 'L’adresse a été effacée : retirez cette invitation et envoyez-en une autre.',
-    en: 'The e-mail address was deleted. Withdraw this invitation and send a new one.',
+    fr: 'Cette demande n’a pas d’adresse, ou son adresse a été effacée.',
+    en: 'This request has no e-mail address, or its address was deleted.',
   },
   CONTACT_LEFT: {
-    fr: 'Cette personne n’est plus un contact de l’organisation. Sollicitez son nouveau contact depuis le tableau.',
-    en: 'This person is no longer a contact of the organisation. Ask its new contact from the table.',
+    fr: 'Cette personne n’est plus un contact de l’organisation. Envoyez la demande à son nouveau contact.',
+    en: 'This person is no longer a contact of the organisation. Send the request to its new contact.',
   },
   ORGANISATION_CLOSED: {
     fr: 'Cette organisation est archivée ou fermée : elle n’est pas relancée.',
@@ -152,23 +168,5 @@ export interface LetterMail {
   readonly carrier: string;
   readonly structure: string;
   readonly candidature: string;
-  readonly until: string;
   readonly link: string;
-  /** The team's own words, which come first. */
-  readonly message?: string;
-  readonly signature?: string;
-}
-
-/** The message that carries a personal link, in the language the team chose for its recipient. */
-export function letterMessage(
-  lang: Lang,
-  kind: 'first' | 'reminder',
-  mail: LetterMail,
-): { readonly subject: string; readonly body: string } {
-  const w = inLang(letterWords, lang);
-  const subject = kind === 'first' ? w.mailSubject : w.mailReminderSubject;
-  const body = [mail.message && `${mail.message}\n`, w.mailBody(mail), mail.signature]
-    .filter(Boolean)
-    .join('\n');
-  return { subject: subject(mail.candidature), body: withGreeting(body, lang) };
 }

@@ -10,7 +10,7 @@ import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment } from '../model/support-window.rules.ts';
-import type { LetterContent } from './letter.rules.ts';
+import type { LetterContent, StoredLetter } from './letter.rules.ts';
 import { pledgeWords } from './pledge.messages.ts';
 import { uncountedPledges } from './pledge.queries.ts';
 import { pledgeId, pledgeOf, resembles } from './pledge.rules.ts';
@@ -44,6 +44,32 @@ export async function withdrawPledge(tx: Tx, viewer: Viewer, invitationId: strin
   });
 }
 
+/** Before one of two copies is withdrawn: if its pledge was the one counted, the other's is counted instead. */
+export async function takeOverPledge(
+  tx: Tx,
+  viewer: Viewer,
+  ids: { readonly kept: string; readonly dropped: string },
+  at: Date,
+): Promise<void> {
+  const reader = { db: readOnly(tx) };
+  const [dropped] = await letterVersions(reader, ids.dropped);
+  if (!dropped?.promise) return;
+  const uncounted = await uncountedPledges(reader, dropped.candidatureId);
+  const kept = uncounted.find((one) => one.invitationId === ids.kept);
+  if (kept && !uncounted.some((one) => one.id === dropped.id)) await countPledge(tx, viewer, kept, at);
+}
+
+async function countPledge(tx: Tx, viewer: Viewer, letter: StoredLetter, at: Date): Promise<void> {
+  await reviseCommitment(tx, {
+    candidatureId: letter.candidatureId,
+    id: pledgeId(letter),
+    draft: pledgeOf(letter),
+    reason: pledgeWords.added[letter.lang],
+    at,
+    addedBy: `person/${viewer.personId}`,
+  });
+}
+
 /** Adds these letters' pledges to the commitments of the caller's own candidature. */
 export function addPledges(
   ctx: Ctx,
@@ -63,15 +89,7 @@ export function addPledges(
       if (!mayAddCommitment(await holdCandidature(tx, candidatureId))) return refuse('FILE_CLOSED');
       const uncounted = await uncountedPledges({ db: readOnly(tx) }, candidatureId);
       const letters = uncounted.filter(({ id }) => letterIds.includes(id));
-      for (const letter of letters)
-        await reviseCommitment(tx, {
-          candidatureId,
-          id: pledgeId(letter),
-          draft: pledgeOf(letter),
-          reason: pledgeWords.added[letter.lang],
-          at: ctx.now(),
-          addedBy: `person/${viewer.personId}`,
-        });
+      for (const letter of letters) await countPledge(tx, viewer, letter, ctx.now());
       return ok(letters.map(pledgeId));
     },
   });

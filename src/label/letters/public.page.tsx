@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -9,45 +10,68 @@ import { originWords } from '../core/origin.messages.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import { AlsoSupports, LetterSheet } from './letter.component.tsx';
 import { letterWords } from './messages.ts';
-import { type PublicLetter, publicLetters } from './queries.ts';
+import { lettersInForce, type SignedLetter } from './queries.ts';
+import { alsoSupported, readSupporters } from './supporters/queries.ts';
 
-/**
- * The letters of a candidature as the public reads them: structure, capacity, date, fingerprint, and the text where its
- * signatory ticked « publier ». Never a name.
- */
-export function LetterList({ visit, letters }: { visit: Visit; letters: readonly PublicLetter[] }) {
-  const w = inLang(letterWords, visit.lang);
-  if (letters.length === 0) return <p class="muted">{w.nonePublic}</p>;
+/** Its capacity, date and checksum, and its text if its signatory published it. Never their name. */
+function PublicLetter({ visit, letter }: { visit: Visit; letter: SignedLetter }): VNode {
   return (
-    <ul class="pieces">
-      {letters.map((letter) => (
-        <li class="piece" key={letter.sha256}>
-          <span class="piece-kind" aria-hidden="true">
-            {w.letterKind}
-          </span>
-          <div class="piece-body">
-            <p class="piece-name">{letter.structureName}</p>
-            <p class="piece-meta">
-              {letter.capacity},{' '}
-              <time datetime={letter.signedAt.toISOString()}>{formatDay(letter.signedAt, visit.lang)}</time>
-            </p>
-            {letter.site && <p class="piece-meta">{originWords.signedOn[visit.lang](letter.site)}</p>}
-            <Fingerprint lang={visit.lang} sha256={letter.sha256} />
-            {letter.elsewhere.length > 0 && (
-              <p>
-                {w.alsoSupports} <AlsoSupports visit={visit} also={letter.elsewhere} />
-              </p>
-            )}
-            {letter.text && (
-              <details>
-                <summary>{w.readText}</summary>
-                <LetterSheet visit={visit} letter={{ ...letter, ...letter.text, signatoryName: null }} />
-              </details>
-            )}
-          </div>
-        </li>
-      ))}
-    </ul>
+    <>
+      <p class="piece-meta">
+        {letter.capacity},{' '}
+        <time datetime={letter.signedAt.toISOString()}>{formatDay(letter.signedAt, visit.lang)}</time>
+      </p>
+      {letter.origin && <p class="piece-meta">{originWords.signedOn[visit.lang](letter.origin.site)}</p>}
+      <Fingerprint lang={visit.lang} sha256={letter.sha256} />
+      {letter.publication === 'published' && (
+        <details>
+          <summary>{letterWords.readText[visit.lang]}</summary>
+          <LetterSheet
+            visit={visit}
+            letter={{ ...letter, signatoryName: null, origin: undefined, fileSha256: undefined }}
+          />
+        </details>
+      )}
+    </>
+  );
+}
+
+async function supporterList(visit: Visit, candidatureId: string): Promise<VNode> {
+  const w = inLang(letterWords, visit.lang);
+  const { count, named } = await readSupporters(visit.ctx, candidatureId);
+  if (count === 0) return <p class="muted">{w.nonePublic}</p>;
+  const inForce = await lettersInForce(visit.ctx, candidatureId);
+  const elsewhere = await alsoSupported(
+    visit.ctx,
+    candidatureId,
+    named.map((one) => one.structureName),
+  );
+  return (
+    <>
+      <p>{w.supportedBy(count, count - named.length)}</p>
+      <ul class="pieces">
+        {named.map(({ structureName, letters }) => (
+          <li class="piece" key={structureName}>
+            <span class="piece-kind" aria-hidden="true">
+              {w.letterKind}
+            </span>
+            <div class="piece-body">
+              <p class="piece-name">{structureName}</p>
+              {inForce
+                .filter((letter) => letters.some((one) => one.invitationId === letter.invitationId))
+                .map((letter) => (
+                  <PublicLetter key={letter.id} visit={visit} letter={letter} />
+                ))}
+              {elsewhere.has(structureName) && (
+                <p>
+                  {w.alsoSupports} <AlsoSupports visit={visit} also={elsewhere.get(structureName) ?? []} />
+                </p>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 
@@ -57,13 +81,13 @@ export const showPublicLetters: Screen = async (visit) => {
   const candidature = await knownCandidature(visit);
   // A draft's letters are its team's business until the file is deposited.
   const letters = publicStates.includes(candidature.state)
-    ? await publicLetters(visit.ctx, candidature.id)
+    ? await supporterList(visit, candidature.id)
     : null;
   const w = inLang(letterWords, visit.lang);
   return page(visit, {
     title: w.title,
     crumbs: publicCrumbs(visit.lang, slug, candidature.title),
     heading: { kicker: candidature.title[visit.lang], lead: w.publicLead },
-    body: <>{letters === null ? <p>{w.notYetPublic}</p> : <LetterList visit={visit} letters={letters} />}</>,
+    body: letters ?? <p>{w.notYetPublic}</p>,
   });
 };

@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope, unsubscribedAmong } from '#people/public.ts';
 import { closedAmong } from '#register/public.ts';
 
-const organisationId = sql<
+export const organisationId: RawBuilder<string | null> = sql<
   string | null
 >`(select register.survivor(id) from register.actor where slug = invitation.actor_slug)`;
 
@@ -74,4 +74,15 @@ export async function readRecipients(
     for (const row of requests) recipients.set(row.id, recipientOf(row));
   }
   return recipients;
+}
+
+/** The addresses of the organisation's other contacts. */
+export async function otherContacts({ db }: Pick<Ctx, 'db'>, invitationId: string): Promise<string[]> {
+  const { rows } = await sql<{ email: string }>`
+    select distinct contact.email from label.letter_invitation as invitation, lateral ${contacts}
+    where invitation.id = ${invitationId} and contact.email <> coalesce(recipient_email, '') and exists (
+      select from register.actor join label.candidature on candidature.organisation_id = actor.territory_id
+      where actor.slug = invitation.actor_slug and candidature.id = invitation.candidature_id)
+    order by 1`.execute(db);
+  return rows.map((row) => row.email);
 }

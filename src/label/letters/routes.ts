@@ -1,15 +1,20 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../core/permissions.ts';
+import { unlessExpired } from './closed-link.page.tsx';
+import { linkRenewal, teamCopies } from './copies/page.ts';
 import { downloadLetter, showLetter, signatoryErasure } from './detail.page.tsx';
 import { downloadOwnPdf, signatoryUpload, teamUpload } from './files/page.tsx';
-import { invitation, postLetterRevocation, reminder, showLetters } from './list.page.tsx';
+import { invitation, showLetters } from './list.page.tsx';
 import { ownListing, teamListing } from './listing.page.ts';
 import { downloadModel, downloadOwnModel, modelForm } from './model/page.ts';
 import { downloadOffer, offerDecision, showOffers } from './offers/team.page.tsx';
+import { pairsForm } from './pairs/page.tsx';
 import { lettersPath } from './paths.rules.ts';
 import { showPublicLetters } from './public.page.tsx';
+import { ownRefusal, teamRefusals } from './refusals/page.ts';
 import { bulkReminder, bulkWithdrawal } from './requests/forms.page.ts';
+import { addressForm, reminder, revocation } from './requests/row-forms.page.ts';
 import { postLetterLink, showLetterLink } from './signing.page.tsx';
 
 const letterManage = those(supportPermissions, 'letter.manage');
@@ -20,9 +25,18 @@ export const lettersRoutes: readonly Route[] = [
   at('POST', '/candidatures/:slug/dossier/lettres', letterManage, invitation.postOn(showLetters)),
   at('GET', '/candidatures/:slug/dossier/lettres/:id', signedIn(), showLetter),
   at('POST', '/candidatures/:slug/dossier/lettres/:id/rappel', letterManage, reminder.postOn(showLetters)),
-  at('POST', '/candidatures/:slug/dossier/lettres/:id/revocation', letterManage, postLetterRevocation),
+  at(
+    'POST',
+    '/candidatures/:slug/dossier/lettres/:id/revocation',
+    letterManage,
+    revocation.postOn(showLetters),
+  ),
   at('POST', `${letters}/relance`, letterManage, bulkReminder.postOn(showLetters)),
   at('POST', `${letters}/retrait`, letterManage, bulkWithdrawal.postOn(showLetters)),
+  at('POST', `${letters}/refus`, letterManage, teamRefusals.postOn(showLetters)),
+  at('POST', `${letters}/copies`, letterManage, teamCopies.postOn(showLetters)),
+  at('POST', `${letters}/doublons`, letterManage, pairsForm.postOn(showLetters)),
+  ...form(`${letters}/:id/adresse`, letterManage, addressForm),
   ...form(`${letters}/modele`, letterManage, modelForm),
   at('GET', `${letters}/modele.docx`, letterManage, downloadModel),
   ...form(`${letters}/ajout`, letterManage, teamUpload),
@@ -36,7 +50,12 @@ export const lettersRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/lettres', everybody(), showPublicLetters),
   at('GET', '/lettres/:token', everybody(), showLetterLink),
   at('POST', '/lettres/:token', everybody(), postLetterLink),
-  ...form('/lettres/:token/pdf', everybody(), signatoryUpload),
+  ...form('/lettres/:token/pdf', everybody(), {
+    ...signatoryUpload,
+    show: unlessExpired(signatoryUpload.show),
+  }),
+  at('POST', '/lettres/:token/refus', everybody(), unlessExpired(ownRefusal.postOn(showLetterLink))),
+  at('POST', '/lettres/:token/lien', everybody(), linkRenewal.postOn(showLetterLink)),
   at('GET', '/lettres/:token/lettre.pdf', everybody(), downloadOwnPdf),
   at('GET', '/lettres/:token/modele.docx', everybody(), downloadOwnModel),
   at('POST', '/lettres/:token/affichage', everybody(), ownListing.postOn(showLetterLink)),

@@ -2,22 +2,28 @@ import { sql } from 'kysely';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { hasSecret, linkState } from '#people/public.ts';
+import { countMailboxRequest } from '#people/writes.ts';
+import { isSameOrganisation, nameKey } from '#register/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
+import { candidatureById } from '../candidatures/queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
+import { mailCopies } from './copies/actions.ts';
 import { type LetterContent, letterHash, type StoredLetter } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { storeListing } from './listing.actions.ts';
 import { recordPledge } from './pledge.actions.ts';
 import { linksOpen } from './recipient.queries.ts';
+import { storedRequests } from './requests/queries.ts';
 import { ownAddress } from './signatory.queries.ts';
+import { isSameSupporter } from './supporters/rules.ts';
 
 /**
  * Remembers that a link of this invitation was followed, the first time only: the team sees « lien ouvert ». Two readers
@@ -56,6 +62,19 @@ export interface LetterSigned {
   readonly sha256: string;
 }
 
+interface Signing {
+  readonly draft: LetterDraft;
+  readonly basedOn: number;
+  readonly once: string;
+  readonly lang: 'fr' | 'en';
+  readonly isListed?: boolean;
+  /** The site's address, given to mail the signatory a copy. */
+  readonly copyUrl?: string | undefined;
+}
+
+/** In a day, so that a link cannot flood its own mailbox. */
+const copyLimit = { form: 'letter-copy', max: 20 } as const;
+
 /**
  * Signs a letter of support through a personal link, without an account (JRY-26): version 1, or a correction that adds a
  * version until the file is deposited. Frozen with its hash; the journal's author is the link. `basedOn` is the version
@@ -64,7 +83,7 @@ export interface LetterSigned {
 export async function signLetter(
   ctx: Ctx,
   secret: string,
-  input: { draft: LetterDraft; basedOn: number; once: string; lang: 'fr' | 'en'; isListed?: boolean },
+  input: Signing,
 ): Promise<Result<LetterSigned, SignLetterRefusal | Repeated>> {
   const link = await linkOf(ctx, secret);
   const at = ctx.now();
@@ -94,7 +113,10 @@ export async function signLetter(
         letter.fileSha256 ? 'pdf' : 'typed',
       );
       const added = await addVersion(tx, letter, input.basedOn, email);
-      if (added.ok) await storeListing(tx, invitationId, 'signatory', input.isListed ?? false);
+      if (!added.ok) return added;
+      await storeListing(tx, invitationId, 'signatory', input.isListed ?? false);
+      if (input.copyUrl && held.email && !(await countMailboxRequest(tx, held.email, at, copyLimit)))
+        await mailCopies(tx, candidatureId, [invitationId], input.copyUrl, at);
       return added;
     },
     constraints: letterConstraints,
@@ -126,6 +148,7 @@ export async function addVersion(
   if (invitation.version !== basedOn) return refuse('STALE');
   const letter: LetterContent = { ...given, id: newId(given.signedAt), version: basedOn + 1 };
   const sha256 = letterHash(letter);
+  if (!(await takePlace(tx, letter))) return refuse('STRUCTURE_ALREADY_SIGNED');
   await storeLetter(tx, { ...letter, sha256 }, signatoryEmail);
   await recordPledge(tx, letter);
   return ok({ version: letter.version, sha256 });
@@ -148,28 +171,33 @@ async function linkOf(ctx: Pick<Ctx, 'db'>, secret: string) {
 }
 
 /**
- * Takes the structure's place where the edition allows one signatory per structure (LBL-15): no row is added where it
- * allows several, so the named constraint depends on the edition and on nothing looked at beforehand.
+ * False if the call takes one letter an organisation, and this one has another. The constraint covers equal keys, and the
+ * candidature's lock the rest of the rule of identity. A correction that keeps its name passes, whatever rule first took it.
  */
-async function takePlace(tx: Tx, letter: StoredLetter): Promise<void> {
-  const key = structureKey(letter.structureName);
-  await tx
-    .withTables<SupportTables>()
-    .deleteFrom('label.letter_structure')
-    .where('invitation_id', '=', letter.invitationId)
-    .where('structure_key', '<>', key)
-    .execute();
-  await sql`
-    insert into label.letter_structure (invitation_id, candidature_id, structure_key)
-    select ${letter.invitationId}, candidature.id, ${key}
-    from label.candidature candidature join label.edition edition on edition.id = candidature.edition_id
-    where candidature.id = ${letter.candidatureId}
-      and edition.content -> 'parameters' ->> 'oneSignatoryPerStructure' = 'yes'
-    on conflict (invitation_id, structure_key) do nothing`.execute(tx);
+async function takePlace(
+  tx: Tx,
+  { candidatureId, invitationId, structureName, signedAt }: LetterContent,
+): Promise<boolean> {
+  const reader = { db: readOnly(tx), now: (): Date => signedAt };
+  const candidature = await candidatureById(reader, candidatureId);
+  if (candidature?.call.content.parameters.oneSignatoryPerStructure !== 'yes') return true;
+  const requests = await storedRequests(reader, candidatureId, invitationId);
+  const own = present(
+    requests.find((one) => one.invitationId === invitationId),
+    'a letter has its request',
+  );
+  if (own.state === 'signed' && isSameOrganisation(own.structureName, structureName)) return true;
+  const others = requests.filter((one) => one !== own && one.state === 'signed');
+  if (others.some((one) => isSameSupporter(one, { ...own, structureName }))) return false;
+  await sql`delete from label.letter_structure where invitation_id = ${invitationId}`.execute(tx);
+  await sql`insert into label.letter_structure (invitation_id, candidature_id, structure_key)
+    values (${invitationId}, ${candidatureId}, ${own.actorSlug ? `/${own.actorSlug}` : nameKey(structureName)})`.execute(
+    tx,
+  );
+  return true;
 }
 
 export async function storeLetter(tx: Tx, letter: StoredLetter, email: string | null = null): Promise<void> {
-  await takePlace(tx, letter);
   const db = tx.withTables<SupportTables>();
   await db
     .insertInto('label.letter')

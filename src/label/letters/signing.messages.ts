@@ -30,8 +30,8 @@ export const letterSigningWords = {
     en: 'The team, the programme office and the experts see your name and job title, so they know who is signing for the organisation. Your name is never published.',
   },
   dataPublic: {
-    fr: 'Quand le dossier devient public, l’organisation, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte n’est publié que si vous cochez « Publier le texte de ma lettre ».',
-    en: 'When the application becomes public, your organisation, your job title and the letter’s date and checksum are published. The text is published only if you tick “Publish the text of my letter”.',
+    fr: 'Si vous acceptez que votre organisation soit citée, et quand le dossier devient public, l’organisation, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte n’est publié que si vous cochez « Publier le texte de ma lettre ».',
+    en: 'If you agree to your organisation being named, and once the application is public, your organisation, your job title and the letter’s date and checksum are published. The text is published only if you tick “Publish the text of my letter”.',
   },
   dataExternal: {
     fr: 'L’équipe voit votre lettre, votre nom et votre fonction, et les transmet à l’organisateur de l’appel avec son dossier. Les visiteurs de ce site ne les voient pas.',
@@ -40,10 +40,6 @@ export const letterSigningWords = {
   dataKept: {
     fr: 'Vos données sont conservées aussi longtemps que le dossier. Pour les consulter, les corriger ou faire effacer votre nom, écrivez à l’équipe de la candidature.',
     en: 'Your data is kept for as long as the application is kept. To see or correct your data, or have your name erased, write to the application’s team.',
-  },
-  linkUntil: {
-    fr: (day: string) => `Ce lien est personnel et valable jusqu’au ${day}.`,
-    en: (day: string) => `This link is personal and valid until ${day}.`,
   },
   colon: { fr: '\u00a0:', en: ':' },
   hashBroken: {
@@ -82,8 +78,8 @@ export const letterSigningWords = {
   due: { fr: 'Échéance', en: 'Due date' },
   publish: { fr: 'Publier le texte de ma lettre', en: 'Publish the text of my letter' },
   publishHint: {
-    fr: 'Votre nom n’est jamais publié. Si vous ne cochez pas cette case, seules l’organisation, la fonction, la date et l’empreinte sont publiées.',
-    en: 'Your name is never published. If you leave this unticked, only the organisation, job title, date and checksum are published.',
+    fr: 'Le texte est alors publié avec le nom de l’organisation et votre fonction. Votre nom n’est jamais publié.',
+    en: 'The text is then published with your organisation’s name and your job title. Your name is never published.',
   },
   preview: { fr: 'Relire avant de signer', en: 'Preview before signing' },
   previewTitle: { fr: 'Relisez votre lettre', en: 'Check your letter' },
@@ -104,10 +100,11 @@ export const letterSigningWords = {
     fr: (moment: string) => `Signée le ${moment}.`,
     en: (moment: string) => `Signed on ${moment}.`,
   },
-  keepHash: {
-    fr: 'Notez cette empreinte : elle prouve que la lettre n’a pas changé depuis.',
-    en: 'Keep this checksum. It proves that the letter has not been changed.',
+  thanks: {
+    fr: 'Merci de votre soutien. Vous retrouverez votre lettre à tout moment par ce lien.',
+    en: 'Thank you for your support. You can come back to your letter at any time by this link.',
   },
+  proof: { fr: 'Date et empreinte de la lettre', en: 'The letter’s date and checksum' },
   hash: { fr: 'Empreinte (SHA-256)', en: 'Checksum (SHA-256)' },
   version: { fr: 'Version', en: 'Version' },
   earlier: { fr: 'Versions précédentes', en: 'Earlier versions' },
@@ -130,6 +127,19 @@ export const letterSigningWords = {
   expiredText: {
     fr: 'Ce lien a expiré. Demandez-en un autre à la personne qui vous a écrit.',
     en: 'This link has expired. Ask the person who wrote to you for a new one.',
+  },
+  renewable: {
+    fr: 'Ce lien a expiré, mais vous pouvez en recevoir un autre.',
+    en: 'This link has expired, but you can get another one.',
+  },
+  unsaved: {
+    fr: 'Votre texte n’a pas été enregistré. Copiez-le avant de continuer.',
+    en: 'Your text was not saved. Copy it before you go on.',
+  },
+  replacedTitle: { fr: 'Lettre déjà reçue', en: 'Letter already received' },
+  replacedText: {
+    fr: 'L’équipe a reçu la lettre de votre organisation par un autre moyen, et a gardé cet exemplaire. Merci de votre soutien.',
+    en: 'The team received your organisation’s letter another way, and kept that copy. Thank you for your support.',
   },
   revokedTitle: { fr: 'Invitation retirée', en: 'Invitation withdrawn' },
   revokedText: {

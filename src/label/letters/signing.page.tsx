@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, formContent, hiddenField, type Shown } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -11,23 +10,30 @@ import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { linkPath } from './access.page.ts';
+import { closedLinkPage } from './closed-link.page.tsx';
+import { copyField, copyUrl, toLinkHolder } from './copies/page.ts';
+import { NeededBy } from './deadline/component.tsx';
 import { letterFields, type TypedLetter } from './fields.component.ts';
 import { fileWords } from './files/messages.ts';
 import { DataUse, LetterProof, LetterSheet } from './letter.component.tsx';
 import type { LetterDraft } from './letter-form.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
-import { listingWords } from './listing.messages.ts';
+import { consentWords } from './listing.messages.ts';
 import { ownListing } from './listing.page.ts';
 import { letterWords } from './messages.ts';
 import { langOf, textIn, withOrganisation } from './model/rules.ts';
 import { privateHeaders } from './paths.rules.ts';
 import { pledgeWords } from './pledge.messages.ts';
+import { refusalWords } from './refusals/messages.ts';
+import { ownRefusal } from './refusals/page.ts';
 import { openLetter, signLetter } from './signing.actions.ts';
 import { letterSigningWords, signingRefusals } from './signing.messages.ts';
+import { consentOf } from './supporters/rules.ts';
 
 /** Before anything is typed: who asks, for which project, and the way to send a PDF instead. */
 export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink }) {
@@ -37,6 +43,7 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
   const { candidature, invitation, model } = link;
   return (
     <div class="prose">
+      <NeededBy lang={lang} deadline={link.deadline} />
       <p>
         {w.whoAsksText(candidature.title[lang], invitation.structureName)}{' '}
         {w.whatForText(candidature.carrier, candidature.call[lang])}{' '}
@@ -52,6 +59,11 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
       <p>
         {fileWords.onPaper[lang]} <a href={visit.href(`${linkPath(visit)}/pdf`)}>{fileWords.send[lang]}</a>
       </p>
+      {link.letters.length === 0 && (
+        <p>
+          <a href="#decliner">{refusalWords.ask[lang]}</a>
+        </p>
+      )}
     </div>
   );
 }
@@ -86,7 +98,12 @@ const letter: DeclaredForm<Writing> = fieldForm({
   },
   fields: (_, { link, stage }) =>
     ask
-      .group({ ...letterFields(link.candidature.isExternal), step: ask.hidden(), version: ask.hidden() })
+      .group({
+        ...letterFields(link.candidature.isExternal),
+        step: ask.hidden(),
+        version: ask.hidden(),
+        copy: copyField,
+      })
       .askedIf(stage !== 'preview'),
   form: ({ lang, path }, { link, version, values, stage }) => {
     const w = inLang(letterSigningWords, lang);
@@ -101,7 +118,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
     const typed = formContent(ask.group(letterFields(link.candidature.isExternal)), { values }, lang).values;
     return {
       ...shared,
-      hidden: { ...asTexts(typed), version: String(version) },
+      hidden: { ...asTexts(typed), version: String(version), copy: 'yes' },
       button: [
         { label: w.sign, name: 'step', value: 'sign' },
         { label: w.edit, name: 'step', value: 'edit', kind: 'secondary' },
@@ -109,16 +126,20 @@ const letter: DeclaredForm<Writing> = fieldForm({
     };
   },
   act: async (visit, writing, { values, once }): Promise<Result<Response, FormRefusal<string>>> => {
-    const { step, version, ...draft } = values;
+    const { step, version, copy, ...draft } = values;
     const typed = { ...writing, values: draft };
     if (step !== 'sign') keepDuringReview(visit);
     if (step === 'edit') return ok(letterFormPage(visit, typed));
     if (step !== 'sign') return ok(letterPreviewPage(visit, typed, draft));
     const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang, isListed: draft.isListed };
-    const done = await signLetter(visit.ctx, visit.params['token'] ?? '', input);
+    const done = await signLetter(visit.ctx, visit.params['token'] ?? '', {
+      ...input,
+      copyUrl: copyUrl(visit, copy === 'yes'),
+    });
     if (done.ok) return ok(redirect(visit, visit.path));
     return done.refusals.includes('LINK_GONE') ? ok(await showLetterLink(visit)) : done;
   },
+  mails: (visit, { stage }) => (stage === 'preview' ? toLinkHolder(visit) : null),
   refusals: signingRefusals,
   faultFields: { STRUCTURE_ALREADY_SIGNED: 'structure' },
   next: (answer) => answer,
@@ -140,24 +161,35 @@ function letterFormPage(visit: Visit, writing: Writing): Response {
     ),
     <letter.Form key="form" visit={visit} thing={writing} />,
     <DataUse key="data" visit={visit} isExternal={link.candidature.isExternal} />,
-    <p key="until" class="muted">
-      {w.linkUntil(formatDay(link.invitation.expiresAt, visit.lang))}
-    </p>,
+    !current && (
+      <section key="decline" class="stack" data-gap="small" aria-labelledby="decliner">
+        <h2 id="decliner">{refusalWords.ask[visit.lang]}</h2>
+        <ownRefusal.Form visit={visit} thing={link} />
+      </section>
+    ),
   ]);
 }
 
 /** What will be signed, as it will read. */
 function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): Response {
   const w = inLang(letterSigningWords, visit.lang);
+  const signatoryLists = writing.values.isListed === true;
+  const consent = consentOf({
+    signatoryLists,
+    signatoryHides: writing.link.invitation.signatoryHides && !signatoryLists,
+    teamLists: null,
+    isTextPublished: draft.publication === 'published',
+  });
   return letterPage(visit, writing.link, [
+    <NeededBy key="deadline" lang={visit.lang} deadline={writing.link.deadline} />,
     <section key="preview" class="stack" aria-labelledby="preview-title">
       <h2 id="preview-title">{w.previewTitle}</h2>
       <p>{w.previewHint}</p>
       <LetterSheet visit={visit} letter={{ ...draft, lang: visit.lang, signedAt: null }} />
       {!writing.link.candidature.isExternal && (
-        <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+        <p>{draft.publication === 'published' && consent !== 'refused' ? w.willPublish : w.wontPublish}</p>
       )}
-      <p>{listingWords[writing.values.isListed ? 'listed' : 'unlisted'][visit.lang]}</p>
+      <p>{consentWords[consent][visit.lang]}</p>
       {draft.promise && <p>{pledgeWords.willBeFollowed[visit.lang]}</p>}
       <letter.Form visit={visit} thing={{ ...writing, stage: 'preview' }} intro={w.signMeans} />
     </section>,
@@ -168,15 +200,25 @@ function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): 
 export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
   const w = inLang(letterSigningWords, visit.lang);
   const [current] = link.letters;
-  if (!current) return letterNoticePage(visit, 'closed');
+  if (!current) return closedLinkPage(visit, { door: 'closed' });
   return letterPage(visit, link, [
     <Notice key="done" kind="success" title={w.signedTitle}>
-      <LetterProof visit={visit} letter={current} />
-      <p>{w.keepHash}</p>
+      <p>{w.thanks}</p>
+      {!current.fileSha256 && (
+        <p>
+          <a href={visit.href(`${linkPath(visit)}/lettre.pdf`)} download>
+            {fileWords.download[visit.lang]}
+          </a>
+        </p>
+      )}
     </Notice>,
-    <LetterSheet key="sheet" visit={visit} letter={current} />,
+    <LetterSheet key="sheet" visit={visit} letter={current} folder={linkPath(visit)} />,
     !link.candidature.isExternal && (
-      <p key="publication">{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+      <p key="publication">
+        {current.publication === 'published' && link.invitation.consent !== 'refused'
+          ? w.willPublish
+          : w.wontPublish}
+      </p>
     ),
     <ownListing.Form key="listing" visit={visit} thing={link} />,
     link.window === 'may_correct' ? (
@@ -193,19 +235,17 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
     ) : (
       <p key="frozen">{w.frozen}</p>
     ),
+    <Fold key="proof" title={w.proof} compact>
+      <LetterProof visit={visit} letter={current} />
+    </Fold>,
   ]);
 }
 
-/** One plain page each for a link that leads nowhere, has expired, was withdrawn, or comes too late. */
-export function letterNoticePage(visit: Visit, why: 'unknown' | 'expired' | 'revoked' | 'closed'): Response {
-  const w = inLang(letterSigningWords, visit.lang);
-  return page(visit, {
-    title: w[`${why}Title`],
-    status: why === 'unknown' ? 404 : 410,
-    headers: privateHeaders,
-    heading: {},
-    body: <Notice kind="warning" text={w[`${why}Text`]} />,
-  });
+function declinedPage(visit: Visit, link: OpenLetterLink): Response {
+  return letterPage(visit, link, [
+    <Notice key="done" kind="info" text={refusalWords.declined[visit.lang](link.invitation.structureName)} />,
+    <ownRefusal.Form key="back" visit={visit} thing={link} />,
+  ]);
 }
 
 function letterPage(visit: Visit, link: OpenLetterLink, body: ComponentChildren): Response {
@@ -216,10 +256,11 @@ function letterPage(visit: Visit, link: OpenLetterLink, body: ComponentChildren)
 /** GET /lettres/:token: an outsider reads who asks and what for, writes, or finds the letter signed. No account. */
 export const showLetterLink: Screen = async (visit) => {
   const link = await linkOf(visit);
-  if (link.door !== 'open') return letterNoticePage(visit, link.door);
+  if (link.door !== 'open') return closedLinkPage(visit, link);
   const { invitation, window, letters } = link;
-  if (window === 'closed') return letterNoticePage(visit, 'closed');
+  if (window === 'closed') return closedLinkPage(visit, { door: 'closed' });
   if (invitation.openedAt === null) await openLetter(visit.ctx, invitation);
+  if (invitation.isDeclined) return declinedPage(visit, link);
   const [current] = letters;
   const correcting = window === 'may_correct' && visit.url.searchParams.get('corriger') === '1';
   if (current && !correcting) return letterSignedPage(visit, link);
@@ -233,8 +274,9 @@ export const showLetterLink: Screen = async (visit) => {
 
 /** POST /lettres/:token. */
 export const postLetterLink: Screen = async (visit) => {
-  const { door } = await linkOf(visit);
-  return door === 'open' ? letter.postOn(letterFormPage)(visit) : letterNoticePage(visit, door);
+  const link = await linkOf(visit);
+  if (link.door === 'open') return letter.postOn(letterFormPage)(visit);
+  return closedLinkPage(visit, link, await hiddenField(visit, 'body'));
 };
 
 function linkOf(visit: Visit): Promise<LetterLink> {

@@ -219,6 +219,9 @@ export type SupportTables = {
     lang: 'fr' | 'en';
     signatory_lists: boolean | null;
     team_lists: boolean | null;
+    signatory_hides?: boolean;
+    declined_at: Date | null;
+    declined_by: 'recipient' | 'team' | null;
   };
   'label.letter_link': { token_hash: string; invitation_id: string; at: Date; expires_at: Date };
   'label.letter_opening': { invitation_id: string; at: Date };

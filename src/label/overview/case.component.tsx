@@ -8,11 +8,12 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { listOrganisations, listPublicRoles } from '#people/public.ts';
+import { campaignWords } from '../campaign/messages.ts';
 import { WhereItApplies } from '../candidatures/competitors.component.tsx';
 import type { OnTheMap } from '../candidatures/competitors.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelWords } from '../core/messages.ts';
-import { publicLetters } from '../letters/queries.ts';
+import { readSupporters } from '../letters/supporters/queries.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 import { ownSiteLink } from '../network/own-site.component.tsx';
@@ -90,9 +91,9 @@ export async function teamSection(
   const { ctx, lang } = visit;
   const { id, slug, carrier, state, organisationId } = candidature;
   const people = Map.groupBy(await publicTeam(ctx, candidature, stepDates), (one) => one.personId);
-  // An announcement names only the supporters who agreed.
-  const letters = publicStates.includes(state) && !isAnnounced ? await publicLetters(ctx, id) : [];
-  const supporters = [...new Set(letters.map((one) => one.structureName))];
+  // An announcement lists them itself.
+  const supporters = publicStates.includes(state) && !isAnnounced ? await readSupporters(ctx, id) : null;
+  const names = supporters?.named.slice(0, supportersNamed).map((one) => one.structureName) ?? [];
   const site = await ownSiteLink(visit, organisationId);
   return (
     <section class="panel" aria-labelledby="team">
@@ -111,12 +112,12 @@ export async function teamSection(
       {[...people].map(([personId, roles]) => (
         <Member key={personId} lang={lang} roles={roles} />
       ))}
-      {letters.length > 0 && (
+      {supporters && supporters.count > 0 && (
         <div>
-          <strong>{caseWords.letters[lang](letters.length)}</strong>
+          <strong>{campaignWords.supporterCount[lang](supporters.count)}</strong>
           <p class="card-meta">
-            {supporters.slice(0, supportersNamed).join(', ')}
-            {supporters.length > supportersNamed && '…'}
+            {names.join(', ')}
+            {names.length > 0 && supporters.count > names.length && '…'}
           </p>
         </div>
       )}

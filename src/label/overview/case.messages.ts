@@ -1,10 +1,6 @@
 export const caseWords = {
   project: { fr: 'Le projet', en: 'The project' },
   team: { fr: 'L’équipe et ses soutiens', en: 'The team and its supporters' },
-  letters: {
-    fr: (count: number) => (count > 1 ? `${count} lettres de soutien` : '1 lettre de soutien'),
-    en: (count: number) => (count > 1 ? `${count} letters of support` : '1 letter of support'),
-  },
   source: { fr: 'source', en: 'source' },
   label: { fr: 'Le label', en: 'The label' },
   status: { fr: 'Où en est la candidature', en: 'Where the application stands' },

@@ -1,3 +1,5 @@
+import type { PageHead } from '#kit/pdf/pdf-document.ts';
+
 /** A document that goes with a message. It is drawn when the message leaves, so the action that sends it does not wait for a PDF. */
 interface PdfAttachment {
   /** Ends with `.pdf`. */
@@ -6,6 +8,8 @@ interface PdfAttachment {
   readonly content: string;
   /** The organisation whose letterhead it has. */
   readonly issuerId: string | null;
+  /** In place of that letterhead, for a document of somebody outside. It has no logo. */
+  readonly head?: PageHead;
   /** Its date of issue, in ISO 8601. */
   readonly at: string;
 }
@@ -17,4 +21,12 @@ interface TextAttachment {
   readonly text: string;
 }
 
-export type MailAttachment = PdfAttachment | TextAttachment;
+/** A PDF of the file store. The message leaves without it if it is gone, or too large for most mail servers. */
+interface StoredAttachment {
+  readonly name: string;
+  readonly sha256: string;
+}
+
+export const storedAttachmentBytesMax = 7_000_000;
+
+export type MailAttachment = PdfAttachment | TextAttachment | StoredAttachment;

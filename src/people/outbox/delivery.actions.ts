@@ -221,6 +221,7 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
   const look = message.look ?? (message.format === 'markdown' ? { colour: null, logo: null } : null);
   try {
     if (!(await stillHolds(ctx, message))) return 'outdated';
+    const content = attachment && (await attachmentBytes(ctx, attachment));
     await mailer.send({
       id: message.id,
       to: message.recipient,
@@ -229,9 +230,10 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       fromName: message.senderName,
       text: namingSender({ ...message, body: plainMail(message.body, message.format) }, message.senderName),
       ...(look && (await htmlPart(ctx, message, look))),
-      ...(attachment && {
-        attachments: [{ filename: attachment.name, content: await attachmentBytes(ctx, attachment) }],
-      }),
+      ...(attachment &&
+        content && {
+          attachments: [{ filename: attachment.name, content }],
+        }),
       ...(message.bulk && { unsubscribeUrl: unsubscribeUrlIn(message.body) }),
     });
     return null;

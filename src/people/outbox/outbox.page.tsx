@@ -47,7 +47,7 @@ export const showOutbox: Screen = async (visit) => {
   if (asked) {
     const attachment = found(messages.find((one) => one.id === asked)?.attachment);
     const type = attachment.name.endsWith('.ics') ? 'text/calendar; charset=utf-8' : mediaTypes.pdf;
-    return download(await attachmentBytes(visit.ctx, attachment), attachment.name, type);
+    return download(found(await attachmentBytes(visit.ctx, attachment)), attachment.name, type);
   }
   return page(visit, {
     title: w.outboxTitle,

@@ -100,6 +100,12 @@ export async function publicActorFinder(ctx: Reader): Promise<ActorFinder> {
   };
 }
 
+/** The slug of the one listed actor that has a name, for many look-ups. It includes team-only ones. */
+export async function slugFinder(ctx: Reader): Promise<(name: string) => string | null> {
+  const index = await actorIndex(ctx);
+  return (name) => index.find({ name }).actor?.slug ?? null;
+}
+
 /** The listed actors that a typed text may mean, by their names only. It includes team-only ones, so it is for the team. */
 export async function namedActors(ctx: Reader, text: string): Promise<readonly NamedActor[]> {
   const { candidates } = (await actorIndex(ctx)).find({ name: text });

@@ -56,6 +56,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/lettres/:id/pdf': null,
   '/candidatures/:slug/dossier/lettres/:id/lettre.pdf': null,
   '/candidatures/:slug/dossier/lettres/propositions/:id/lettre.pdf': null,
+  '/candidatures/:slug/dossier/lettres/:id/adresse': null,
   '/lettres/:token/pdf': null,
   '/lettres/:token/lettre.pdf': null,
   '/lettres/:token/modele.docx': null,

@@ -1,11 +1,14 @@
 // What writes letters and contacts between a decision and its undo, and the routes that need no move.
+
 import assert from 'node:assert/strict';
 import { letterWords } from '#label/letters/messages.ts';
+import { pairWords } from '#label/letters/pairs/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { signPledge } from '../../harness/dossier-steps.ts';
 import { confirmImport, judgeList } from '../../harness/import-steps.ts';
 import { sqlOn } from '../../harness/other-file.ts';
 import {
+  answerAllPairs,
   askFromTable,
   filedLetterNames,
   linkOpens,
@@ -21,6 +24,12 @@ const letters = 'POST /candidatures/:slug/dossier/lettres';
 const requestOf = ({ request }: Life) => request ?? assert.fail('no request');
 const isAwaited = ({ request }: Life): boolean => request !== null && request.answer === null;
 const names = (people: readonly Person[]): string => people.map((one) => one.name).join(', ') || 'nobody';
+
+/** A letter from the contact's address makes Totem ask whether it answers the request. Here it never does. */
+async function denyMatches({ team, lettersPath }: Life): Promise<void> {
+  const page = await team.get(lettersPath);
+  if (page.has('region', pairWords.title)) await answerAllPairs(team, page, 'different');
+}
 
 async function checkReminder(life: Life, problems: string[]): Promise<void> {
   const { asked } = requestOf(life);
@@ -41,11 +50,11 @@ function recordLetter(life: Life, mark: string, signatory: Person, hasAddress: b
 export const writers: Record<string, Move> = {
   ask: {
     routes: ['POST /territoire/acteurs/selection/soutien'],
-    // A request to a profile is not yet found from the one that absorbed it.
-    isOffered: (life) => life.shown === life.company && !life.isArchived && life.filed === null,
+    isOffered: (life) => !life.isArchived && life.filed === null,
     async play(life, problems) {
       const { world, request } = life;
-      await askFromTable(world, life.team, life.company.id);
+      await denyMatches(life);
+      await askFromTable(world, life.team, life.shown.id);
       const [asked, ...others] = await newlyMailed(life);
       const isFree = request === null || (request.answer === null && !request.asked.isContact);
       if (isFree !== Boolean(asked) || others.length > 0)
@@ -63,6 +72,7 @@ export const writers: Record<string, Move> = {
     routes: [`${letters}/:id/rappel`],
     isOffered: isAwaited,
     async play(life, problems) {
+      await denyMatches(life);
       await life.team.post(`${life.lettersPath}/${requestOf(life).id}/rappel`, {});
       await checkReminder(life, problems);
     },
@@ -71,6 +81,7 @@ export const writers: Record<string, Move> = {
     routes: [`${letters}/relance`],
     isOffered: isAwaited,
     async play(life, problems) {
+      await denyMatches(life);
       await life.team.post(`${life.lettersPath}/relance`, { reminded: requestOf(life).id });
       await checkReminder(life, problems);
     },
@@ -86,6 +97,7 @@ export const writers: Record<string, Move> = {
         capacity: 'Direction',
       });
       requestOf(life).answer = 'link';
+      assert.deepEqual(await newlyMailed(life), [requestOf(life).asked]);
     },
   },
   'send a PDF by the link': {
@@ -99,6 +111,7 @@ export const writers: Record<string, Move> = {
       await sendLetterPdf(life.world.visitor(), `${link}/pdf`, mark, { name: signatory.name });
       recordLetter(life, mark, signatory, isOwn);
       request.answer = 'link';
+      assert.deepEqual(await newlyMailed(life), [request.asked]);
     },
   },
   'add the director’s PDF': {
@@ -193,11 +206,18 @@ export const writers: Record<string, Move> = {
 };
 
 const offers = 'An offer makes its letter with `ownAddress`, as a link does: see signatories.story.test.ts';
+const requestLife = 'It adds no signatory: see ../request-life/';
 const sameRefusal = 'It stores the refusal that "unsubscribe" stores';
 
 export const withoutMove: Record<string, string> = {
   [`${letters}/:id/affichage`]: 'It only shows or hides an organisation’s name',
   'POST /lettres/:token/affichage': 'It only shows or hides an organisation’s name',
+  [`${letters}/refus`]: requestLife,
+  [`${letters}/copies`]: requestLife,
+  [`${letters}/doublons`]: requestLife,
+  [`${letters}/:id/adresse`]: requestLife,
+  'POST /lettres/:token/refus': requestLife,
+  'POST /lettres/:token/lien': requestLife,
   [`${letters}/modele`]: 'The model letter names nobody',
   [`${letters}/:id/effacement`]:
     'It erases one signatory of the letter that its page shows: see signatories.story.test.ts',

@@ -12,6 +12,7 @@ import { isSamePerson, spellsName } from '#kit/imports/person-names.ts';
 import { isSameOrganisation } from '#register/public.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { signature, supportPermissions } from '../../core/permissions.ts';
+import { mailCopies } from '../copies/actions.ts';
 import { storeListing } from '../listing.actions.ts';
 import { lettersInForce, letterVersions } from '../queries.ts';
 import { storeRecipient } from '../recipient.actions.ts';
@@ -35,17 +36,20 @@ interface Upload extends Signer {
   readonly version: number;
   readonly lang: Lang;
   readonly once: string;
+  /** The site's address, given to mail the signatory a copy. */
+  readonly copyUrl?: string | undefined;
 }
 
 export async function sendSignedPdf(ctx: Ctx, secret: string, upload: Upload): ReturnType<typeof signLetter> {
-  const { files, fileSha256, lang, isListed, once } = upload;
+  const { files, fileSha256, lang, isListed, once, copyUrl } = upload;
   if (files) await storeFiles(ctx, [files]);
   const draft = pdfLetter(upload, fileSha256, 'signatory', lang);
-  return signLetter(ctx, secret, { draft, basedOn: upload.version, once, lang, isListed });
+  return signLetter(ctx, secret, { draft, basedOn: upload.version, once, lang, isListed, copyUrl });
 }
 
 interface TeamUpload extends Upload {
   readonly candidatureId: string;
+  readonly isHiddenByTeam?: boolean;
   /** Null for a new letter, which answers the request to its organisation if there is one. */
   readonly invitationId: string | null;
   /** The signatory's. Null keeps the current one. */
@@ -76,7 +80,7 @@ async function signatoryAddress(
   return email;
 }
 
-type Refusal = SignLetterRefusal | 'SIGNED_BY_OTHER' | 'SAME_FILE';
+type Refusal = SignLetterRefusal | 'SIGNED_BY_OTHER' | 'SAME_FILE' | 'NO_SIGNATORY_ADDRESS';
 type Added = LetterSigned & { readonly invitation: string };
 
 export async function addSignedPdf(
@@ -111,7 +115,14 @@ export async function addSignedPdf(
       const email = await signatoryAddress(tx, ctx, invitationId, upload);
       const added = await addVersion(tx, letter, upload.version, email);
       if (!added.ok) return added;
-      await storeListing(tx, invitationId, 'team', upload.isListed || null);
+      // A correction that leaves the box empty does not undo the team's choice to hide the name.
+      if (upload.isListed || !upload.isHiddenByTeam)
+        await storeListing(tx, invitationId, 'team', upload.isListed || null);
+      if (
+        upload.copyUrl &&
+        (await mailCopies(tx, candidatureId, [invitationId], upload.copyUrl, at)).length === 0
+      )
+        return refuse('NO_SIGNATORY_ADDRESS');
       return ok({ ...added.value, invitation: invitationId });
     },
     constraints: letterConstraints,

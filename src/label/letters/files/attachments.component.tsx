@@ -1,4 +1,5 @@
 // What the team must know of a dossier's files while it gathers them: a PDF that may not open, and a zip that grows too large.
+
 import type { VNode } from 'preact';
 import { piecesOf } from '#evidence/public.ts';
 import { formatBytes } from '#kit/base/numbers.ts';
@@ -11,7 +12,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { archiveBytesMax } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
+import { pairWords } from '../pairs/messages.ts';
+import { isOpenQuestion, pairsOf } from '../pairs/rules.ts';
+import { lettersPath } from '../paths.rules.ts';
 import { lettersInForce } from '../queries.ts';
+import { storedRequests } from '../requests/queries.ts';
 import { attachmentWords } from './messages.ts';
 import { letterFile } from './rules.ts';
 
@@ -33,10 +38,8 @@ function stateOf({ files }: Ctx, sha256: string): Promise<FileState> {
 /** The zip also holds the PDF, the DOCX and the pictures, which take up to about 100 MB. */
 const attachedBytesMax = archiveBytesMax - 100_000_000;
 
-export async function attachmentWarnings(
-  { ctx, lang }: Visit,
-  candidature: Candidature,
-): Promise<VNode | null> {
+export async function attachmentWarnings(visit: Visit, candidature: Candidature): Promise<VNode | null> {
+  const { ctx, lang } = visit;
   if (!mayStillChange(candidature.state)) return null;
   const pieces = (await piecesOf(ctx, `label/candidature/${candidature.id}`)).filter(
     (one) => !one.withdrawal,
@@ -57,13 +60,22 @@ export async function attachmentWarnings(
   }
   if (candidature.isExternal && total > attachedBytesMax)
     lines.push(attachmentWords.tooLarge[lang](formatBytes(total, lang), formatBytes(archiveBytesMax, lang)));
-  if (lines.length === 0) return null;
+  const path = lettersPath(candidature.slug);
+  // The letters' own page asks the question.
+  const pairs = visit.path.startsWith(path) ? [] : pairsOf(await storedRequests(ctx, candidature.id));
+  const hasDuplicate = pairs.some((one) => isOpenQuestion(one) && one.first.state === 'signed');
+  if (lines.length === 0 && !hasDuplicate) return null;
   return (
     <Notice kind="warning" title={attachmentWords.title[lang]}>
       <ul>
         {lines.map((line) => (
           <li key={line}>{line}</li>
         ))}
+        {hasDuplicate && (
+          <li>
+            {pairWords.warning[lang]} <a href={visit.href(`${path}#doublons`)}>{pairWords.title[lang]}</a>
+          </li>
+        )}
       </ul>
     </Notice>
   );

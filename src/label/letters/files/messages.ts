@@ -17,8 +17,8 @@ export const fileWords = {
   name: { fr: 'Nom du signataire', en: 'Signatory’s name' },
   capacity: { fr: 'Fonction du signataire', en: 'Signatory’s job title' },
   emailHint: {
-    fr: 'Rien ne lui est envoyé. Elle sert à retrouver ses données à sa demande.',
-    en: 'Nothing is sent to it. It is used to find their data if they ask.',
+    fr: 'Elle sert à retrouver ses données à sa demande.',
+    en: 'It is used to find their data if they ask.',
   },
   save: { fr: 'Enregistrer la lettre', en: 'Save the letter' },
   download: { fr: 'Télécharger la lettre (PDF)', en: 'Download the letter (PDF)' },
@@ -111,6 +111,10 @@ export const teamFileRefusals: Readonly<Record<string, Said>> = {
   SIGNED_BY_OTHER: {
     fr: 'Seul son signataire peut corriger cette lettre. Vous pouvez la retirer et en ajouter une autre.',
     en: 'Only its signatory can correct this letter. You can withdraw it and add another.',
+  },
+  NO_SIGNATORY_ADDRESS: {
+    fr: 'Pour remercier le signataire, saisissez sa propre adresse, et non celle d’un autre contact.',
+    en: 'To thank the signatory, enter their own address, not another contact’s.',
   },
   SAME_FILE: {
     fr: 'Ce PDF est déjà enregistré pour cette organisation.',

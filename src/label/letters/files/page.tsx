@@ -9,11 +9,16 @@ import { download } from '#kit/http/answers.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { issuedBytes } from '#people/documents/actions.ts';
 import { filedLetters } from '../../candidatures/locks.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { pieceLimits } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { letterCrumbs, linkPath, openLink, supportedCandidature } from '../access.page.ts';
+import { letterCopy } from '../copies/document.component.ts';
+import { copyWords } from '../copies/messages.ts';
+import { copyField, copyUrl, toLinkHolder } from '../copies/page.ts';
+import { deadlineText } from '../deadline/messages.ts';
 import { foldedPromise, lineField, listingField, signerFields } from '../fields.component.ts';
 import { DataUse } from '../letter.component.tsx';
 import type { StoredLetter } from '../letter.rules.ts';
@@ -22,11 +27,13 @@ import { listingWords } from '../listing.messages.ts';
 import { letterWords } from '../messages.ts';
 import { modelWords } from '../model/messages.ts';
 import { privateHeaders } from '../paths.rules.ts';
-import { letterVersions, type TeamLetter, visibleLetters } from '../queries.ts';
+import { letterVersions } from '../queries.ts';
+import { visibleLetters } from '../requests/queries.ts';
+import type { TeamLetter } from '../requests/rules.ts';
 import { letterSigningWords } from '../signing.messages.ts';
 import { addSignedPdf, sendSignedPdf } from './actions.ts';
 import { fileRefusals, fileWords, teamFileRefusals } from './messages.ts';
-import { letterFile, teamMayReplace } from './rules.ts';
+import { letterFile, letterFileName, teamMayReplace } from './rules.ts';
 
 const pdfLimits: FileLimits = { maxBytes: pieceLimits.maxBytes, allowed: ['pdf'] };
 const missingFile = { field: 'files', code: 'FILE_MISSING' } as const;
@@ -53,7 +60,16 @@ export async function letterPdf({ ctx }: Visit, letter: StoredLetter | undefined
   return pdfResponse(found(await ctx.files.get(sha256)), filename);
 }
 
-export const downloadOwnPdf: Screen = async (visit) => letterPdf(visit, (await openLink(visit)).letters[0]);
+export const downloadOwnPdf: Screen = async (visit) => {
+  const letter = found((await openLink(visit)).letters[0]);
+  if (letter.fileSha256) return letterPdf(visit, letter);
+  const bytes = await issuedBytes(visit.ctx, letterCopy, {
+    record: letter.id,
+    lang: letter.lang,
+    format: 'pdf',
+  });
+  return pdfResponse(bytes, `${letterFileName(letter.structureName)}.pdf`);
+};
 
 /** /lettres/:token/pdf */
 export const signatoryUpload: ActScreens = fieldScreens({
@@ -64,14 +80,15 @@ export const signatoryUpload: ActScreens = fieldScreens({
     isListed: listingField,
     promise: foldedPromise,
     version: ask.version(),
+    copy: copyField,
     files: pdfField(letters[0]),
   }),
-  page: (visit, { candidature, invitation, letters: [current], window }) => {
+  page: (visit, { candidature, invitation, letters: [current], window, deadline }) => {
     const { lang } = visit;
     const w = inLang(letterSigningWords, lang);
     return {
       title: fileWords.send[lang],
-      lead: fileWords.lead[lang],
+      lead: `${deadlineText(deadline, lang)} ${fileWords.lead[lang]}`.trim(),
       crumbs: [{ path: linkPath(visit), label: w.askTitle(candidature.title[lang]) }],
       headers: privateHeaders,
       closed: window === 'frozen' ? w.frozen : null,
@@ -84,15 +101,23 @@ export const signatoryUpload: ActScreens = fieldScreens({
       ),
       after: <DataUse visit={visit} isExternal={candidature.isExternal} />,
       values: { ...invitation, ...current },
-      hidden: { version: String(current?.version ?? 0) },
+      hidden: { version: String(current?.version ?? 0), copy: 'yes' },
       button: fileWords.save[lang],
     };
   },
-  act: async ({ ctx, lang, params }, { letters, window }, { values, once }) => {
+  mails: toLinkHolder,
+  act: async (visit, { letters, window }, { values, once }) => {
+    const { ctx, lang, params } = visit;
     const fileSha256 = values.files?.sha256 ?? keptHash(letters[0]);
     if (window === 'frozen') return refuse('FILE_CLOSED');
     if (!fileSha256) return refuse(missingFile);
-    return sendSignedPdf(ctx, params['token'] ?? '', { ...values, fileSha256, lang, once });
+    return sendSignedPdf(ctx, params['token'] ?? '', {
+      ...values,
+      fileSha256,
+      lang,
+      once,
+      copyUrl: copyUrl(visit, values.copy === 'yes'),
+    });
   },
   refusals: fileRefusals,
   faultFields: { STRUCTURE_ALREADY_SIGNED: 'structure' },
@@ -127,11 +152,12 @@ function whyClosed({ lang }: Visit, { candidature, current, isFiled }: Target): 
 export const teamUpload: ActScreens = fieldScreens({
   load: loadTarget,
   files: pdfLimits,
-  fields: (_: Visit, { current }: Target) => ({
+  fields: ({ site }: Visit, { current }: Target) => ({
     structureName: signerFields.structureName,
     signatoryName: lineField(fileWords.name, 'REQUIRED', { autocomplete: 'off' }).named('name'),
     capacity: lineField(fileWords.capacity, 'REQUIRED', { autocomplete: 'off' }),
     email: ask.email(letterWords.email, { hint: fileWords.emailHint, autocomplete: 'off' }).optional(),
+    copy: ask.tick(copyWords.withUpload).askedIf(site.mail !== 'none'),
     isListed: ask.tick(listingWords.agreed).named('listed'),
     promise: foldedPromise,
     version: ask.version(),
@@ -146,17 +172,29 @@ export const teamUpload: ActScreens = fieldScreens({
       crumbs: letterCrumbs(visit, candidature),
       headers: privateHeaders,
       closed: whyClosed(visit, target) ?? null,
-      values: { ...request, ...current, email: request?.signatoryEmail ?? null },
+      values: {
+        ...request,
+        ...current,
+        email: request?.signatoryEmail ?? null,
+        isListed: request?.consent === 'listed',
+      },
       hidden: { version: String(current?.version ?? 0) },
       button: w.save,
     };
   },
-  act: async ({ ctx, viewer, lang }, { candidature, request, current }, { values, key }) => {
+  mails: ({ site }) => (site.mail === 'none' ? null : { to: 1, when: copyWords.ifThanked }),
+  act: async (visit, { candidature, request, current }, { values, key }) => {
+    const { ctx, viewer, lang } = visit;
     const fileSha256 = values.files?.sha256 ?? keptHash(current);
     if (!fileSha256) return refuse(missingFile);
-    const target = { candidatureId: candidature.id, invitationId: request?.invitationId ?? null };
+    const target = {
+      candidatureId: candidature.id,
+      invitationId: request?.invitationId ?? null,
+      isHiddenByTeam: request?.teamLists === false,
+      copyUrl: copyUrl(visit, values.copy),
+    };
     return addSignedPdf(ctx, viewer, { ...values, ...target, fileSha256, lang, once: key });
   },
   refusals: teamFileRefusals,
-  faultFields: { STRUCTURE_ALREADY_SIGNED: 'structure', SAME_FILE: 'files' },
+  faultFields: { STRUCTURE_ALREADY_SIGNED: 'structure', SAME_FILE: 'files', NO_SIGNATORY_ADDRESS: 'email' },
 });

@@ -24,7 +24,11 @@ export async function removeUnusedPdfs(ctx: Ctx): Promise<void> {
   const hashes: string[] = [];
   for (const { hash } of rows) if (await isStored(ctx.files, hash)) hashes.push(hash);
   if (hashes.length === 0 || !(await siteMay(ctx, 'delete'))) return;
-  const used = await namedInRecords(ctx, hashes, ['label.letter', 'label.letter_offer']);
+  const used = await namedInRecords(ctx, hashes, [
+    'label.letter',
+    'label.letter_offer',
+    'people.outbox_message',
+  ]);
   for (const hash of hashes) if (!used.has(hash)) await ctx.files.remove(hash);
 }
 

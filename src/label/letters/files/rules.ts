@@ -47,10 +47,15 @@ export function letterFile({
   'fileSha256' | 'signatoryName' | 'structureName' | 'fileDeletedAt'
 >): LetterFile | null {
   if (!fileSha256 || signatoryName === null || fileDeletedAt) return null;
-  return { filename: `${slugOf(`lettre ${structureName.slice(0, 60)}`)}.pdf`, sha256: fileSha256 };
+  return { filename: `${letterFileName(structureName)}.pdf`, sha256: fileSha256 };
 }
 
 /** The team cannot replace what a signatory signed, or what another site sent. */
 export function teamMayReplace(current: StoredLetter | undefined): boolean {
   return current === undefined || current.addedBy !== undefined;
+}
+
+/** Without its extension. */
+export function letterFileName(structureName: string): string {
+  return slugOf(`lettre ${structureName.slice(0, 60)}`);
 }

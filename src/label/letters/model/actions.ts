@@ -9,7 +9,9 @@ import type { LetterModel } from './rules.ts';
 
 export async function storeModel(tx: Tx, candidatureId: string, model: LetterModel): Promise<void> {
   await sql`insert into label.letter_model (candidature_id, content) values (${candidatureId}, ${JSON.stringify(model)}::jsonb)
-    on conflict (candidature_id) do update set content = excluded.content`.execute(tx);
+    on conflict (candidature_id) do update set content = letter_model.content || excluded.content`.execute(
+    tx,
+  );
 }
 
 export function saveModel(ctx: Ctx, candidatureId: string, model: LetterModel): Promise<Result<void, never>> {

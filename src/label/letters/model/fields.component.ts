@@ -1,6 +1,7 @@
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { Look } from '#kit/fields/typed-fields.ts';
+import { deadlineWords } from '../deadline/messages.ts';
 import { modelWords as w } from './messages.ts';
 import { type LetterModel, unknownField } from './rules.ts';
 
@@ -16,6 +17,7 @@ export function mergedText(label: Label, look: Look): FormField<string> {
 
 export const modelField: FormField<LetterModel> = ask
   .group({
+    neededBy: ask.day(deadlineWords.field, { hint: deadlineWords.hint }).optional().ifAbsent(undefined),
     summary: ask.long(w.summary, { hint: w.summaryHint, lines: 3, max }),
     model: mergedText(w.body, { hint: w.bodyHint, lines: 6 }),
     summaryEn: ask.long(w.summaryEn, { lines: 3, max }).or(''),
@@ -24,8 +26,15 @@ export const modelField: FormField<LetterModel> = ask
   .folding(w.english, ['summaryEn', 'modelEn'])
   .map<LetterModel>(
     (typed) => ({
+      neededBy: typed.neededBy,
       summary: { fr: typed.summary, en: typed.summaryEn },
       body: { fr: typed.model, en: typed.modelEn },
     }),
-    ({ summary, body }) => ({ summary: summary.fr, summaryEn: summary.en, model: body.fr, modelEn: body.en }),
+    ({ summary, body, neededBy = null }) => ({
+      neededBy,
+      summary: summary.fr,
+      summaryEn: summary.en,
+      model: body.fr,
+      modelEn: body.en,
+    }),
   );

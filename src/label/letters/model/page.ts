@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterCrumbs, openLink, supportedCandidature } from '../access.page.ts';
+import { supporterHead } from '../copies/document.messages.ts';
 import { letterParagraphs } from '../letter.rules.ts';
 import { privateHeaders } from '../paths.rules.ts';
 import { saveModel } from './actions.ts';
@@ -47,14 +48,7 @@ async function modelFile({ ctx, lang }: Visit, model: LetterModel, organisation:
     footer: '',
     at: ctx.now(),
   };
-  const bytes = await renderDocx(document, {
-    name: organisation,
-    above: '',
-    address: '',
-    contact: '',
-    footer: '',
-    logo: null,
-  });
+  const bytes = await renderDocx(document, supporterHead(organisation));
   const response = download(bytes, 'lettre-de-soutien.docx', mediaTypes.docx);
   response.headers.set('cache-control', privateHeaders['cache-control']);
   return response;

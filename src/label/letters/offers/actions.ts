@@ -1,4 +1,5 @@
 // What a visitor does. The journal's entries name neither an organisation nor a person.
+
 import { readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
@@ -13,6 +14,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
+import { deadlineText } from '../deadline/messages.ts';
+import { letterDeadline } from '../deadline/queries.ts';
 import { offerWords } from './messages.ts';
 import { isExpiredOffer } from './queries.ts';
 import { type Offer, type OfferContent, offerLimits, offerLinkKind } from './rules.ts';
@@ -64,6 +67,7 @@ export async function offerLetter(
   const { lang } = content;
   const at = ctx.now();
   const link = newLink(offerLinkKind, at);
+  const deadline = await letterDeadline(ctx, id);
   const pdf = file && (await readFile(file.path));
   return runAction<null, Refusal>(ctx, {
     allowed: everybody(),
@@ -86,7 +90,7 @@ export async function offerLetter(
         lang,
         from: { role: 'territory_lead', organisationId },
         subject: w.confirmSubject(title[lang]),
-        body: w.confirmBody(address, offerLimits.unconfirmedDays),
+        body: `${deadlineText(deadline, lang)}\n\n${w.confirmBody(address, offerLimits.unconfirmedDays)}`.trim(),
         usefulUntil: new Date(at.getTime() + offerLimits.unconfirmedDays * 86_400_000),
       } as const;
       await addMessage(tx, mail, at);

@@ -1,25 +1,21 @@
 import { sql } from 'kysely';
 import { type EachResult, runAction, runForEach } from '#journal/action.ts';
-import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { aboutLink, addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { signature, supportPermissions } from '../../core/permissions.ts';
-import { letterLinkKind } from '../link-kind.rules.ts';
+import { mailCopies } from '../copies/actions.ts';
 import { storeListing } from '../listing.actions.ts';
 import { storeRecipient } from '../recipient.actions.ts';
 import { invitationFor } from '../requests/actions.ts';
 import { ownAddress } from '../signatory.queries.ts';
 import { addVersion, letterConstraints, type SignLetterRefusal } from '../signing.actions.ts';
-import { offerWords } from './messages.ts';
 import { offerPdf } from './queries.ts';
 import type { Offer } from './rules.ts';
 
@@ -29,7 +25,6 @@ type Refusal = SignLetterRefusal | 'NOT_OFFERED';
 async function addOfferedLetter(
   tx: Tx,
   { ctx, viewer, site }: Visit,
-  { title }: Candidature,
   offer: Offer,
 ): Promise<Result<unknown, Refusal>> {
   const { candidatureId, email, confirmedAt } = offer;
@@ -43,21 +38,8 @@ async function addOfferedLetter(
   if (!added.ok) return added;
   await storeListing(tx, invitationId, 'signatory', isListed);
   await storeRecipient(tx, invitationId, email, at);
-  if (!confirmedAt || site.mail === 'none') return added;
-  const { lang } = draft;
-  const w = inLang(offerWords, lang);
-  const link = newLink(letterLinkKind, at);
-  await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
-  const address = site.publicUrl + addressIn(lang, `/lettres/${link.secret}`);
-  const text = {
-    subject: w.acceptedSubject(title[lang]),
-    body: w.acceptedBody(address, formatDay(link.expiresAt, lang)),
-  };
-  await addMessage(
-    tx,
-    { ...text, recipient: email, lang, about: aboutLink(link), usefulUntil: link.expiresAt },
-    at,
-  );
+  if (confirmedAt && site.mail !== 'none')
+    await mailCopies(tx, candidatureId, [invitationId], site.publicUrl, at);
   return added;
 }
 
@@ -92,7 +74,7 @@ export async function decideOffers(
           tx,
         );
         if (!numAffectedRows) return refuse('NOT_OFFERED');
-        return state === 'accepted' ? addOfferedLetter(tx, visit, candidature, offer) : ok(null);
+        return state === 'accepted' ? addOfferedLetter(tx, visit, offer) : ok(null);
       },
       constraints: letterConstraints,
     }),

@@ -67,19 +67,9 @@ export const offerWords = {
   },
   confirmBody: {
     fr: (link: string, days: number) =>
-      `Pour transmettre votre lettre de soutien à l’équipe, confirmez-la sous ${days} jours :\n\n${link}\n\nSi vous n’avez rien envoyé, ignorez ce message : la lettre sera supprimée.`,
+      `Pour transmettre votre lettre de soutien à l’équipe, confirmez-la dès maintenant. Sans confirmation, elle est supprimée après ${days} jours.\n\n${link}\n\nSi vous n’avez rien envoyé, ignorez ce message : la lettre sera supprimée.`,
     en: (link: string, days: number) =>
-      `To pass your letter of support to the team, confirm it within ${days} days:\n\n${link}\n\nIf you did not send one, ignore this message and the letter will be deleted.`,
-  },
-  acceptedSubject: {
-    fr: (title: string) => `Merci de votre soutien à « ${title} »`,
-    en: (title: string) => `Thank you for supporting “${title}”`,
-  },
-  acceptedBody: {
-    fr: (link: string, day: string) =>
-      `Votre lettre est jointe au dossier. Pour la relire, la corriger ou y ajouter un engagement, voici votre lien personnel, valable jusqu’au ${day} :\n\n${link}`,
-    en: (link: string, day: string) =>
-      `Your letter is now part of the application. To read it, correct it or add a commitment, use your personal link, valid until ${day}:\n\n${link}`,
+      `To pass your letter of support to the team, confirm it now. If you do not, it is deleted after ${days} days.\n\n${link}\n\nIf you did not send one, ignore this message and the letter will be deleted.`,
   },
 } as const;
 

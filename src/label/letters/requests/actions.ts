@@ -1,31 +1,27 @@
 // Asks, reminds or withdraws many organisations at once.
 import { type Repeated, runAction, runForEach } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { aboutLink, addBulkMessages, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { signature, supportPermissions } from '../../core/permissions.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { SupportTables } from '../../model/tables.ts';
 import { type RevokeLetterRefusal, revokeLetter, storeRevocation } from '../invitation.actions.ts';
-import { letterLinkKind } from '../link-kind.rules.ts';
-import { letterTopic } from '../mail-topic.queries.ts';
-import { letterMessage } from '../messages.ts';
 import { storeModel } from '../model/actions.ts';
-import { type LetterModel, withOrganisation } from '../model/rules.ts';
-import { teamLetters } from '../queries.ts';
+import type { LetterModel } from '../model/rules.ts';
 import { markContacts, storeRecipient } from '../recipient.actions.ts';
 import { readRecipients } from '../recipient.queries.ts';
-import { type Addressee, isAwaited, isReplacedBy, isSameSupporter, wasAsked } from './rules.ts';
+import { isSameSupporter } from '../supporters/rules.ts';
+import { type Mailing, mailRequests } from './mail.actions.ts';
+import { teamLetters } from './queries.ts';
+import { type Addressee, hasReached, isAwaited, isReplacedBy, isUnsigned, wasAsked } from './rules.ts';
 
 const allowed = those(supportPermissions, 'letter.manage');
 
@@ -57,7 +53,7 @@ async function storeInvitations(
   );
 }
 
-interface Arrival extends Omit<Addressee, 'actorSlug'> {
+interface Arrival extends Pick<Addressee, 'structureName' | 'email'> {
   readonly candidatureId: string;
   readonly lang: Lang;
   readonly at: Date;
@@ -68,54 +64,10 @@ export async function invitationFor(tx: Tx, viewer: Viewer, arrival: Arrival): P
   const { candidatureId, structureName, email, lang, at } = arrival;
   const fresh = { invitationId: newId(at), structureName, actorSlug: null, email, lang };
   const requests = await teamLetters({ db: readOnly(tx), now: () => at }, candidatureId);
-  const same = requests.filter((one) => isAwaited(one) && isSameSupporter(one, fresh));
+  const same = requests.filter((one) => isUnsigned(one) && isSameSupporter(one, fresh));
   const answered = same.length === 1 ? same[0] : same.find((one) => email !== null && one.email === email);
   if (!answered) await storeInvitations(tx, viewer, candidatureId, [fresh], at);
   return (answered ?? fresh).invitationId;
-}
-
-export interface Mailing {
-  readonly message: string;
-  readonly signature: Said;
-  readonly publicUrl: string;
-}
-
-/** Answers the ids of those that were mailed: an address that gets no mailings is left out. */
-async function mailRequests(
-  tx: Tx,
-  { title, carrier }: Candidature,
-  invitations: readonly Invitation[],
-  mailing: Mailing & { readonly kind: 'first' | 'reminder'; readonly at: Date },
-): Promise<string[]> {
-  const { publicUrl, at } = mailing;
-  const mailingId = newId(at);
-  const mails = invitations.flatMap(({ invitationId, structureName, email, lang }) => {
-    if (email === null) return [];
-    const link = newLink(letterLinkKind, at);
-    const text = letterMessage(lang, mailing.kind, {
-      carrier,
-      candidature: title[lang],
-      structure: structureName,
-      until: formatDay(link.expiresAt, lang),
-      link: publicUrl + addressIn(lang, `/lettres/${link.secret}`),
-      message: withOrganisation(mailing.message, structureName),
-      signature: mailing.signature[lang],
-    });
-    const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
-    const message = { ...text, recipient: email, lang, about, mailingId, usefulUntil: link.expiresAt };
-    return { invitationId, link, message };
-  });
-  const queued = await addBulkMessages(
-    tx,
-    mails.map((one) => one.message),
-    { publicUrl, lang: 'fr', at },
-  );
-  const sent = mails.filter((one) => queued.has(one.message));
-  await storeLinks(
-    tx,
-    sent.map(({ link, invitationId }) => ({ link, invitation_id: invitationId, at })),
-  );
-  return sent.map((one) => one.invitationId);
 }
 
 function eventsFor(event: string, { id }: Candidature): (ids: string[]) => JournalEvent[] {
@@ -151,7 +103,7 @@ export function requestLetters(
     ],
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
-      const earlier = await teamLetters({ db: readOnly(tx), now: ctx.now }, candidature.id);
+      const earlier = await teamLetters({ ...ctx, db: readOnly(tx) }, candidature.id);
       const invitations = addressees
         .filter((one) => !wasAsked(one, earlier))
         .map((one) => ({ ...one, invitationId: newId(at), lang }));
@@ -162,7 +114,8 @@ export function requestLetters(
       for (const id of replaced) await storeRevocation(tx, viewer, id, at);
       await storeModel(tx, candidature.id, model);
       await storeInvitations(tx, viewer, candidature.id, invitations, at);
-      if (mailing) await mailRequests(tx, candidature, invitations, { ...mailing, kind: 'first', at });
+      const addressed = invitations.flatMap(({ email, ...one }) => (email === null ? [] : { ...one, email }));
+      if (mailing) await mailRequests(tx, candidature.id, addressed, mailing, at);
       return ok(invitations.map((one) => one.invitationId));
     },
   });
@@ -181,18 +134,14 @@ export function remindRequests(
     events: eventsFor('letter.reminded', candidature),
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidature.id)).state)) return refuse('FILE_CLOSED');
-      const reader = { db: readOnly(tx), now: ctx.now };
+      const reader = { ...ctx, db: readOnly(tx) };
       const recipients = await readRecipients(reader, [...ids]);
-      const chosen = (await teamLetters(reader, candidature.id))
-        .filter(isAwaited)
-        .map((one) => ({ ...one, email: recipients.get(one.invitationId)?.email ?? null }));
-      for (const { invitationId, email } of chosen)
-        if (email !== null) await storeRecipient(tx, invitationId, email, ctx.now());
-      const sent = await mailRequests(tx, candidature, chosen, {
-        ...mailing,
-        kind: 'reminder',
-        at: ctx.now(),
+      const chosen = (await teamLetters(reader, candidature.id)).filter(isAwaited).flatMap((one) => {
+        const email = recipients.get(one.invitationId)?.email;
+        return email ? { ...one, email, isReminder: hasReached(one, email) } : [];
       });
+      for (const { invitationId, email } of chosen) await storeRecipient(tx, invitationId, email, ctx.now());
+      const sent = await mailRequests(tx, candidature.id, chosen, mailing, ctx.now());
       return sent.length > 0 ? ok(sent) : refuse('NOBODY');
     },
   });

@@ -1,6 +1,6 @@
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
-import type { FormField } from '#kit/fields/form-field.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
@@ -8,11 +8,12 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { supportedCandidature } from '../access.page.ts';
 import { mergedText } from '../model/fields.component.ts';
 import { lettersPath } from '../paths.rules.ts';
-import { type TeamLetter, visibleLetters } from '../queries.ts';
 import { type Recipient, readRecipients } from '../recipient.queries.ts';
-import { type Mailing, remindRequests, withdrawRequests } from './actions.ts';
+import { remindRequests, withdrawRequests } from './actions.ts';
+import type { Mailing } from './mail.actions.ts';
 import { requestRefusals, requestWords as w } from './messages.ts';
-import { isAwaited, unanswered } from './rules.ts';
+import { visibleLetters } from './queries.ts';
+import { isAwaited, isUnsigned, type TeamLetter } from './rules.ts';
 
 export interface Requests {
   readonly candidature: Candidature;
@@ -25,14 +26,15 @@ export interface Requests {
 
 export async function loadRequests(visit: Visit): Promise<Requests> {
   const candidature = await supportedCandidature(visit);
-  const letters = await visibleLetters(visit, candidature.id);
+  const { compare } = new Intl.Collator(visit.lang, { numeric: true });
+  const letters = (await visibleLetters(visit, candidature.id)).sort((a, b) =>
+    compare(a.structureName, b.structureName),
+  );
   const recipients = await readRecipients(
     visit.ctx,
     letters.filter(isAwaited).map((one) => one.invitationId),
   );
-  const remindable = unanswered(letters).filter(
-    (one) => one.email !== null && recipients.get(one.invitationId)?.email,
-  );
+  const remindable = letters.filter((one) => one.email !== null && recipients.get(one.invitationId)?.email);
   return { candidature, letters, recipients, remindable };
 }
 
@@ -44,11 +46,14 @@ export async function mailingOf(visit: Visit, message: string): Promise<Mailing>
   return { message, signature: await signatureOf(visit), publicUrl: visit.site.publicUrl };
 }
 
-function requestsField(letters: readonly TeamLetter[]): FormField<readonly TeamLetter[]> {
-  return ask.several(w.organisations, letters, (one) => ({
-    value: one.invitationId,
-    label: one.structureName,
-  }));
+export function requestsField(
+  letters: readonly TeamLetter[],
+  label: Label = w.organisations,
+  hint?: Label,
+): FormField<readonly TeamLetter[]> {
+  return ask.several(label, letters, (one) => ({ value: one.invitationId, label: one.structureName }), {
+    hint,
+  });
 }
 
 export const bulkReminder: DeclaredForm<Requests> = fieldForm({
@@ -81,7 +86,7 @@ export const bulkReminder: DeclaredForm<Requests> = fieldForm({
 export const bulkWithdrawal: DeclaredForm<Requests> = fieldForm({
   load: loadRequests,
   fields: (_: Visit, { letters }: Requests) => ({
-    withdrawn: requestsField(letters).askedAs(requestsField(letters.filter(isAwaited))),
+    withdrawn: requestsField(letters).askedAs(requestsField(letters.filter(isUnsigned))),
   }),
   form: ({ lang }, { candidature }) => ({
     path: `${lettersPath(candidature.slug)}/retrait`,
@@ -93,7 +98,7 @@ export const bulkWithdrawal: DeclaredForm<Requests> = fieldForm({
       ctx,
       viewer,
       candidature.slug,
-      values.withdrawn.filter(isAwaited).map((one) => one.invitationId),
+      values.withdrawn.filter(isUnsigned).map((one) => one.invitationId),
     ),
   refusals: requestRefusals,
   back: (_, { candidature }) => lettersPath(candidature.slug),

@@ -55,12 +55,56 @@ export const requestWords = {
     fr: (count: number) => `${count} sans réponse`,
     en: (count: number) => `${count} awaiting an answer`,
   },
+  fromOrganisations: {
+    fr: (count: number) => `de ${counted(count, 'fr', 'organisation')}`,
+    en: (count: number) => `from ${counted(count, 'en', 'organisation')}`,
+  },
+  undelivered: {
+    fr: (count: number) => counted(count, 'fr', 'non distribuée', 'non distribuées'),
+    en: (count: number) => `${count} not delivered`,
+  },
+  declined: {
+    fr: (count: number) => counted(count, 'fr', 'déclinée'),
+    en: (count: number) => `${count} declined`,
+  },
+  offered: {
+    fr: (count: number) => counted(count, 'fr', 'proposée'),
+    en: (count: number) => `${count} offered`,
+  },
+  notArrived: { fr: 'Le dernier message n’est pas arrivé.', en: 'The last message did not arrive.' },
+  notSent: {
+    fr: 'La demande n’a pas encore été envoyée à cette adresse.',
+    en: 'The request has not been sent to this address yet.',
+  },
+  answeredBy: {
+    fr: (name: string) => `Voir la lettre de « ${name} ».`,
+    en: (name: string) => `See the letter from “${name}”.`,
+  },
+  cameTwice: {
+    fr: 'Reçue deux fois : l’autre lettre est gardée.',
+    en: 'It came twice: the other letter is kept.',
+  },
+  unnamed: { fr: 'Non citée en public', en: 'Not named in public' },
+  sendNow: { fr: 'Envoyer la demande', en: 'Send the request' },
+  otherAddress: { fr: 'Envoyer à une autre adresse', en: 'Send to another address' },
+  otherAddressLead: {
+    fr: 'Les liens envoyés à l’ancienne adresse ne fonctionneront plus. Les contacts de l’organisation ne sont pas modifiés.',
+    en: 'The links sent to the former address will stop working. The organisation’s contacts are not changed.',
+  },
+  otherContacts: {
+    fr: (list: string) => `Ses autres contacts : ${list}.`,
+    en: (list: string) => `Its other contacts: ${list}.`,
+  },
 } as const;
 
 export const requestRefusals: Readonly<Record<string, Said>> = {
   ...letterRefusals,
   ...modelRefusals,
   NOBODY: { fr: 'Il ne reste personne à qui écrire.', en: 'There is nobody left to write to.' },
+  NO_CHOICE: {
+    fr: 'Choisissez une réponse. Si vous l’aviez fait, la liste a changé depuis : vérifiez-la.',
+    en: 'Choose an answer. If you did, the list has changed since: check it.',
+  },
   NOT_OFFERED: {
     fr: 'La liste a changé. Vérifiez-la, puis recommencez.',
     en: 'The list has changed. Check it, then try again.',

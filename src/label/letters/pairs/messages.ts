@@ -1,0 +1,33 @@
+export const pairWords = {
+  title: { fr: 'Lettres à vérifier', en: 'Letters to check' },
+  answered: { fr: 'Lettres déjà vérifiées', en: 'Letters already checked' },
+  save: { fr: 'Enregistrer ces choix', en: 'Save these choices' },
+  change: { fr: 'Modifier ces choix', en: 'Change these choices' },
+  answersRequest: {
+    fr: (letter: string, request: string) =>
+      `La lettre de « ${letter} » répond-elle à la demande faite à « ${request} » ?`,
+    en: (letter: string, request: string) =>
+      `Does the letter from “${letter}” answer your request to “${request}”?`,
+  },
+  yes: { fr: 'Oui, c’est la même organisation', en: 'Yes, it is the same organisation' },
+  no: { fr: 'Non, sa lettre est toujours attendue', en: 'No, its letter is still expected' },
+  signedTwice: {
+    fr: (who: string | null, organisation: string) =>
+      `${who ?? 'Quelqu’un'} a déjà signé pour « ${organisation} ». Quelle lettre garder ?`,
+    en: (who: string | null, organisation: string) =>
+      `${who ?? 'Somebody'} has already signed for “${organisation}”. Which letter do you want to keep?`,
+  },
+  keepHint: {
+    fr: 'La lettre que vous ne gardez pas est retirée définitivement, avec son engagement.',
+    en: 'The letter that you do not keep is withdrawn for good, with its commitment.',
+  },
+  typed: { fr: 'La lettre signée en ligne', en: 'The letter signed online' },
+  pdf: { fr: 'Le PDF', en: 'The PDF' },
+  noPledge: { fr: 'sans engagement', en: 'no commitment' },
+  both: { fr: 'Les deux, pour une seule organisation', en: 'Both, for one organisation' },
+  apart: { fr: 'Les deux : ce sont deux organisations', en: 'Both: they are two organisations' },
+  warning: {
+    fr: 'Une lettre de soutien semble avoir été reçue deux fois. Le dossier contient les deux.',
+    en: 'A letter of support seems to have come twice. The application has both.',
+  },
+} as const;

@@ -1,0 +1,47 @@
+import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { isSameOrganisation } from '#register/public.ts';
+import { isKnownTo, publicEyes } from '../../candidatures/queries.ts';
+import { publicStates } from '../../model/support-window.rules.ts';
+import { storedRequests } from '../requests/queries.ts';
+import { type Supporters, supportersOf } from './rules.ts';
+
+const isPublic = sql`candidature.state = any(${publicStates}::text[]) and ${isKnownTo(publicEyes)}`;
+
+/** Every page and document that counts or names a candidature's supporters reads them here. */
+export async function readSupporters(ctx: Ctx, candidatureId: string): Promise<Supporters> {
+  const signed = (await storedRequests(ctx, candidatureId)).filter(({ state }) => state === 'signed');
+  const { rows } =
+    await sql`select from label.candidature where id = ${candidatureId} and ${isPublic}`.execute(ctx.db);
+  return supportersOf(signed, rows.length > 0);
+}
+
+export interface AlsoSupported {
+  readonly slug: string;
+  readonly title: Said;
+}
+
+/** By name, the other public candidatures that name this organisation among their supporters. */
+export async function alsoSupported(
+  ctx: Ctx,
+  exceptCandidatureId: string,
+  names: readonly string[],
+): Promise<ReadonlyMap<string, readonly AlsoSupported[]>> {
+  if (names.length === 0) return new Map();
+  const { rows } = await sql<AlsoSupported & { id: string; signed: string[] }>`
+    select candidature.id, slug, jsonb_build_object('fr', title_fr, 'en', title_en) as title, array_agg(distinct structure_name) as signed
+    from label.candidature join label.letter on candidature_id = candidature.id
+    where candidature.id <> ${exceptCandidatureId} and ${isPublic} group by candidature.id order by title_fr, slug`.execute(
+    ctx.db,
+  );
+  const among = (others: readonly string[]): string[] => [
+    ...new Set(others.flatMap((other) => names.filter((name) => isSameOrganisation(name, other)))),
+  ];
+  const found: (AlsoSupported & { name: string })[] = [];
+  for (const { id, slug, title } of rows.filter(({ signed }) => among(signed).length > 0)) {
+    const named = (await readSupporters(ctx, id)).named.map((one) => one.structureName);
+    found.push(...among(named).map((name) => ({ name, slug, title })));
+  }
+  return Map.groupBy(found, (one) => one.name);
+}
