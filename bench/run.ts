@@ -31,6 +31,7 @@ import { benchPageViews } from './page-views.ts';
 import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
+import { benchPhotos } from './photos.ts';
 import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
 import { benchSearchQuality } from './search-quality.ts';
@@ -56,6 +57,7 @@ const benches = {
   'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
   dossier: benchDossier,
+  photos: benchPhotos,
   site: benchSite,
   'contact-sheet': benchContactSheet,
   campaign: benchCampaign,

@@ -4,8 +4,8 @@ import { unzipSync } from 'fflate';
 import sharp from 'sharp';
 import { verifyFiles } from '#journal/stored-files.queries.ts';
 import { photoRefusals } from '#kit/fields/image.messages.ts';
-import { photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
+import { photoBytesMax } from '#kit/files/photo-upload.ts';
 import { letterheadWords } from '#people/letterhead/messages.ts';
 import { pdfText } from '../../test/harness/pdf-text.ts';
 import { askToPublish, draftReport, publishReport } from '../../test/harness/report-steps.ts';
@@ -72,9 +72,10 @@ onPeople('the team adds, corrects and removes highlights and photographs', async
   });
 
   const sound = await photo('maroon');
-  const large = sharp({ create: { width: 2300, height: 2300, channels: 3, background: 'red' } });
-  const heavy = await large.png({ compressionLevel: 0 }).toBuffer();
-  assert.ok(heavy.length > photoLimits.maxBytes);
+  const heavy = await sharp({ create: { width: 3700, height: 3700, channels: 3, background: 'red' } })
+    .png({ compressionLevel: 0 })
+    .toBuffer();
+  assert.ok(heavy.length > photoBytesMax);
   const refused = await edit(lead, {
     ...highlight(1, { photo: new File([sound.slice(0, 700)], 'cut.jpg') }),
     ...highlight(2, { titleFr: '' }),

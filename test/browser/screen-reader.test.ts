@@ -29,7 +29,7 @@ const hasFocus = (page: Page, selector: string): Promise<void> => page.locator(`
 async function fillIn(page: Page, name: string): Promise<void> {
   await page.locator('#f-name').fill(name);
   await page.locator('#f-author').fill('Inès Morel');
-  await page.locator('main input[type=email]').last().fill('ines@lezia.invalid');
+  await page.locator('main input[inputmode=email]').last().fill('ines@lezia.invalid');
   await page.locator('#f-kind').selectOption('startup');
 }
 

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import { addressWords } from '#kit/base/pasted-address.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
@@ -30,11 +31,11 @@ const addressesMax = 5000;
 function readAddresses(read: FormReader<CopyRefusal>): string[] {
   const addresses = new Set<string>();
   for (const line of read.text('recipients', 500_000).split(/[\r\n]+/)) {
-    const words = line.split(/[\s,;<>"]+/).filter((word) => word.includes('@'));
+    const words = addressWords(line);
     const wrong =
       words.length === 0 ? line.trim() : words.find((word) => !z.email().max(254).safeParse(word).success);
     if (wrong) read.object('recipients', 'ADDRESS_UNREADABLE', { text: wrong.slice(0, 100) });
-    for (const word of words) addresses.add(word.toLowerCase());
+    for (const word of words) addresses.add(word);
   }
   if (addresses.size > addressesMax)
     read.object('recipients', 'TOO_MANY_ADDRESSES', { text: `${addressesMax}` });

@@ -1,4 +1,6 @@
 // The rows of a list, each read alone: who it names, and as what.
+
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
@@ -93,9 +95,7 @@ function personIn(row: ImportRow, columns: readonly [MemberColumn, MemberColumn,
   return {
     line: row.line,
     name: surname === '' ? '' : fullName(first.replace(/ ?, ?/g, ' '), surname),
-    email: withoutFiller(email)
-      .replace(/^.*<(.*)>$/, '$1')
-      .toLowerCase(),
+    email: bareAddress(withoutFiller(email)).toLowerCase(),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -118,7 +119,7 @@ export async function rosterFor(
 ): Promise<Roster> {
   const visit = { ...place.visit, ctx };
   const cells = [...rows, ...unreadRows].flatMap((row) => [row.cell('email'), row.cell('substituteEmail')]);
-  const emails = cells.flatMap((cell) => /[^\s<>]+@[^\s<>]+/.exec(cell.toLowerCase()) ?? []);
+  const emails = cells.flatMap((cell) => /[^\s<>]+@[^\s<>]+/.exec(bareAddress(cell).toLowerCase()) ?? []);
   if (visit.site.demo) await checkInvited(visit, emails);
   const roster = await readRoster(ctx.db, await ownMembersOf(visit), emails);
   const erased = emails

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { actScreens } from '#kit/forms/act-screens.tsx';
@@ -47,7 +48,7 @@ export async function loadSeat(visit: Visit): Promise<Seat> {
   if ([...holdings, ...substitutes].some((one) => one.number === number && hidden.has(one.personId)))
     throw new Stop('NOT_FOUND');
   const form = visit.request.method === 'POST' ? await visit.form() : null;
-  if (form) await checkInvited(visit, [form.text('email')]);
+  if (form) await checkInvited(visit, [bareAddress(form.text('email'))]);
   return { ...members, number, posted: form?.values ?? {} };
 }
 

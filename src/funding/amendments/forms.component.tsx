@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { countriesAbroad } from '#kit/base/registration.ts';
+import { paperAccept } from '#kit/files/photo-upload.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -172,6 +173,8 @@ export function approvalForm(reading: Reading): Page {
         name: 'files',
         label: amendmentWords.signedCopy[lang],
         hint: `${rule}${amendmentWords.pdfOnly[lang]}`,
+        accept: paperAccept,
+        multiple: true,
         optional: true,
       },
     ],

@@ -50,7 +50,10 @@ export const amendmentWords = {
     fr: 'Obligatoire lorsqu’une subvention déjà acceptée augmente ou change de bénéficiaire, si les subventions totalisent {text} par an.',
     en: 'Required when an accepted grant is increased or transferred to another beneficiary, if the grants total {text} a year.',
   },
-  pdfOnly: { fr: 'Un fichier PDF de 20 Mo au plus.', en: 'One PDF file of at most 20 MB.' },
+  pdfOnly: {
+    fr: 'Un fichier PDF de 20 Mo au plus, ou une photo de chaque page (10 au plus).',
+    en: 'One PDF file of at most 20 MB, or a photo of each page (up to 10).',
+  },
 } as const;
 
 export const amendmentMails = {

@@ -102,7 +102,7 @@ story('above 23,000 € the signed agreement is wanted, and an IBAN must have it
     'Cet IBAN n’est pas valide',
     'joignez la convention signée',
   );
-  const wrongFile = await fills(applicant, above, good, 'convention.exe');
+  const wrongFile = await fills(applicant, above, good, 'convention.exe', Buffer.from('MZ'));
   says(wrongFile, 422, 'type de fichier');
   assert.ok(wrongFile.body.includes(good.iban));
   says(await fills(applicant, above, good, 'convention.pdf'), 200, 'convention.pdf');

@@ -2,6 +2,7 @@ import { pieceStream } from '#evidence/public.ts';
 import { closingWords } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { paperAccept } from '#kit/files/photo-upload.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
@@ -71,7 +72,8 @@ export const correctionForm = actScreens({
           name: 'files',
           label: w.newRulesFile,
           hint: w.rulesFileHint,
-          accept: '.pdf',
+          accept: paperAccept,
+          multiple: true,
           optional: true,
         },
       ],
@@ -99,7 +101,14 @@ export const rulesForm = actScreens({
       crumbs: callCrumbs(lang, call),
       closed: isAllowed ? null : refusals.RULES_NEED_VERSION[lang],
       questions: [
-        { kind: 'files', name: 'files', label: w.rulesFile, hint: w.rulesFileHint, accept: '.pdf' },
+        {
+          kind: 'files',
+          name: 'files',
+          label: w.rulesFile,
+          hint: w.rulesFileHint,
+          accept: paperAccept,
+          multiple: true,
+        },
       ],
     };
   },

@@ -60,7 +60,12 @@ export const constitutionForm = actScreens({
     const w = inLang(committeeWords, lang);
     const questions: Question[] = [
       ...(['name', 'email', 'capacity'] as const).map(
-        (name): Question => ({ kind: 'text', name, label: w[name] }),
+        (name): Question => ({
+          kind: name === 'email' ? 'email' : 'text',
+          name,
+          label: w[name],
+          autocomplete: 'off',
+        }),
       ),
       { kind: 'tick', name: 'presides', label: w.presides },
     ];

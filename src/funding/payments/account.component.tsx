@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { paperAccept } from '#kit/files/photo-upload.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -22,7 +23,7 @@ export function statementQuestion(lang: Lang): Question {
     name: 'statement',
     label: w.statement,
     hint: w.statementHint,
-    accept: '.pdf,.png,.jpg,.jpeg',
+    accept: paperAccept,
     optional: true,
   };
 }

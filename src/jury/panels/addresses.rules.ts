@@ -1,4 +1,5 @@
 import { isEmail } from '#kit/base/email.ts';
+import { withoutMailto } from '#kit/base/pasted-address.ts';
 import { tidyValue, withoutInvisibleMarks } from '#kit/base/text.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
 
@@ -25,10 +26,10 @@ const misspeltDomain =
 export function readAddresses(text: string): PastedAddresses {
   const people = new Map<string, Addressee>();
   const [duplicates, invalid, misspelt] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const { typed, name } of withoutInvisibleMarks(text)
+  for (const { typed, name } of withoutMailto(withoutInvisibleMarks(text))
     .split(/[\r\n]+/)
     .flatMap(entriesOf)) {
-    const email = typed.toLowerCase().replace(/^'?(mailto:)?|['.]{1,2}$/g, '');
+    const email = typed.toLowerCase().replace(/^'|['.]{1,2}$/g, '');
     const known = people.get(email);
     if (!isEmail(email)) invalid.add(typed);
     else if (misspeltDomain.test(email)) misspelt.add(typed);

@@ -3,16 +3,17 @@ import type { Node } from 'prosemirror-model';
 import { NodeSelection, Selection } from 'prosemirror-state';
 import type { EditorView, NodeView } from 'prosemirror-view';
 import { element } from '../base/element.island.ts';
+import { pictureAccept } from '../files/photo-upload.ts';
 import type { Embed } from '../formats/rich-text.ts';
 import type { EditorContext } from './context.ts';
 import { button, chooseFile, textBox, words } from './dom.ts';
-import { fits, isUploading, pictureTypes, startUpload } from './pictures.ts';
+import { fits, isUploading, startUpload } from './pictures.ts';
 
 export class EmbedView implements NodeView {
   readonly dom = element('div', { class: 'editor-embed' });
   readonly #shown = element('div', { class: 'editor-embed-content' });
   readonly #label = textBox(() => this.#leave());
-  readonly #choose = button('', () => chooseFile(pictureTypes, (file) => this.#upload(file)));
+  readonly #choose = button('', () => chooseFile(pictureAccept, (file) => this.#upload(file)));
   readonly #view: EditorView;
   readonly #position: () => number | undefined;
   readonly #context: EditorContext;

@@ -125,7 +125,9 @@ function insertInTable(view: EditorView, blocks: readonly Node[], notes: Set<Pas
 }
 
 function insertFiles(view: EditorView, context: EditorContext, files: readonly File[]): void {
-  const isPicture = (file: File): boolean => file.type.startsWith('image/');
+  // The server judges a file whose type the browser does not know.
+  const isPicture = ({ type, name }: File): boolean =>
+    type.startsWith('image/') || (type === '' && !/\.(docx?|odt)$/i.test(name));
   if (context.syntax === 1) {
     tell(context, pasteNotes.noPictures[pageLang()], 'error');
     return;

@@ -6,7 +6,6 @@ import { type EditorContext, tell } from './context.ts';
 import { words } from './dom.ts';
 import { positionsOf } from './insert.ts';
 
-export const pictureTypes = 'image/jpeg,image/png';
 const timeoutMs = 120_000;
 
 let lastUpload = 0;

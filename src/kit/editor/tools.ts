@@ -14,6 +14,7 @@ import {
   splitCell,
 } from 'prosemirror-tables';
 import type { EditorView } from 'prosemirror-view';
+import { pictureAccept } from '../files/photo-upload.ts';
 import {
   currentList,
   hasHeader,
@@ -30,7 +31,6 @@ import { chooseFile, words } from './dom.ts';
 import { insertBlocks, positionsOf } from './insert.ts';
 import { askLink } from './link-box.ts';
 import { importDocx, insertPictures } from './paste.ts';
-import { pictureTypes } from './pictures.ts';
 import { indent, outdent } from './plugins.ts';
 import { marks, nodes } from './schema.ts';
 
@@ -102,7 +102,7 @@ export function toolGroups(context: EditorContext): Tool[][] {
 
 function insertionTools(context: EditorContext): Tool[] {
   const w = words();
-  const picture = always((view) => chooseFile(pictureTypes, (file) => addPicture(view, context, file)));
+  const picture = always((view) => chooseFile(pictureAccept, (file) => addPicture(view, context, file)));
   const docx = always((view) => chooseFile('.docx', (file) => void importDocx(view, context, file)));
   const blocks = context.blocks.map(({ id, label }) => ({
     label,

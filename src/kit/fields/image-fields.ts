@@ -1,6 +1,7 @@
 // What every form that takes a photograph asks.
 import type { Said } from '../base/i18n.ts';
 import type { FileLimits, IncomingFile } from '../files/incoming-file.ts';
+import { paperAccept, pictureAccept } from '../files/photo-upload.ts';
 import type { SentPhoto } from '../files/stored-image.ts';
 import { ask } from './ask.ts';
 import type { FormField, Label } from './form-field.ts';
@@ -9,7 +10,12 @@ import { imageWords } from './image.messages.ts';
 export const photoLimits: FileLimits = { maxBytes: 15_000_000, allowed: ['png', 'jpeg'] };
 
 export function photoFileField(label: Label): FormField<IncomingFile> {
-  return ask.file(label, { hint: imageWords.imageHint, accept: '.jpg,.jpeg,.png' });
+  return ask.file(label, { hint: imageWords.imageHint, accept: pictureAccept });
+}
+
+/** A PDF, or photographs of its pages, which arrive as one PDF. The form's `files` allows `pdf` alone. */
+export function paperField(label: Label, hint: Label): FormField<IncomingFile> {
+  return ask.files(label, { hint, accept: paperAccept }).parse(([pdf]) => pdf, 'REQUIRED');
 }
 
 function altTexts(prefix: string): Said<FormField<string>> {

@@ -1,11 +1,12 @@
 // How each type of field reads one value.
 import { parseBoolean } from '../base/boolean.ts';
 import { isEmail } from '../base/email.ts';
+import { bareAddress, holdsSeveralAddresses } from '../base/pasted-address.ts';
 import { ok, refuse } from '../base/result.ts';
 import { plainWords, tidyValue } from '../base/text.ts';
 import { momentOf } from '../dates/calendar.ts';
 import { parseHour } from '../dates/parse-hour.ts';
-import { unknownChoices } from './faults.ts';
+import { faultOf, unknownChoices } from './faults.ts';
 import type { FieldChoice, FieldOptions, Notation, Parser } from './field.ts';
 import { basicParser, parser, readDay } from './parse-basic.ts';
 
@@ -34,9 +35,14 @@ function readYesNo(text: string, choices: readonly FieldChoice[]): string | null
   return choices.find((one) => names(one).some(isNamed))?.code ?? null;
 }
 
-function readEmail(text: string): string | null {
-  const address = tidyValue(text).toLowerCase();
-  return isEmail(address) ? address : null;
+/** Gives the address in lower case. Several have their own message, under the code that programs know. */
+export function emailParser(isValid: (address: string) => boolean = isEmail): Parser {
+  return (text) => {
+    const address = bareAddress(text).toLowerCase();
+    if (isValid(address)) return ok(address);
+    const { message } = faultOf(holdsSeveralAddresses(text) ? 'SEVERAL_ADDRESSES' : 'ADDRESS_INVALID');
+    return refuse({ code: 'ADDRESS_INVALID', message });
+  };
 }
 
 /** A choice by its name in either language, on pages or in files, otherwise by its code. Of two with the same name, the later one. */
@@ -63,7 +69,7 @@ export function choiceParser(
 export function typeParser(options: FieldOptions, choices: readonly FieldChoice[]): Parser {
   switch (options.type) {
     case 'email':
-      return parser(readEmail, 'ADDRESS_INVALID');
+      return emailParser();
     case 'hour':
       return parser(parseHour, 'HOUR_INVALID');
     case 'instant':

@@ -1,6 +1,8 @@
 // The process that decodes uploaded images. Only `images.ts` starts it.
 
+import { readFile } from 'node:fs/promises';
 import sharp, { type Sharp } from 'sharp';
+import { decodingMegabytes } from './image-memory.ts';
 import { svgFault } from './svg-check.ts';
 import { repairSvg } from './svg-repair.ts';
 import { typefacePath } from './typeface-path.ts';
@@ -25,19 +27,30 @@ export interface ResizedImage {
 }
 
 export interface ImageJob extends ResizeOptions {
-  readonly bytes: Buffer;
+  /** The image, or the path of its file. */
+  readonly source: Buffer | string;
   readonly isSvg: boolean;
+  /** The server has freed the memory that an earlier answer asked for. */
+  readonly hasRoom?: boolean;
 }
 
 export type ImageAnswer =
   | ResizedImage
+  | { readonly moreMegabytes: number }
+  | 'IMAGE_ENCODING'
   | 'IMAGE_BROKEN'
   | 'IMAGE_TOO_BIG'
   | 'IMAGE_SCRIPT'
   | 'IMAGE_EXTERNAL'
   | 'IMAGE_COLOURS';
 
-const pixelsMax = 25_000_000;
+const pixelsMax = 110_000_000;
+/** Up to this size, an image is decoded whatever its format and its shape. */
+const anyFormatPixelsMax = 25_000_000;
+/** Memory grows with the length of a line too. */
+const sideMax = 20_000;
+/** What decoding may take: without notice, and at most. The second is about the worst case of `anyFormatPixelsMax`. */
+const megabytes = { usual: 100, max: 205 };
 const svgRefusals = {
   LOGO_SCRIPT: 'IMAGE_SCRIPT',
   LOGO_EXTERNAL: 'IMAGE_EXTERNAL',
@@ -52,17 +65,20 @@ process.once('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 
 async function resize(job: ImageJob): Promise<ImageAnswer> {
   const { isSvg, width, height, format } = job;
-  const bytes = isSvg ? repairSvg(job.bytes) : job.bytes;
+  const given = typeof job.source === 'string' ? await readFile(job.source) : job.source;
+  const bytes = isSvg ? repairSvg(given) : given;
   if (bytes === null) return 'IMAGE_COLOURS';
   const fault = isSvg ? await svgFault(bytes) : null;
   if (fault) return svgRefusals[fault];
   try {
+    const obstacle = isSvg ? null : await checkHeader(bytes, job);
+    if (obstacle) return obstacle;
+    const limit = isSvg ? anyFormatPixelsMax : pixelsMax;
     if (job.hasSiteFont) await loadSiteFont();
-    const image = (job.trim ? await trimmed({ ...job, bytes }) : opened(bytes, pixelsMax)).resize(
-      width,
-      height,
-      { fit: 'inside', withoutEnlargement: !isSvg },
-    );
+    const image = (job.trim ? await trimmed({ ...job, bytes }) : opened(bytes, limit)).resize(width, height, {
+      fit: 'inside',
+      withoutEnlargement: !isSvg,
+    });
     if (format === 'jpeg') onWhite(image);
     const { data, info } = await image.toFormat(format).toBuffer({ resolveWithObject: true });
     const pixels = await onWhite(sharp(data)).raw().toBuffer();
@@ -71,6 +87,16 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
   } catch (error) {
     return String(error).includes('pixel limit') ? 'IMAGE_TOO_BIG' : 'IMAGE_BROKEN';
   }
+}
+
+/** What keeps this image from being decoded now. No pixel is read. */
+async function checkHeader(bytes: Buffer, { hasRoom }: ImageJob): Promise<ImageAnswer | null> {
+  const header = await opened(bytes, pixelsMax).metadata();
+  const { width, height } = header;
+  if (width * height > anyFormatPixelsMax && Math.max(width, height) > sideMax) return 'IMAGE_TOO_BIG';
+  const needed = decodingMegabytes(header, bytes);
+  if (needed > megabytes.max) return 'IMAGE_ENCODING';
+  return needed > megabytes.usual && !hasRoom ? { moreMegabytes: needed - megabytes.usual } : null;
 }
 
 /** Drawing a letter with a font's file is sharp's only way to load it. */
@@ -84,7 +110,7 @@ function opened(bytes: Buffer, limitInputPixels: number | false): Sharp {
 }
 
 /** The image without its empty margins. It is decoded again, larger, when what remains is smaller than the box. */
-async function trimmed(job: ImageJob, side = 2 * job.width): Promise<Sharp> {
+async function trimmed(job: ImageJob & { readonly bytes: Buffer }, side = 2 * job.width): Promise<Sharp> {
   // An SVG is drawn at the size asked for, whatever size it declares.
   const { data, info } = await opened(job.bytes, !job.isSvg && pixelsMax)
     .resize(side, side, { fit: 'inside', withoutEnlargement: !job.isSvg })

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { sha256 } from '../base/ids.ts';
 import { type FileType, mediaTypes } from './file-types.ts';
-import { receiveFile } from './incoming-file.ts';
+import { type FileLimits, receiveFile } from './incoming-file.ts';
 import { sampleFiles, zipOf } from './sample-files.ts';
 
 const allowed = Object.keys(mediaTypes) as FileType[];
-const limits = { maxBytes: 10_000, allowed };
+const limits: FileLimits = { maxBytes: 10_000, allowed };
 const pending = () =>
   readdirSync(tmpdir()).filter((name) => name.startsWith(`totem-upload-${process.pid}-`)).length;
 
@@ -42,7 +42,7 @@ test('every allowed type is received whole, hashed, and gone once discarded', as
   assert.equal(pending(), before);
 });
 
-test('a content that is another type than its name says is refused, for every pair of types', async () => {
+test('a content that is another type than its name says is refused, unless it is an uploaded picture or PDF', async () => {
   for (const named of allowed)
     for (const actual of allowed) {
       const bothTexts = [named, actual].every((one) =>
@@ -51,8 +51,13 @@ test('a content that is another type than its name says is refused, for every pa
       const isArchive = named === 'zip' && ['odt', 'ods', 'odp', 'docx', 'xlsx', 'pptx'].includes(actual);
       const expected = named === actual || bothTexts || isArchive ? [] : ['FILE_CONTENT_MISMATCH'];
       assert.deepEqual(
-        await refusalsOf(sampleFiles[actual], `a.${named}`),
+        await refusalsOf(sampleFiles[actual], `a.${named}`, { ...limits, isExact: true }),
         expected,
+        `${actual} exported as ${named}`,
+      );
+      assert.deepEqual(
+        await refusalsOf(sampleFiles[actual], `a.${named}`),
+        ['pdf', 'png', 'jpeg'].includes(actual) ? [] : expected,
         `${actual} named ${named}`,
       );
     }
@@ -105,7 +110,7 @@ test('names that lie or escape are refused, without reading a byte', async () =>
     'FILE_NAME_INVALID',
     'FILE_TYPE_NOT_ALLOWED',
   ]);
-  assert.deepEqual(await refusalsOf(sampleFiles.png, 'a.png', { ...limits, allowed: ['pdf'] }), [
+  assert.deepEqual(await refusalsOf(sampleFiles.png, 'a.png', { ...limits, allowed: ['csv'] }), [
     'FILE_TYPE_NOT_ALLOWED',
   ]);
   const decomposed = await receiveFile(inPieces(sampleFiles.pdf), 'e\u0301lan.pdf', limits);

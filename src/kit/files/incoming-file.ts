@@ -5,21 +5,26 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sha256 } from '../base/ids.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
-import { declaredType, type FileType, isFileName } from './file-types.ts';
+import { declaredType, type FileType, isFileName, nameForType } from './file-types.ts';
 import { type HashedFile, writeHashed } from './hashed-file.ts';
+import type { ImageRefusal } from './images.ts';
+import { reducedPhoto } from './photo-conversion.ts';
 import { withoutLocation } from './photo-metadata.ts';
-import { contentIs, TextCheck } from './sniff-content.ts';
+import { photoBytesMax } from './photo-upload.ts';
+import { type CaptureFormat, captureFormat, contentIs, signatureBytes, TextCheck } from './sniff-content.ts';
 
 export type FileRefusal =
   | 'FILE_TOO_LARGE'
   | 'FILE_TYPE_NOT_ALLOWED'
   | 'FILE_CONTENT_MISMATCH'
   | 'FILE_EMPTY'
-  | 'FILE_NAME_INVALID';
+  | 'FILE_NAME_INVALID'
+  | 'FILE_TO_CONVERT'
+  | ImageRefusal;
 
 /** A file somebody sent, checked, in a temporary place until it is stored or thrown away. */
 export interface IncomingFile {
-  /** As declared, in Unicode normal form C. */
+  /** As declared, in Unicode normal form C, with the extension of its real type. */
   readonly name: string;
   readonly type: FileType;
   readonly size: number;
@@ -34,29 +39,124 @@ export interface IncomingFile {
 }
 
 export interface FileLimits {
+  /** Of what is kept. Where photographs are taken, a heavier one is reduced. */
   readonly maxBytes: number;
   readonly allowed: readonly FileType[];
   /** `any`: a text may be in another encoding than UTF-8, and its reader decides; UTF-8 unless said. */
   readonly encoding?: 'any';
-  /** The caller recognises the format from the content: any extension and content pass, and `type` is `txt`. */
+  /** The caller recognises the format from the content: any extension and content pass, and `type` is `txt`, but for an allowed picture. */
   readonly anyType?: true;
+  /** For a file that Totem exported: it must be what its name says, and is never converted. */
+  readonly isExact?: true;
 }
 
+function takesPhotos(limits: FileLimits): boolean {
+  return !limits.isExact && (limits.allowed.includes('jpeg') || takesPhotosAsPdf(limits));
+}
+
+/** A field for PDFs alone receives photographs as reduced JPEGs, which `readUploadWithPapers` joins into a PDF. */
+export function takesPhotosAsPdf({ allowed }: FileLimits): boolean {
+  return allowed.length === 1 && allowed[0] === 'pdf';
+}
+
+/** The most bytes that are read of one file. */
+export function sentBytesMax(limits: FileLimits): number {
+  return takesPhotos(limits) ? Math.max(limits.maxBytes, photoBytesMax) : limits.maxBytes;
+}
+
+type Received = Result<IncomingFile, FileRefusal>;
+
 /**
- * Reads a file to a temporary place, hashing on the way, and stops at the ceiling: memory holds one chunk (a picture, which
- * loses its location data, is read whole), disk at most `maxBytes`.
- * The name is judged before anything is read, so the source is untouched when only the name is refused;
- * every other refusal has read or cancelled it. Rejects when the source fails (the sender went away).
+ * Reads a file to a temporary place, hashing on the way, and stops at the ceiling: memory holds one chunk (a picture that is kept
+ * loses its location data, and is read whole), disk at most `sentBytesMax`.
+ * A picture or a PDF is known by its content, any other file by its name. After a refusal the source is untouched or read to its
+ * end, unless it is too large: it is then cancelled. Rejects when the source fails (the sender went away).
  */
 export async function receiveFile(
   source: AsyncIterable<Uint8Array>,
   declaredName: string,
   limits: FileLimits,
-): Promise<Result<IncomingFile, FileRefusal>> {
+): Promise<Received> {
   const name = declaredName.normalize('NFC');
   const judged = limits.anyType && isFileName(name) ? ok<FileType>('txt') : judgeName(name, limits.allowed);
-  if (!judged.ok) return judged;
-  const type = judged.value;
+  if (!isFileName(name) || !takesPhotos(limits))
+    return judged.ok ? receiveAs(judged.value, source, name, limits) : judged;
+  const { head, chunks } = await peek(source);
+  const format = captureFormat(head);
+  if (format === 'jpeg' || format === 'png' || format === 'webp')
+    return receivePhoto(format, chunks, name, limits);
+  if (format === 'pdf' && limits.allowed.includes('pdf'))
+    return receiveAs('pdf', chunks, nameForType(name, 'pdf'), limits);
+  const type = format === 'heic' || format === 'tiff' ? refuse('FILE_TO_CONVERT' as const) : judged;
+  if (type.ok) return receiveAs(type.value, chunks, name, limits);
+  // The rest of the form comes after these bytes.
+  for await (const _chunk of chunks);
+  return type;
+}
+
+/** The first bytes of a source, and all its chunks from the start. */
+async function peek(
+  source: AsyncIterable<Uint8Array>,
+): Promise<{ head: Buffer; chunks: AsyncIterable<Uint8Array> }> {
+  const iterator = source[Symbol.asyncIterator]();
+  let head = Buffer.alloc(0);
+  while (head.length < signatureBytes) {
+    const next = await iterator.next();
+    if (next.done) break;
+    head = Buffer.concat([head, next.value]);
+  }
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    try {
+      yield head;
+      yield* { [Symbol.asyncIterator]: () => iterator };
+    } finally {
+      await iterator.return?.();
+    }
+  }
+  return { head, chunks: chunks() };
+}
+
+/** A picture that its field can keep is not encoded again. */
+async function receivePhoto(
+  format: Extract<CaptureFormat, 'jpeg' | 'png' | 'webp'>,
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+  limits: FileLimits,
+): Promise<Received> {
+  const sent = await receiveAs('txt', source, name, {
+    maxBytes: sentBytesMax(limits),
+    allowed: [],
+    anyType: true,
+  });
+  if (!sent.ok) return sent;
+  const file = sent.value;
+  const fits = file.size <= limits.maxBytes && !takesPhotosAsPdf(limits);
+  if (fits && format === 'webp' && limits.anyType) return sent;
+  const type = format === 'png' && limits.allowed.includes('png') ? 'png' : 'jpeg';
+  const typed = { ...file, type, name: nameForType(name, type) } as const;
+  try {
+    if (fits && format === type) return ok({ ...typed, ...(await removeLocation(type, file.path)) });
+    const reduced = await reducedPhoto(file, type, limits.maxBytes);
+    if (reduced.ok) return ok({ ...typed, ...(await rewrite(file.path, reduced.value)) });
+    await file.discard();
+    return reduced;
+  } catch (error) {
+    await file.discard();
+    throw error;
+  }
+}
+
+async function rewrite(path: string, bytes: Buffer): Promise<HashedFile> {
+  await writeFile(path, bytes);
+  return { size: bytes.length, sha256: sha256(bytes) };
+}
+
+async function receiveAs(
+  type: FileType,
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+  limits: FileLimits,
+): Promise<Received> {
   const path = join(tmpdir(), `totem-upload-${process.pid}-${randomBytes(12).toString('hex')}`);
   const text = new TextCheck();
   let written: HashedFile;
@@ -89,11 +189,7 @@ let lastPicture: Promise<unknown> = Promise.resolve();
 
 /** Here, so that no upload route can store, hash or show a photograph's position. */
 function removeLocation(type: 'jpeg' | 'png', path: string): Promise<HashedFile> {
-  const done = lastPicture.then(async () => {
-    const bytes = withoutLocation(type, await readFile(path));
-    await writeFile(path, bytes);
-    return { size: bytes.length, sha256: sha256(bytes) };
-  });
+  const done = lastPicture.then(async () => rewrite(path, withoutLocation(type, await readFile(path))));
   lastPicture = done.catch(() => {});
   return done;
 }

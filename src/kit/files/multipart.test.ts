@@ -183,7 +183,9 @@ test('over a socket: the refusal reaches the sender, and a sender that goes away
     headers: { 'content-type': 'multipart/form-data; boundary=x', 'content-length': 500_000 },
   });
   leaving.on('error', () => {});
-  leaving.write(`--x\r\ncontent-disposition: form-data; name="letter"; filename="a.pdf"\r\n\r\n%PDF-1.7 `);
+  leaving.write(
+    `--x\r\ncontent-disposition: form-data; name="letter"; filename="a.pdf"\r\n\r\n%PDF-1.7 1 0 obj `,
+  );
   const deadline = performance.now() + 5_000;
   const until = async (met: () => boolean) => {
     while (!met() && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, 5));

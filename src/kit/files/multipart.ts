@@ -4,9 +4,16 @@ import { setImmediate } from 'node:timers/promises';
 import { Busboy, type BusboyHeaders, type BusboyInstance } from '@fastify/busboy';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { asDiskFull, type DiskFull } from '../db/database-error.ts';
-import { type FileLimits, type FileRefusal, type IncomingFile, receiveFile } from './incoming-file.ts';
+import {
+  type FileLimits,
+  type FileRefusal,
+  type IncomingFile,
+  receiveFile,
+  sentBytesMax,
+  takesPhotosAsPdf,
+} from './incoming-file.ts';
 
-/** The file fields of a form and what each takes; `maxCount` is 1 unless said. */
+/** The file fields of a form and what each takes; `maxCount` is 1 unless said. Read a field for PDFs alone with `readUploadWithPapers`. */
 export type FileFields = Readonly<Record<string, FileLimits & { readonly maxCount?: number }>>;
 
 export interface UploadRefusal {
@@ -16,7 +23,7 @@ export interface UploadRefusal {
   /** The type was refused, and the file is a zip or another archive. */
   readonly isArchive?: true;
   /** The type was refused, and the file is a HEIC or TIFF picture, which this field would take once converted. */
-  readonly convertTo?: 'jpeg' | 'pdf' | 'jpegOrPdf';
+  readonly convertTo?: 'jpeg' | 'jpegOrPdf';
 }
 
 export interface UploadedForm {
@@ -33,6 +40,9 @@ export const uploadedTexts = new WeakMap<Request, URLSearchParams>();
 
 // Room for the texts of a form and the boundaries around its parts.
 const textBytesMax = 1_000_000;
+const pagesMax = 10;
+// Together, the pages of a paper may weigh as much as this many of the heaviest photographs.
+const heaviestPagesMax = 3;
 
 /**
  * Reads a multipart/form-data body (RFC 7578) as it arrives, each file to its own temporary place.
@@ -48,7 +58,7 @@ export async function readUpload(
   const type = request.headers.get('content-type') ?? '';
   if (!isMultipart(request) || request.body === null) return refuse({ field: null, code: 'FORM_UNREADABLE' });
   const ceiling = Object.values(fields).reduce(
-    (sum, one) => sum + one.maxBytes * (one.maxCount ?? 1),
+    (sum, one) => sum + sentBytesMax(one) * (takesPhotosAsPdf(one) ? heaviestPagesMax : (one.maxCount ?? 1)),
     textBytesMax,
   );
   const oversized = Number(request.headers.get('content-length') ?? 0) > ceiling;
@@ -158,7 +168,7 @@ class Reading {
     const nothingChosen = name === '';
     if (!nothingChosen) this.#counts.set(field, count);
     const code =
-      limits === undefined ? 'FORM_UNREADABLE' : count > (limits.maxCount ?? 1) ? 'TOO_MANY_FILES' : null;
+      limits === undefined ? 'FORM_UNREADABLE' : count > countMax(limits) ? 'TOO_MANY_FILES' : null;
     if (nothingChosen || limits === undefined || code !== null) {
       if (!nothingChosen && code !== null) this.#refusals.push({ field, code });
       bytes.resume();
@@ -176,8 +186,9 @@ class Reading {
     } else if (received.refusals.includes('FILE_TOO_LARGE')) this.#stop(field, 'FILE_TOO_LARGE');
     else {
       const isArchive = /\.(zip|7z|rar|tar|t?gz)$/i.test(name) || undefined;
-      const convertTo = conversionFor(name, limits);
-      for (const code of received.refusals)
+      const isToConvert = received.refusals.includes('FILE_TO_CONVERT');
+      const convertTo = (isToConvert || /\.(hei[cf]|tiff?)$/i.test(name)) && conversionFor(limits);
+      for (const code of isToConvert ? (['FILE_TYPE_NOT_ALLOWED'] as const) : received.refusals)
         this.#refusals.push({
           field,
           code,
@@ -196,8 +207,11 @@ class Reading {
   }
 }
 
-function conversionFor(name: string, { allowed }: FileFields[string]): 'jpeg' | 'pdf' | 'jpegOrPdf' | null {
-  if (!/\.(hei[cf]|tiff?)$/i.test(name)) return null;
-  if (allowed.includes('jpeg')) return allowed.includes('pdf') ? 'jpegOrPdf' : 'jpeg';
-  return allowed.includes('pdf') ? 'pdf' : null;
+function countMax(limits: FileFields[string]): number {
+  return takesPhotosAsPdf(limits) ? pagesMax : (limits.maxCount ?? 1);
+}
+
+function conversionFor({ allowed }: FileLimits): 'jpeg' | 'jpegOrPdf' | null {
+  if (allowed.includes('pdf')) return 'jpegOrPdf';
+  return allowed.includes('jpeg') ? 'jpeg' : null;
 }

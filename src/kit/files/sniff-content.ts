@@ -9,6 +9,20 @@ const signatures = {
   zip: Buffer.from('PK\u0003\u0004'),
 };
 
+/** What a phone, a camera or a scanner writes. */
+export type CaptureFormat = 'jpeg' | 'png' | 'webp' | 'heic' | 'tiff' | 'pdf';
+
+export const signatureBytes = 12;
+
+export function captureFormat(head: Buffer): CaptureFormat | null {
+  const text = head.toString('latin1', 0, signatureBytes);
+  if (/^RIFF.{4}WEBP/s.test(text)) return 'webp';
+  if (/^.{4}ftyp(he[iv][cxms]|m[is]f1)/s.test(text)) return 'heic';
+  if (text.startsWith('II*\0') || text.startsWith('MM\0*')) return 'tiff';
+  const formats = ['jpeg', 'png', 'pdf'] as const;
+  return formats.find((one) => text.startsWith(signatures[one].toString('latin1'))) ?? null;
+}
+
 /** True when the content of the file at `path` (`isText` from a `TextCheck`) is what `type` declares. */
 export async function contentIs(type: FileType, path: string, isText: boolean): Promise<boolean> {
   const file = await open(path);

@@ -1,10 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import type { Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import type { FileStore } from './file-store.ts';
 import type { ResizeOptions } from './image-child.ts';
-import { type ImageRefusal, resizeImage } from './images.ts';
+import { type ImageRefusal, type ImageSource, resizeImage } from './images.ts';
 import type { IncomingFile } from './incoming-file.ts';
 
 export interface ImageFile {
@@ -24,10 +23,10 @@ export type Photo = PhotoTexts & ImageFile;
 /** Stores a copy that fits in this box, without the original's metadata. It is a WebP unless said. */
 export async function storeImage(
   files: FileStore,
-  bytes: Buffer,
+  source: ImageSource,
   { format = 'webp', ...box }: Omit<ResizeOptions, 'format'> & Partial<ResizeOptions>,
 ): Promise<Result<ImageFile, ImageRefusal>> {
-  const resized = await resizeImage(bytes, { ...box, format });
+  const resized = await resizeImage(source, { ...box, format });
   if (!resized.ok) return resized;
   const { width, height } = resized.value;
   const hash = sha256(resized.value.bytes);
@@ -41,7 +40,7 @@ export async function storePhoto(
   { files, alt, credit }: SentPhoto,
   size: Parameters<typeof storeImage>[2],
 ): Promise<Result<Photo, { readonly field: 'files'; readonly code: ImageRefusal }>> {
-  const image = await storeImage(store, await readFile(files.path), size);
+  const image = await storeImage(store, files, size);
   if (image.ok) return ok({ ...image.value, alt, credit });
   return refuse(...image.refusals.map((code) => ({ field: 'files' as const, code })));
 }

@@ -1,6 +1,8 @@
 // Turns an action's refusals, or a version conflict, into the sentences that a form shows.
 
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
+import { holdsSeveralAddresses } from '../base/pasted-address.ts';
+import { imageRefusals } from '../files/images.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
 import { isAmbiguousDate } from '../tables/ambiguity.ts';
@@ -45,12 +47,14 @@ export function faultsOf(
   sentences: Readonly<Record<string, Said>>,
   { lang, fields, values }: Answered,
 ): Fault[] {
-  const known: Readonly<Record<string, Said>> = { ...valueRefusals, ...sentences };
+  const known: Readonly<Record<string, Said>> = { ...valueRefusals, ...imageRefusals, ...sentences };
   return refusals.map((given) => {
     const refusal = typeof given === 'string' ? { code: given, field: null } : given;
     const field = fields.find((one) => one.name === refusal.field);
     if ((field?.kind === 'day' || field?.kind === 'date') && isAmbiguousDate(values[field.name] ?? ''))
       return labelled(field, formWords.ambiguousDate[lang]);
+    if (field?.kind === 'email' && holdsSeveralAddresses(values[field.name] ?? ''))
+      return labelled(field, valueRefusals.SEVERAL_ADDRESSES[lang]);
     if ('sentence' in refusal && refusal.isOfGroup)
       return { field: field?.name ?? null, code: refusal.sentence };
     if ('sentence' in refusal) return labelled(field, refusal.sentence);

@@ -119,6 +119,15 @@ type InputProps = FieldProps & {
   readonly data?: Readonly<Record<`data-${string}`, string>>;
 };
 
+/** With `type="email"`, the browser would refuse an address that is pasted with its name. */
+const emailAttributes = {
+  type: 'text',
+  inputmode: 'email',
+  autocapitalize: 'none',
+  autocorrect: 'off',
+  spellcheck: false,
+} as const;
+
 export function TextField(props: InputProps) {
   // An input would drop the line breaks of a text that was pasted or imported.
   if ((props.state.values[props.name] ?? props.value)?.includes('\n'))
@@ -130,11 +139,11 @@ export function TextField(props: InputProps) {
         <input
           id={one.id}
           name={props.name}
-          {...typeOf(props.type)}
+          inputmode={props.inputmode}
+          {...(props.type === 'email' ? emailAttributes : typeOf(props.type))}
           {...props.data}
           value={one.value}
           autocomplete={props.autocomplete ?? 'off'}
-          inputmode={props.inputmode}
           maxlength={props.maxlength}
           aria-describedby={one.describedBy}
           aria-invalid={one.invalid}

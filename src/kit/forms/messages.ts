@@ -204,6 +204,10 @@ export const valueRefusals = {
     fr: 'Saisissez une adresse e-mail, par exemple nom@exemple.fr.',
     en: 'Enter an e-mail address, for example name@example.com.',
   },
+  SEVERAL_ADDRESSES: {
+    fr: 'Ce champ contient plusieurs adresses e-mail. Gardez-en une seule.',
+    en: 'This field has several e-mail addresses. Keep only one.',
+  },
   PHONE_INVALID: {
     fr: 'Saisissez un numéro de téléphone, par exemple 01 99 00 12 34.',
     en: 'Enter a phone number, for example +33 1 99 00 12 34.',
@@ -229,15 +233,11 @@ export const valueRefusals = {
 /** For a HEIC or TIFF picture, by what its field takes. */
 export const conversionWords: Readonly<Record<string, Said>> = {
   jpeg: {
-    fr: 'Les images HEIC et TIFF ne sont pas acceptées. Ouvrez l’image dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG.',
-    en: 'HEIC and TIFF pictures are not accepted. Open the picture in Photos or Preview, then choose “Save as” or “Export”, in JPEG format.',
-  },
-  pdf: {
-    fr: 'Les images HEIC et TIFF ne sont pas acceptées. Ouvrez l’image, choisissez « Imprimer », puis l’enregistrement en PDF.',
-    en: 'HEIC and TIFF pictures are not accepted. Open the picture, choose “Print”, then save it as a PDF.',
+    fr: 'Les images HEIC et TIFF ne sont pas acceptées. Ouvrez l’image dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG. Sur un téléphone, vous pouvez aussi envoyer une capture d’écran de la photo.',
+    en: 'HEIC and TIFF pictures are not accepted. Open the picture in Photos or Preview, then choose “Save as” or “Export”, in JPEG format. On a phone, you can also send a screenshot of the photo.',
   },
   jpegOrPdf: {
-    fr: 'Envoyez un JPEG ou un PDF à la place de cette image HEIC ou TIFF. Ouvrez-la dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG. Pour un scan de plusieurs pages, choisissez « Imprimer », puis l’enregistrement en PDF.',
-    en: 'Send a JPEG or a PDF instead of this HEIC or TIFF picture. Open it in Photos or Preview, then choose “Save as” or “Export”, in JPEG format. For a scan of several pages, choose “Print”, then save it as a PDF.',
+    fr: 'Envoyez un JPEG ou un PDF à la place de cette image HEIC ou TIFF. Ouvrez-la dans Photos ou Aperçu, puis choisissez « Enregistrer sous » ou « Exporter », au format JPEG. Sur un téléphone, vous pouvez aussi envoyer une capture d’écran de la photo. Pour un scan de plusieurs pages, choisissez « Imprimer », puis l’enregistrement en PDF.',
+    en: 'Send a JPEG or a PDF instead of this HEIC or TIFF picture. Open it in Photos or Preview, then choose “Save as” or “Export”, in JPEG format. On a phone, you can also send a screenshot of the photo. For a scan of several pages, choose “Print”, then save it as a PDF.',
   },
 };

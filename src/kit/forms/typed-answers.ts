@@ -1,4 +1,5 @@
 import type { Lang } from '../base/i18n.ts';
+import { bareAddress } from '../base/pasted-address.ts';
 import { standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
@@ -7,7 +8,7 @@ import { versionField } from './form-version.ts';
 import type { Question } from './questions.tsx';
 
 /**
- * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY) and hours as HH:MM, however they were typed.
+ * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY), hours as HH:MM, and e-mail addresses without their name.
  * What cannot be read is left as it is, for the action to refuse.
  */
 export function withStandardDates(form: Form, fields: readonly Question[], lang: Lang): Form {
@@ -19,6 +20,7 @@ export function withStandardDates(form: Form, fields: readonly Question[], lang:
 }
 
 function standardText(kind: Question['kind'] | undefined, text: string, lang: Lang): string | null {
+  if (kind === 'email') return bareAddress(text);
   if (kind === 'hour') return parseHour(text);
   return kind === 'day' || kind === 'date' ? standardDate(text, lang) : null;
 }

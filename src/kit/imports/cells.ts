@@ -1,5 +1,6 @@
 // The rows of a file, read by field.
 import type { Cents } from '../base/money.ts';
+import { bareAddress } from '../base/pasted-address.ts';
 import { tidyValue } from '../base/text.ts';
 import { saysNothing } from '../base/unknown-words.ts';
 import { dateOrderOf, parseDate, parseDayNumber } from '../dates/parse-date.ts';
@@ -57,7 +58,8 @@ function cellOf(row: ChosenRow, column: ColumnChoice, target: ImportTarget): Imp
       .normalize('NFC'),
   );
   const linked = /^mailto:([^?]+)/i.exec(row.links?.[column.index] ?? written)?.[1];
-  const text = field?.holds === 'email' && !/^[^:]+@/.test(written) ? (linked ?? written) : written;
+  const text =
+    field?.holds === 'email' ? bareAddress(/^[^:]+@/.test(written) ? written : (linked ?? written)) : written;
   return {
     column,
     text,

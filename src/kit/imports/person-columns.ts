@@ -1,6 +1,7 @@
 // The columns that name a person in a team's spreadsheet, or in an export of memberships or tickets.
 import { isEmail } from '../base/email.ts';
 import type { Said } from '../base/i18n.ts';
+import { bareAddress } from '../base/pasted-address.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import type { ImportRow } from './cells.ts';
 import { mostly, samplesOf } from './column-values.ts';
@@ -186,7 +187,8 @@ export function personOf(row: Pick<ImportRow, 'cell' | 'all'>): Person {
   // HelloAsso leaves the name blank when it is the payer's. Elsewhere, a ticket without a name is nobody's yet.
   const isPayer = named === undefined || /payeur/i.test(row.all('payerName')[0]?.column.heading ?? '');
   const name = fullName(row.cell('firstName'), written) || (isPayer ? payer : '');
-  const email = row.cell('email') || (nameKey(name) === nameKey(payer) ? row.cell('payerEmail') : '');
+  const email =
+    row.cell('email') || (nameKey(name) === nameKey(payer) ? bareAddress(row.cell('payerEmail')) : '');
   return {
     name: name || null,
     email: email.toLowerCase() || null,

@@ -9,7 +9,7 @@ import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
 export interface PrintJob {
-  readonly layout: 'document' | 'brochure' | 'dossier';
+  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos';
   readonly data: string;
   /** By name, the pictures that `data` refers to. */
   readonly files?: ReadonlyMap<string, Buffer>;
@@ -27,6 +27,7 @@ export type Printed =
 // Only `pdf-press.ts` starts this file, as a process of its own.
 const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');
 const layouts = {
+  photos: readFileSync(new URL('./photo-pages.typ', import.meta.url), 'utf8'),
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
   brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
   dossier: brochureParts + readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8'),

@@ -1,4 +1,6 @@
 // Shows and hides conditional questions as the answers change, without asking the server.
+
+import { bareAddress } from '../base/pasted-address.ts';
 import type { CellValue } from '../fields/field.ts';
 import { basicParser } from '../fields/parse-basic.ts';
 import { pageLang } from '../forms/background.island.ts';
@@ -35,7 +37,7 @@ function answerTo(field: TestedField, data: FormData): CellValue {
   const [text] = texts;
   if (text === undefined) return null;
   if (field.type === 'choices') return texts;
-  if (field.type === 'email') return text.toLowerCase();
+  if (field.type === 'email') return bareAddress(text).toLowerCase();
   if (field.isIban) return text.replace(/[^a-z\d]/gi, '').replace(/^iban/i, '');
   const read = basicParser(field)(text, { lang: pageLang() });
   return read.ok ? read.value : null;

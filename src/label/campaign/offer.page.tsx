@@ -5,6 +5,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ValueOf } from '#kit/fields/grouped-fields.ts';
+import { paperField } from '#kit/fields/image-fields.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import { codeOf } from '#kit/forms/faults.ts';
 import { ifMailed } from '#kit/forms/mail-outcome.ts';
@@ -38,7 +39,7 @@ const missingText = { field: 'body', code: 'BODY_REQUIRED' } as const;
 const letterFields = {
   isListed: listingField,
   body: bodyField.ifBlank(''),
-  files: ask.file(offerWords.pdf, { hint: offerWords.pdfHint, accept: '.pdf' }).optional(),
+  files: paperField(offerWords.pdf, offerWords.pdfHint).optional(),
 };
 
 /** Null without a text or a PDF. A new PDF replaces the text, and a text replaces the PDF that was `kept`. */

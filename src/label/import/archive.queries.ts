@@ -83,7 +83,7 @@ async function receiveAttachments(
       faults.push({ code: 'ATTACHMENT_ALTERED', text: filename });
       continue;
     }
-    const file = await receiveFile(zip.read(name), filename, pieceLimits);
+    const file = await receiveFile(zip.read(name), filename, { ...pieceLimits, isExact: true });
     if (!file.ok) return [...faults, { code: 'ATTACHMENT_REFUSED', text: filename }];
     received.set(key, file.value);
     size += file.value.size;

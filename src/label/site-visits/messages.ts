@@ -91,8 +91,8 @@ export const visitWords = {
   noPhoto: { fr: 'Aucune photographie.', en: 'No photographs.' },
   photo: { fr: 'Photographie', en: 'Photograph' },
   photoHint: {
-    fr: 'PNG ou JPEG, 10 Mo au plus. Évitez les visages : la photographie est gardée avec le dossier.',
-    en: 'PNG or JPEG, up to 10 MB. Avoid showing faces: the photograph is kept with the application.',
+    fr: 'PNG ou JPEG, 40 Mo au plus. Évitez les visages : la photographie est gardée avec le dossier.',
+    en: 'PNG or JPEG, up to 40 MB. Avoid showing faces: the photograph is kept with the application.',
   },
   taken: { fr: 'Prise le', en: 'Taken on' },
   caption: { fr: 'Légende', en: 'Caption' },
@@ -279,8 +279,8 @@ export const visitRefusals = {
     en: 'Enter a caption in at least one language.',
   },
   FILE_TOO_LARGE: {
-    fr: 'Cette photographie dépasse 10 Mo. Réduisez-la, puis réessayez.',
-    en: 'This photograph is over 10 MB. Make it smaller and try again.',
+    fr: 'Cette photographie dépasse 40 Mo. Réduisez-la, puis réessayez.',
+    en: 'This photograph is over 40 MB. Make it smaller and try again.',
   },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Ce type de fichier n’est pas accepté. Utilisez un fichier PNG ou JPEG.',

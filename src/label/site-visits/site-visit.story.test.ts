@@ -182,7 +182,7 @@ story(
       [new File([], ''), { taken: '2026-12-03', caption: 'Vue' }, /Choisissez un fichier/],
       [new File([sampleFiles.pdf], 'vue.pdf'), {}, /Utilisez un fichier PNG ou JPEG/],
       [new File([sampleFiles.pdf], 'vue.png'), {}, /ne correspond pas à son extension/],
-      [new File([Buffer.alloc(10_000_001)], 'vue.png'), {}, /dépasse 10 Mo/],
+      [new File([Buffer.alloc(10_000_001)], 'vue.png'), {}, /dépasse 40 Mo/],
     ];
     for (const [file, texts, sentence] of cases) {
       const refused = await sendPhoto(office, page.path, file, texts);

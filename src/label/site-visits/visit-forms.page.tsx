@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { toTeam } from '../candidatures/mailed.component.ts';
@@ -115,7 +116,7 @@ export const newPhoto = fieldForm({
   files: { maxBytes: 10_000_000, allowed: ['png', 'jpeg'] },
   fields: {
     file: ask
-      .file(visitWords.photo, { hint: visitWords.photoHint, accept: '.png,.jpg,.jpeg' })
+      .file(visitWords.photo, { hint: visitWords.photoHint, accept: pictureAccept })
       .codes({ REQUIRED: 'FILE_MISSING' })
       .named('photo'),
     takenOn: ask.day(visitWords.taken).codes({ default: 'TAKEN_REQUIRED' }).named('taken'),

@@ -7,8 +7,8 @@ export const outsideVoteWords = {
   editTitle: { fr: 'Modifier la délibération', en: 'Edit the resolution' },
   file: { fr: 'Délibération signée (PDF)', en: 'Signed resolution (PDF)' },
   fileHint: {
-    fr: '20 Mo au plus. Le fichier est aussi ajouté aux pièces du dossier, si le dossier est encore modifiable.',
-    en: 'Up to 20 MB. The file is also added to the application’s documents if the application can still be edited.',
+    fr: 'Un PDF de 20 Mo au plus, ou une photo de chaque page (10 au plus). Le fichier est aussi ajouté aux pièces du dossier, si le dossier est encore modifiable.',
+    en: 'A PDF of up to 20 MB, or a photo of each page (up to 10). The file is also added to the application’s documents if the application can still be edited.',
   },
   keptHint: {
     fr: 'Laissez vide pour garder le fichier actuel.',

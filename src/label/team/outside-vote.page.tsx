@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { DeliberationCard, outsideVoteQuestions, outsideVoteRefusals } from '#council/parts.tsx';
 import { citedOutsideVote, type OutsideVote, outsideVotes } from '#council/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { paperAccept } from '#kit/files/photo-upload.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -71,7 +72,8 @@ export const outsideVoteForm: ActScreens = actScreens({
           name: 'files',
           label: w.file,
           hint,
-          accept: '.pdf',
+          accept: paperAccept,
+          multiple: true,
           optional: Boolean(vote?.pieceId),
         },
       ],

@@ -1,6 +1,7 @@
 // Who applies: a company says so itself, and the team chooses it in the directory.
 import { signUpWords } from '#intake/parts.tsx';
 import { isEmail } from '#kit/base/email.ts';
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { parseSiret } from '#kit/base/siren.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { type FormField, showing } from '#kit/fields/form-field.ts';
@@ -105,7 +106,7 @@ export function uncheckedDraft({ viewer }: Visit, entry: Entry, typed: Texts): D
   };
   const [fallback, number] = [viewer.acting?.organisationName ?? '', parseSiret(texts.siret)];
   if (entry.organisationId) return { identity: { name: texts.name || fallback, siret: number }, texts };
-  const contact = text('contact').toLowerCase();
+  const contact = bareAddress(text('contact')).toLowerCase();
   const name = entry.application?.actor?.name ?? (text('actor') || fallback);
   return {
     identity: { name, siret: number, contact_email: isEmail(contact) ? contact : null },

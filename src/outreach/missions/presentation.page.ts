@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -60,7 +59,7 @@ export const presentationForm: ActScreens = fieldScreens({
   act: async ({ ctx }, mission, { values, key }) => {
     const { intro, isEnglishChecked, files, alt, credit, remove, stands } = values;
     const image = files
-      ? await storeImage(ctx.files, await readFile(files.path), storedSize)
+      ? await storeImage(ctx.files, files, storedSize)
       : ok(remove ? null : mission.picture);
     if (!image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
     // The page writes the word itself.

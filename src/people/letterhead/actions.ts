@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -47,7 +46,7 @@ export async function saveLetterhead(
 }
 
 async function storeLogo(ctx: Ctx, file: IncomingFile): Promise<Result<string, Refusal>> {
-  const image = await resizeImage(await readFile(file.path), { width: 600, height: 300, format: 'png' });
+  const image = await resizeImage(file, { width: 600, height: 300, format: 'png' });
   if (!image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
   if (image.value.isBlankOnWhite) return refuse({ field: 'files', code: 'LOGO_BLANK' });
   const hash = sha256(image.value.bytes);

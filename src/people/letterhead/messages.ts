@@ -11,7 +11,10 @@ export const letterheadWords = {
     en: 'The letterhead appears on your PDF and Word documents. Documents already issued do not change. Your contact details also appear on the sign-up page of your calls.',
   },
   logo: { fr: 'Logo', en: 'Logo' },
-  logoHint: { fr: 'PNG, JPEG ou SVG, 5 Mo au plus.', en: 'PNG, JPEG or SVG, up to 5 MB.' },
+  logoHint: {
+    fr: 'PNG ou JPEG de 40 Mo au plus, ou SVG de 5 Mo.',
+    en: 'PNG or JPEG up to 40 MB, or SVG up to 5 MB.',
+  },
   removeLogo: { fr: 'Retirer le logo', en: 'Remove the logo' },
   above: { fr: 'Lignes au-dessus du nom', en: 'Lines above the name' },
   aboveHint: {

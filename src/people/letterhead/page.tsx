@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { download } from '#kit/http/answers.ts';
@@ -48,7 +49,14 @@ export const letterheadForm: ActScreens = actScreens({
       ),
       saved,
       questions: [
-        { kind: 'files', name: 'files', label: w.logo, hint: w.logoHint, optional: true, accept: 'image/*' },
+        {
+          kind: 'files',
+          name: 'files',
+          label: w.logo,
+          hint: w.logoHint,
+          optional: true,
+          accept: pictureAccept,
+        },
         ...removal,
         { ...text, kind: 'long', name: 'above', label: w.above, hint: w.aboveHint, lines: 2 },
         { ...text, kind: 'text', name: 'title', label: w.name, hint: w.nameHint(organisation.name) },
@@ -60,7 +68,7 @@ export const letterheadForm: ActScreens = actScreens({
   },
   act: ({ ctx }, { organisation }, sent) => saveLetterhead(ctx, organisation.id, sent),
   refusals: letterheadRefusals,
-  files: { maxBytes: 5_000_000, allowed: [], anyType: true },
+  files: { maxBytes: 5_000_000, allowed: ['png', 'jpeg'], anyType: true },
   next: (_done, _visit, { organisation }) => `${letterheadPath(organisation.slug)}?enregistre`,
 });
 

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId, sha256 } from '#kit/base/ids.ts';
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type NameGround, nameGrounds } from '#kit/context/declaration-shape.ts';
 import { knownAddresses } from '#kit/context/declared-addresses.ts';
@@ -71,10 +72,10 @@ export async function searchSubjects(ctx: Reader, typed: string, demoOnly: boole
   const { rows } = await sql<Subject>`
     select ${personColumns} from people.person as person
     where (strpos(lower(name), lower(${typed})) > 0 or lower(name) ~ ${name}
-      or strpos(email, ${typed.toLowerCase()}) > 0) and ${visible(demoOnly)}
+      or strpos(email, ${bareAddress(typed).toLowerCase()}) > 0) and ${visible(demoOnly)}
     order by name, id limit ${foundMax}`.execute(ctx.db);
   const which = typed.includes('@')
-    ? sql`email = ${typed.toLowerCase()}`
+    ? sql`email = ${bareAddress(typed).toLowerCase()}`
     : sql`(lower(name) = lower(${typed}) or lower(name) ~ ${`^(?:${name})$`})`;
   return [...(await withoutAccount(ctx, which, demoOnly)), ...rows];
 }

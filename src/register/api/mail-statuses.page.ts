@@ -9,6 +9,7 @@ import {
   type Written,
 } from '#kit/api/resource.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -95,7 +96,7 @@ function writes(registrants: Registrants): Writes<StatusRecord, StatusInput> {
     removal: words.removal,
     lock: holdValues,
     create: async (request, { email: given = '', status = 'objected', since = null }) => {
-      const email = given.trim().toLowerCase();
+      const email = bareAddress(given.trim()).toLowerCase();
       if (addressFaults(email, null).length > 0)
         return refuse(...faultsFrom(['ADDRESS_INVALID'], statusRefusals, request.lang, faultFields));
       const territory = present(request.ctx.territory, 'a write has a territory');

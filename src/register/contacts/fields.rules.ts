@@ -1,6 +1,6 @@
 import { ok, type Result } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { parser } from '#kit/fields/parse-basic.ts';
+import { emailParser } from '#kit/fields/parse.ts';
 import {
   applyChanges,
   type Changes,
@@ -45,10 +45,7 @@ const declarations = {
     type: 'email',
     label: { fr: 'Adresse électronique', en: 'E-mail address' },
     question,
-    parseOne: parser(
-      (text) => (addressFaults(text, null).length > 0 ? null : text.toLowerCase()),
-      'ADDRESS_INVALID',
-    ),
+    parseOne: emailParser((address) => addressFaults(address, null).length === 0),
     names: { list: 'courriel' },
   },
   /** Any text, such as « par le standard ». */

@@ -1,3 +1,4 @@
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import { type CleanCell, cleanCell, isPlaceholderDate, readDate } from '#kit/fields/cells.ts';
@@ -229,7 +230,7 @@ export function readRow(
     siren: identifier.siren,
     communeCode: place.commune?.code ?? null,
     website,
-    email: cell('contact_email').split(' ')[0] ?? '',
+    email: bareAddress(cell('contact_email')).split(' ')[0] ?? '',
     address: [cell('address'), cell('postcode')].filter((one) => one !== '').join(' '),
     values,
     links: readLinks(cell, remarks, linksByColumn(row, columns)),

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { eachMandate, may, type Viewer } from '#kit/context/viewer.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -26,7 +27,7 @@ import {
 } from './queries.ts';
 import { logoLimits } from './rules.ts';
 
-export const accept = '.png,.jpg,.jpeg,.webp,.gif,.svg';
+export const accept = pictureAccept;
 const queuePath = '/territoire/logos';
 
 /** GET /logos/acteurs/:hash. Cached for a day only, since a logo may be removed. */

@@ -8,8 +8,8 @@ export const logoWords = {
   },
   file: { fr: 'Image du logo', en: 'Logo image' },
   fileHint: {
-    fr: 'PNG, JPEG, WebP, GIF ou SVG, 5 Mo au plus. L’image est réduite et affichée sur fond blanc. Ses métadonnées sont supprimées.',
-    en: 'PNG, JPEG, WebP, GIF or SVG, 5 MB at most. It is resized, stripped of its metadata and shown on white.',
+    fr: 'PNG, JPEG ou WebP de 40 Mo au plus, GIF ou SVG de 5 Mo. L’image est réduite et affichée sur fond blanc. Ses métadonnées sont supprimées.',
+    en: 'PNG, JPEG or WebP up to 40 MB, GIF or SVG up to 5 MB. It is resized, stripped of its metadata and shown on white.',
   },
   remove: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
   removeHint: { fr: 'Sans effet si vous envoyez une image.', en: 'Ignored if you upload an image.' },

@@ -1,7 +1,7 @@
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 
 /** The format is recognised from the content, since logos saved from a website often have the wrong extension. */
-export const logoLimits: FileLimits = { maxBytes: 5_000_000, allowed: [], anyType: true };
+export const logoLimits: FileLimits = { maxBytes: 5_000_000, allowed: ['png', 'jpeg'], anyType: true };
 
 export const batchFilesMax = 500;
 

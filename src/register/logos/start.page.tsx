@@ -16,7 +16,7 @@ import { type BatchSummary, lastBatches } from './batch.queries.ts';
 import { downloadWords } from './download.messages.ts';
 import { downloadForm } from './download.page.tsx';
 import { batchRefusals, batchStates, batchWords } from './messages.ts';
-import { batchesPath, batchFilesMax, downloadPath, logoLimits } from './rules.ts';
+import { batchesPath, batchFilesMax, downloadPath } from './rules.ts';
 
 function LastBatches({ visit, batches }: { visit: Visit; batches: readonly BatchSummary[] }): VNode {
   const { lang } = visit;
@@ -67,7 +67,7 @@ export const batchUploadForm: ActScreens = fieldScreens({
   refusals: batchRefusals,
   faultFields: Object.fromEntries(Object.keys(batchRefusals).map((code) => [code, 'files'])),
   next: (id) => `${batchesPath}/${id}`,
-  files: { ...logoLimits, maxBytes: 50_000_000, maxCount: batchFilesMax },
+  files: { allowed: [], anyType: true, maxBytes: 50_000_000, maxCount: batchFilesMax },
 });
 
 export const postDownload: Screen = downloadForm.postOn(batchUploadForm.show);

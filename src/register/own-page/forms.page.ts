@@ -5,6 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, formSentBy } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -141,9 +142,7 @@ export interface LogoAnswers {
 
 export function logoFields(_: Visit, { logo, sentLogo }: OwnPage): FormField<LogoAnswers> {
   return ask.group<LogoAnswers>({
-    files: ask
-      .file(logoWords.file, { hint: logoWords.fileHint, accept: '.png,.jpg,.jpeg,.webp,.gif,.svg' })
-      .optional(),
+    files: ask.file(logoWords.file, { hint: logoWords.fileHint, accept: pictureAccept }).optional(),
     remove: ask
       .tick(logoWords.remove, { hint: logoWords.removeHint })
       .or(false)

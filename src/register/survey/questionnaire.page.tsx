@@ -5,6 +5,7 @@ import type { Result } from '#kit/base/result.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { fieldQuestion } from '#kit/fields/form.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { FormContent } from '#kit/forms/form-spec.ts';
@@ -192,7 +193,7 @@ function questionsOf(
     name: 'files',
     label: w.logo,
     hint: hasLogo ? w.logoKept : logoWords.fileHint[lang],
-    accept: '.png,.jpg,.jpeg,.webp,.gif,.svg',
+    accept: pictureAccept,
     optional: true,
   };
   // Questions that start with their own title need no other.

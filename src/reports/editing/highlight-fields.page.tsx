@@ -1,10 +1,10 @@
 // The report form's questions about its highlights and its cover photograph.
-import { readFile } from 'node:fs/promises';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { altField, creditField, photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
+import { photoBytesMax } from '#kit/files/photo-upload.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Draft, Highlight, Photo } from '../core/rules.ts';
@@ -34,7 +34,7 @@ function photoField(visit: Visit, { prefix, year, stored, side }: PhotoPlace): F
     .group({
       shown: ask.note('', shown).askedIf(stored !== null),
       file: photoFileField(stored ? w.replacePhoto : w.photo)
-        .check(({ size }) => size > photoLimits.maxBytes && 'FILE_TOO_LARGE')
+        .check(({ size }) => size > photoBytesMax && 'FILE_TOO_LARGE')
         .named(`${prefix}photo`)
         .optional(),
       alt: altField(prefix).ifBlank(null),
@@ -48,7 +48,7 @@ function photoField(visit: Visit, { prefix, year, stored, side }: PhotoPlace): F
       async ({ file, alt, credit, isRemoved }) => {
         if (!file && isRemoved) return ok(null);
         const image = file
-          ? await storeImage(visit.ctx.files, await readFile(file.path), {
+          ? await storeImage(visit.ctx.files, file, {
               width: side,
               height: side,
               format: 'jpeg',

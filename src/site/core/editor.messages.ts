@@ -49,7 +49,10 @@ export const editorWords = {
     fr: 'Les images s’affichent après le texte de la section.',
     en: 'Images appear after the section’s text.',
   },
-  imageHint: { fr: 'JPEG, PNG ou SVG, 15 Mo au plus.', en: 'JPEG, PNG or SVG, 15 MB at most.' },
+  imageHint: {
+    fr: 'JPEG ou PNG de 40 Mo au plus, ou SVG de 15 Mo.',
+    en: 'JPEG or PNG up to 40 MB, or SVG up to 15 MB.',
+  },
   editImage: { fr: 'Modifier l’image', en: 'Edit the image' },
   imagePosition: { fr: 'Position parmi les images', en: 'Position among the images' },
   section: { fr: 'Section', en: 'Section' },

@@ -45,8 +45,8 @@ export const siteRefusals = {
     en: 'This colour is too light for text. Keep the suggested shade ({text}), or choose another colour.',
   },
   FILE_TOO_LARGE: {
-    fr: 'Ce logo est trop lourd : 500 ko au plus.',
-    en: 'This logo is too large: 500 kB at most.',
+    fr: 'Ce logo est trop lourd : 40 Mo au plus en PNG ou en JPEG, 500 ko en SVG.',
+    en: 'This logo is too large: 40 MB at most as PNG or JPEG, 500 kB as SVG.',
   },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Choisissez un fichier PNG, JPEG ou SVG.',

@@ -7,6 +7,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { altField, creditField } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
@@ -55,7 +56,7 @@ export const showPageImage: Screen = async (visit) => {
 export const addImageScreens: ActScreens = fieldScreens({
   load: loadPart,
   fields: (_, part) => ({
-    files: ask.file(siteWords.image, { hint: editorWords.imageHint, accept: '.jpg,.jpeg,.png,.svg' }),
+    files: ask.file(siteWords.image, { hint: editorWords.imageHint, accept: pictureAccept }),
     description: descriptionFields(part),
     saving: savingFields(part),
   }),

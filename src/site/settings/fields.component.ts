@@ -8,6 +8,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { plainText, translated } from '../core/fields.component.ts';
 import { type Identity, logoFault } from '../core/identity.rules.ts';
 import {
@@ -44,7 +45,7 @@ export function identityFields(lang: Lang): FormField<Omit<Identity, 'logo'>> {
 
 /** It must be a form's last field: what follows an oversized file is never read. */
 export const logoField: FormField<IncomingFile | null> = ask
-  .file(w.logo, { hint: w.logoHint, accept: '.png,.jpg,.jpeg,.svg' })
+  .file(w.logo, { hint: w.logoHint, accept: pictureAccept })
   .check(async ({ type, path }) => logoFault(type, await readFile(path)))
   .named('files')
   .optional();

@@ -75,7 +75,10 @@ export const settingsWords = {
   pickColour: { fr: 'Choisir dans la palette', en: 'Pick from the palette' },
   useShade: { fr: 'Utiliser cette teinte plus foncée', en: 'Use this darker shade' },
   logo: { fr: 'Logo', en: 'Logo' },
-  logoHint: { fr: 'PNG, JPEG ou SVG, 500 ko au plus.', en: 'PNG, JPEG or SVG, 500 kB at most.' },
+  logoHint: {
+    fr: 'PNG ou JPEG de 40 Mo au plus, ou SVG de 500 ko.',
+    en: 'PNG or JPEG up to 40 MB, or SVG up to 500 kB.',
+  },
   removeLogo: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
   homeLabel: { fr: 'Libellé de l’accueil dans le menu', en: 'Home page label in the menu' },
   identity: { fr: 'Nom, logo et couleur du site', en: 'Name, logo and colour of the site' },

@@ -1,4 +1,6 @@
 // Reads who refuses mail from the rows of a file whose columns are settled.
+
+import { addressWords, withoutMailto } from '../../base/pasted-address.ts';
 import { isPlainDate } from '../../dates/calendar.ts';
 import { parseDate } from '../../dates/parse-date.ts';
 import { isAmbiguousDate } from '../../tables/notation.ts';
@@ -24,10 +26,9 @@ export const otherKinds = '#other';
 
 /** A cell may give several, or a name with its address. */
 export function addressesIn(cell: string): string[] {
-  return cell
-    .toLowerCase()
-    .split(/[\s\p{Cf},;:|<>()"]+/u)
-    .filter((word) => word.length <= 254 && /^[^@]+@[^@]+\.[^@]{2,}$/.test(word));
+  return addressWords(withoutMailto(cell).replaceAll(':', ' ')).filter(
+    (word) => word.length <= 254 && /^[^@]+@[^@]+\.[^@]{2,}$/.test(word),
+  );
 }
 
 function dayIn(cell: string): string | null {

@@ -1,6 +1,7 @@
 // What jurors read of an application: no contact details and no bank details. See docs/reference/jury.md.
 import { isEmail } from '../../base/email.ts';
 import { parseIban } from '../../base/iban.ts';
+import { bareAddress } from '../../base/pasted-address.ts';
 import { plainWords } from '../../base/text.ts';
 import { type Answer, type AnswerRow, type Answers, rowsAnswer } from '../answers.ts';
 import {
@@ -70,7 +71,7 @@ function ibanLength(text: string): number {
 
 /** Masks an IBAN anywhere in a text, and a text that is only an e-mail address or a phone number. */
 function juryText(text: string): string {
-  if (isEmail(text.trim()) || phoneNumber.test(text.replace(/[\s.()-]/g, ''))) return mask;
+  if (isEmail(bareAddress(text.trim())) || phoneNumber.test(text.replace(/[\s.()-]/g, ''))) return mask;
   let [masked, end] = ['', 0];
   for (const match of text.matchAll(ibanStart)) {
     const length = match.index < end ? 0 : ibanLength(`${match[0]}${match[1]}`);

@@ -4,7 +4,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
-import { photoLimits } from '#kit/fields/image-fields.ts';
+import { photoBytesMax } from '#kit/files/photo-upload.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import { acceptsJson } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
@@ -245,7 +245,7 @@ async function editorSettings(
     'data-rich-text': '',
     'data-limit': answerMax,
     'data-images': href(draftImages(candidature.slug)),
-    'data-image-bytes': photoLimits.maxBytes,
+    'data-image-bytes': photoBytesMax,
     'data-blocks': JSON.stringify(await blockChoices(ctx, candidature, lang)),
     'data-block-previews': href(`/candidatures/${candidature.slug}/dossier/blocs`),
   };

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -52,7 +51,7 @@ export async function storePicture(
   ctx: Ctx,
   { path }: Pick<IncomingFile, 'path'>,
 ): Promise<Result<AnswerImage, ImageRefusal>> {
-  const stored = await storeImage(ctx.files, await readFile(path), pictureSize);
+  const stored = await storeImage(ctx.files, { path }, pictureSize);
   return stored.ok ? ok({ ...stored.value, id: fileId(stored.value) }) : stored;
 }
 

@@ -49,7 +49,7 @@ story('what is refused is refused at its field, in a sentence, and nothing is ke
   const team = await world.enter('mandate/territory-editor');
   const before = pending();
   const cases: [File, RegExp][] = [
-    [new File([sampleFiles.png], 'photo.pdf'), /Le contenu du fichier ne correspond pas à son extension/],
+    [new File([sampleFiles.docx], 'texte.pdf'), /Le contenu du fichier ne correspond pas à son extension/],
     [new File(['MZ'], 'programme.exe'), /Ce type de fichier n’est pas accepté/],
     [new File(['<svg onload="alert(1)"/>'], 'image.svg'), /Ce type de fichier n’est pas accepté/],
     [new File([], 'vide.pdf'), /Ce fichier est vide/],

@@ -12,7 +12,10 @@ export const fileWords = {
   send: { fr: 'Envoyer un PDF signé', en: 'Send a signed PDF' },
   onPaper: { fr: 'Vous préférez votre papier à en-tête ?', en: 'Prefer your own letterhead?' },
   file: { fr: 'Lettre signée', en: 'Signed letter' },
-  fileHint: { fr: 'Un PDF de 20 Mo au plus.', en: 'A PDF of up to 20 MB.' },
+  fileHint: {
+    fr: 'Un PDF de 20 Mo au plus, ou une photo de chaque page (10 au plus).',
+    en: 'A PDF of up to 20 MB, or a photo of each page (up to 10).',
+  },
   keepHint: { fr: 'Laissez vide pour garder le PDF actuel.', en: 'Leave empty to keep the current PDF.' },
   name: { fr: 'Nom du signataire', en: 'Signatory’s name' },
   capacity: { fr: 'Fonction du signataire', en: 'Signatory’s job title' },
@@ -89,8 +92,8 @@ export const fileRefusals: Readonly<Record<string, Said>> = {
     en: 'This PDF is over 20 MB. Scan the letter at a lower quality.',
   },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Choisissez un PDF. Pour convertir une photo ou un document, ouvrez-le, puis choisissez « Imprimer » et « Enregistrer en PDF ».',
-    en: 'Choose a PDF. To convert a photo or a document, open it, then choose “Print” and “Save as PDF”.',
+    fr: 'Choisissez un PDF ou une photo. Pour convertir un document, ouvrez-le, puis choisissez « Imprimer » et « Enregistrer en PDF ».',
+    en: 'Choose a PDF or a photo. To convert a document, open it, then choose “Print” and “Save as PDF”.',
   },
   STALE: {
     fr: 'Cette lettre a changé pendant votre saisie. Relisez-la avant de la remplacer.',

@@ -3,6 +3,7 @@ import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { paperField } from '#kit/fields/image-fields.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { FileLimits, IncomingFile } from '#kit/files/incoming-file.ts';
 import { download } from '#kit/http/answers.ts';
@@ -44,7 +45,7 @@ function keptHash(current: StoredLetter | undefined): string | undefined {
 
 function pdfField(current: StoredLetter | undefined): FormField<IncomingFile | null> {
   const hint = keptHash(current) ? fileWords.keepHint : fileWords.fileHint;
-  const field = ask.file(fileWords.file, { hint, accept: '.pdf' });
+  const field = paperField(fileWords.file, hint);
   return keptHash(current) ? field.optional() : field.ifBlank(null);
 }
 

@@ -10,8 +10,8 @@ export const offerWords = {
   email: { fr: 'Votre adresse électronique', en: 'Your email address' },
   pdf: { fr: 'Ou votre lettre déjà signée', en: 'Or a letter you have already signed' },
   pdfHint: {
-    fr: 'Un PDF de 5 Mo au plus. Il remplace le texte.',
-    en: 'A PDF of up to 5 MB. It replaces the text.',
+    fr: 'Un PDF de 5 Mo au plus, ou une photo de chaque page (10 au plus). Cet envoi remplace le texte.',
+    en: 'A PDF of up to 5 MB, or a photo of each page (up to 10). It replaces the text.',
   },
   send: { fr: 'Envoyer ma lettre', en: 'Send my letter' },
   checkMail: {

@@ -1,3 +1,4 @@
+import { bareAddress } from '#kit/base/pasted-address.ts';
 import { plainText } from '#kit/base/text.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
@@ -64,7 +65,7 @@ function readContact(
   // As a mail program writes it: « Claire Roux <claire@exemple.fr> ».
   const [, bareName, inName] =
     /^"?([^<>"]+?)"? ?<([^<>\s]+@[^<>\s]+)>$/.exec(cell('contact_name') ?? '') ?? [];
-  const address = (cell('contact_email') ?? inName)?.toLowerCase() ?? null;
+  const address = bareAddress(cell('contact_email') ?? inName ?? '').toLowerCase() || null;
   const isWrong = address !== null && addressFaults(address, null).length > 0;
   const [firstName, name] = [cell('contact_first_name'), bareName ?? cell('contact_name')];
   // A first name alone does not replace the name that the contact has.
