@@ -147,8 +147,10 @@ export class Visitor {
     }
     const url = new URL(path, 'http://localhost:3000');
     const { body } = init;
+    // Kept forms are in memory, where no rollback would undo what a replay does to them.
+    const replayCookie = (headers.get('cookie') ?? '').replace(/totem_typed=[^;]*(; )?/, '');
     if (this.beforeSending && (body instanceof URLSearchParams || body instanceof FormData))
-      await this.beforeSending({ url, body, cookie: headers.get('cookie') ?? '', page: this.#lastPage });
+      await this.beforeSending({ url, body, cookie: replayCookie, page: this.#lastPage });
     const response = await this.#app(new Request(url, { ...init, headers }));
     if (!body && response.status === 200 && response.headers.get('content-type')?.startsWith('text/html'))
       this.#lastPage = path;

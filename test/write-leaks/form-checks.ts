@@ -2,6 +2,7 @@
 import type { HTMLElement } from 'node-html-parser';
 import type { Connection } from '#kit/db/connection.ts';
 import type { Route } from '#kit/http/route.ts';
+import { isSecret } from '#kit/http/unsent/names.ts';
 import { SeenPage, type SentForm } from '../harness/visitor.ts';
 import { checkLongLists, type ListCheck } from './long-lists.ts';
 
@@ -76,8 +77,16 @@ async function pageOf(
   return { page: null, markup: [] };
 }
 
+/** A story may send a form that was drawn for somebody else, to whom alone it would come back. */
+function withoutAuthor(body: SentForm['body']): SentForm['body'] {
+  const copy = body instanceof FormData ? new FormData() : new URLSearchParams();
+  for (const [name, value] of body.entries()) if (name !== '_typing') copy.append(name, value as string);
+  return copy;
+}
+
 async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promise<string[]> {
-  const { url, body } = form;
+  const { url } = form;
+  const body = withoutAuthor(form.body);
   const referer = (page ?? new URL('/mon-espace', url)).href;
   const refused = await app(new Request(url, { method: 'POST', body, headers: { referer } }));
   const back = new URL(refused.headers.get('location') ?? '/', url).searchParams.get('vers') ?? '/';
@@ -89,7 +98,7 @@ async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promis
   const folded = (text: string): string => text.replace(/\s+/g, ' ').trim();
   const held = folded(`${given.join(' ')} ${shown.text}`);
   return [...body.entries()].flatMap(([name, value]) =>
-    typeof value === 'string' && !['once', '_typing'].includes(name) && !held.includes(folded(value))
+    typeof value === 'string' && name !== 'once' && !isSecret(name, value) && !held.includes(folded(value))
       ? [name]
       : [],
   );
