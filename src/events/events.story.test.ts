@@ -5,6 +5,7 @@ import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { choiceWords, personWords, previewWords } from '#kit/imports/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
+import { followRefusals } from '#kit/questionnaire/follow-question.ts';
 import { findScope, mainOrganisation } from '#people/public.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
@@ -518,4 +519,23 @@ onPeople('in another time zone a day stays that day, and hours stay if the form 
   } finally {
     setTimeZone(defaultTimeZone);
   }
+});
+
+onPeople('a replaced question takes over the answers only if the team says so', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(lead, {});
+  const [editor, list] = [`${events}/${id}/questionnaire`, `${events}/${id}/inscrits`];
+  const save = async (query: string, labelFr: string) =>
+    lead.send((await lead.get(`${editor}?${query}`)).form(editorWords.save), { labelFr });
+  await save('ajout=question', 'Repa');
+  await signUp(world.visitor(), id, 'ana', { reply1: 'Poisson' });
+  assert.equal((await save('question=1', 'Repas')).status, 200);
+  const asked = await save('question=1', 'Menu');
+  const [field = ''] = Object.keys(asked.refusals(followRefusals));
+  await lead.send(asked.form(editorWords.save), { [field]: 'yes' });
+  assert.partialDeepStrictEqual(await exported(lead, await lead.get(list)), [{ Menu: 'Poisson' }]);
+  await lead.send((await save('question=1', 'Fonction')).form(editorWords.save));
+  assert.partialDeepStrictEqual(await exported(lead, await lead.get(list)), [
+    { Repa: 'Poisson', Fonction: '' },
+  ]);
 });

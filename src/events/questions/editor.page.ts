@@ -7,7 +7,7 @@ import { registrationsPath } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
 import { editQuestions } from './actions.ts';
 import { questionWords } from './messages.ts';
-import { questionsOfEvents, readQuestions } from './queries.ts';
+import { hasAnswers, questionsOfEvents, readQuestions } from './queries.ts';
 import { questionsPath } from './rules.ts';
 
 /** /territoire/evenements/:id/questionnaire */
@@ -22,6 +22,7 @@ export const questionsEditor: ActScreens = questionnaireEditor({
       crumbs: [{ path: registrationsPath(event), label: event.title }],
       intro: questionWords.intro[visit.lang],
       questionnaire: (await readQuestions(visit.ctx, event.id)).questionnaire,
+      isAnswered: await hasAnswers(visit.ctx, event.id),
       ownFields: [],
       withoutFiles: true,
       withoutEligibility: true,

@@ -31,3 +31,11 @@ export async function readAnswers({ db }: Db, ids: readonly string[]): Promise<M
     ),
   );
 }
+
+export async function hasAnswers({ db }: Db, eventId: string): Promise<boolean> {
+  const { rows } = await sql`
+    select 1 from events.registration where event_id = ${eventId} and answers is not null limit 1`.execute(
+    db,
+  );
+  return rows.length > 0;
+}

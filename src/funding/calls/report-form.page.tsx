@@ -13,6 +13,7 @@ import { manages } from '../model/rights.rules.ts';
 import { callCrumbs } from './call.component.tsx';
 import { reportFormWords as w } from './messages.ts';
 import { editReportForm } from './report-form.actions.ts';
+import { mayHaveReports } from './report-form.queries.ts';
 import { managedCall } from './versions.page.ts';
 
 const pathOf = (call: Call): string => `${callPath(call)}/rapport`;
@@ -56,6 +57,7 @@ const editor = questionnaireEditor({
       intro: w.intro[visit.lang],
       settings: <indicators.Form visit={visit} thing={call} />,
       questionnaire: call.reportForm?.questionnaire ?? emptyQuestionnaire,
+      isAnswered: await mayHaveReports(visit.ctx, call.id),
       ownFields: [],
       withoutEligibility: true,
     };

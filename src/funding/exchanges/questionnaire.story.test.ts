@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { documentWords } from '#intake/parts.tsx';
 import { attachmentWords } from '#kit/questionnaire/attachments.messages.ts';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
+import { followRefusals } from '#kit/questionnaire/follow-question.ts';
 import { answerRefusals, fillingWords } from '#kit/questionnaire/messages.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { ApiClient, apiAs } from '../../../test/harness/api-client.ts';
@@ -183,7 +184,11 @@ onEmpty(
     // A program that sends rows rewords or adds its own questions, and leaves the editor's alone.
     await fills(manager, `${call}/modification`, { reason: 'Kbis', 'document-1-textFr': 'Kbis' });
     (await world.visitor().get(call)).shows('Kbis', 'Effectif');
-    await edits(manager, 'question=14', { labelFr: 'Salariés' });
+    const reworded = await edits(manager, 'question=14', { labelFr: 'Salariés' });
+    const [follows = ''] = Object.keys(reworded.refusals(followRefusals));
+    const asNew = await manager.send(reworded.form(editorWords.save));
+    assert.equal(asNew.status, 422, 'an eligibility rule tests the former question');
+    await manager.send(asNew.form(editorWords.save), { [follows]: 'yes' });
     await manager.send((await manager.get(`${editor}?vue=publication`)).form(editorWords.discardNow));
     const read = await manager.get(path);
     read.shows('Effectif', 'Stand', 'devis.pdf');

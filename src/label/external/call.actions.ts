@@ -8,7 +8,14 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { hidden } from '#kit/http/route-line.ts';
+import {
+  type FollowRefusal,
+  followAnswer,
+  mayAskFollow,
+  unansweredFollows,
+} from '#kit/questionnaire/follow-question.ts';
 import { personCards } from '#people/public.ts';
 import type { ExternalRecord } from '../candidatures/external.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
@@ -16,10 +23,12 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { copyDraft } from '../dossier/copy.actions.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
-import { tasksOf } from '../dossier/tasks.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
+import { indicatorState, pieceState, questionState } from '../model/completeness.rules.ts';
 import type { CandidatureTables, ExternalCallTables, LabelTables } from '../model/tables.ts';
-import { type OutlineFault, withOutline } from './outline.rules.ts';
+import { readItemHistory } from './items.queries.ts';
+import { type CallItem, callItems, itemId } from './items.rules.ts';
+import { type OutlineFault, replacedLines, withOutline } from './outline.rules.ts';
 
 export interface CallDetails {
   readonly title: string;
@@ -111,14 +120,18 @@ interface CallEdit {
   readonly outline: string;
   readonly lang: Lang;
   readonly mayDropAnswers: boolean;
+  /** Holds the answers about replaced lines. */
+  readonly posted: Form;
   readonly sent: Sent;
 }
 
-type EditRefusal = {
-  readonly field: 'questions';
-  readonly code: OutlineFault['code'] | 'DROPS_ANSWER';
-  readonly text?: string;
-};
+type EditRefusal =
+  | FollowRefusal
+  | {
+      readonly field: 'questions';
+      readonly code: OutlineFault['code'] | 'DROPS_ANSWER';
+      readonly text?: string;
+    };
 
 /** Adds a version of the call. Submitted versions keep the one that they answered. */
 export function editExternalCall(
@@ -126,7 +139,7 @@ export function editExternalCall(
   { id, slug, organisationId }: Candidature,
   edit: CallEdit,
 ): Promise<Result<null, EditRefusal | Repeated>> {
-  const { details, lang } = edit;
+  const { details } = edit;
   return runAction<null, EditRefusal>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.manage'),
     once: keyWithContent(edit.sent),
@@ -134,15 +147,10 @@ export function editExternalCall(
     work: async (tx) => {
       await holdCandidature(tx, id);
       const held: Ctx = { ...ctx, db: readOnly(tx) };
-      const { call } = present(await findCandidature(held, slug), 'a held candidature exists');
-      const content = withOutline(call.content, edit.outline, lang);
-      if (!content.ok)
-        return refuse(...content.refusals.map((one) => ({ ...one, field: 'questions' as const })));
-      const dropped = edit.mayDropAnswers ? [] : await droppedAnswers(held, id, call.content, content.value);
-      if (dropped.length > 0)
-        return refuse(
-          ...dropped.map((name) => ({ field: 'questions', code: 'DROPS_ANSWER', text: name[lang] }) as const),
-        );
+      const candidature = present(await findCandidature(held, slug), 'a held candidature exists');
+      const { call } = candidature;
+      const content = await editedContent(held, candidature, edit);
+      if (!content.ok) return content;
       const edition = { slug: call.slug, version: call.version + 1, organisationId, content: content.value };
       const editionId = await addPrivateEdition(tx, ctx.now(), edition, details);
       const db = tx.withTables<Tables>();
@@ -166,19 +174,42 @@ export function editExternalCall(
   });
 }
 
-/** The names of the items that are filled in and that `after` no longer asks for. */
+async function editedContent(
+  ctx: Ctx,
+  candidature: Candidature,
+  { outline, lang, posted, mayDropAnswers }: CallEdit,
+): Promise<Result<CallContent, EditRefusal>> {
+  const before = candidature.call.content;
+  const history = mayAskFollow(posted) ? await readItemHistory(ctx, candidature) : undefined;
+  const replaced = history ? replacedLines(before, outline, lang, history) : [];
+  const followed = new Set(replaced.filter((one) => followAnswer(posted, one)).map((one) => one.id));
+  const content = withOutline(before, outline, lang, history && { history, followed });
+  if (!content.ok) return refuse(...content.refusals.map((one) => ({ ...one, field: 'questions' as const })));
+  const dropped = mayDropAnswers ? [] : await droppedAnswers(ctx, candidature.id, before, content.value);
+  const refusals: EditRefusal[] = [
+    ...unansweredFollows(posted, replaced),
+    ...dropped
+      .filter((item) => !replaced.some((one) => one.id === itemId(item)))
+      .map(({ name }) => ({ field: 'questions', code: 'DROPS_ANSWER', text: name[lang] }) as const),
+  ];
+  return refusals.length > 0 ? refuse(...refusals) : content;
+}
+
+/** The items that are filled in and that `after` no longer asks for. */
 async function droppedAnswers(
   ctx: Ctx,
   id: string,
   before: CallContent,
   after: CallContent,
-): Promise<Said[]> {
+): Promise<CallItem[]> {
   const draft = await readDraft(ctx, id);
-  const kept = tasksOf(after, draft).flatMap((group) => group.tasks.map((task) => task.path));
-  return tasksOf(before, draft)
-    .flatMap((group) => group.tasks)
-    .filter(({ state, path }) => (state === 'done' || state === 'in-progress') && !kept.includes(path))
-    .map((task) => task.name);
+  const kept = new Set(callItems(after).map(itemId));
+  const stateOf = { question: questionState, figure: indicatorState, piece: pieceState };
+  return callItems(before)
+    .filter((item) => !kept.has(itemId(item)))
+    .filter(
+      ({ kind, key }) => kind !== 'section' && ['done', 'in-progress'].includes(stateOf[kind](key, draft)),
+    );
 }
 
 export async function addPrivateEdition(

@@ -8,6 +8,17 @@ import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
+import type { Form } from '#kit/http/form.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import {
+  asksFollow,
+  type FollowRefusal,
+  followQuestion,
+  followRefusals,
+  mayAskFollow,
+  type Rewording,
+  withProposedAnswers,
+} from '#kit/questionnaire/follow-question.ts';
 import { callTemplates } from '../call-editor/queries.ts';
 import type { ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
@@ -15,9 +26,10 @@ import { dossierFrame, externalCallsPath } from '../candidatures/navigation.comp
 import { emptyCall } from '../model/no-call.rules.ts';
 import { type CallDetails, editExternalCall, startExternal } from './call.actions.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
+import { readItemHistory } from './items.queries.ts';
 import { callFileRefusals, externalRefusals, externalWords } from './messages.ts';
 import { loadExternal } from './outcome.page.tsx';
-import { outlineOf, withOutline } from './outline.rules.ts';
+import { outlineOf, replacedLines, withOutline } from './outline.rules.ts';
 
 type Refusal = FormRefusal<keyof typeof externalRefusals | FieldRefusal>;
 type Templates = Awaited<ReturnType<typeof callTemplates>>;
@@ -138,16 +150,33 @@ export const newExternalForm: ActScreens = actScreens({
   next: (slug) => `/candidatures/${slug}/dossier`,
 });
 
+interface EditedCall extends Awaited<ReturnType<typeof loadExternal>> {
+  readonly posted: Form | null;
+  readonly replaced: readonly Rewording[];
+}
+
+async function loadEdited(visit: Visit): Promise<EditedCall> {
+  const external = await loadExternal(visit);
+  const { candidature } = external;
+  const posted = visit.request.method === 'POST' ? await visit.form() : null;
+  if (!posted || !mayAskFollow(posted)) return { ...external, posted, replaced: [] };
+  const history = await readItemHistory(visit.ctx, candidature);
+  const replaced = replacedLines(candidature.call.content, posted.text('questions'), visit.lang, history);
+  return { ...external, posted, replaced };
+}
+
 /** /candidatures/:slug/externe/appel */
 export const editCallForm: ActScreens = actScreens({
-  load: loadExternal,
-  page: ({ lang }, { candidature, record }) => {
+  load: loadEdited,
+  revise: ({ posted, replaced }) => posted && withProposedAnswers(posted, replaced),
+  page: ({ lang }, { candidature, record, replaced }) => {
     const w = inLang(externalWords, lang);
     const { title, carrier, call } = candidature;
     return {
       title: w.editCall,
       lead: w.editLead,
       crumbs: dossierFrame(lang, candidature).crumbs,
+      hidden: asksFollow,
       saved: {
         title: title[lang],
         carrier,
@@ -160,6 +189,13 @@ export const editCallForm: ActScreens = actScreens({
       questions: [
         ...detailQuestions(lang),
         outlineQuestion(lang, 18),
+        ...replaced.map((one) =>
+          followQuestion(
+            one,
+            externalWords[one.id.startsWith('section/') ? 'followSectionHint' : 'followHint'],
+            lang,
+          ),
+        ),
         { kind: 'tick', name: 'drop', label: w.dropAnswers, optional: true },
       ],
       button: w.save,
@@ -167,9 +203,9 @@ export const editCallForm: ActScreens = actScreens({
   },
   act: async (
     { ctx, lang },
-    { candidature },
+    { candidature, posted },
     sent,
-  ): Promise<Result<null, Refusal | { code: 'ALREADY_DONE' }>> => {
+  ): Promise<Result<null, Refusal | FollowRefusal | { code: 'ALREADY_DONE' }>> => {
     const details = readDetails(sent);
     if (!details.ok) return details;
     return editExternalCall(ctx, candidature, {
@@ -177,9 +213,10 @@ export const editCallForm: ActScreens = actScreens({
       outline: sent.form.text('questions'),
       lang,
       mayDropAnswers: sent.form.text('drop') !== '',
+      posted: posted ?? sent.form,
       sent,
     });
   },
-  refusals: externalRefusals,
+  refusals: { ...externalRefusals, ...followRefusals },
   next: (_done, _visit, { candidature }) => `/candidatures/${candidature.slug}/dossier?enregistre`,
 });

@@ -112,7 +112,11 @@ onEmpty(
     );
     await answer('Le port');
     const edit = (fields) => send(lead, `${file}/externe/appel`, w.save.fr, fields);
-    await edit({ questions: 'Votre projet ?\nVos grands atouts ?' });
+    const { asksFollow, ...released } = (await lead.get(`${file}/externe/appel`)).form(w.save).fields;
+    await lead.post(`${file}/externe/appel`, {
+      ...released,
+      questions: 'Votre projet ?\nVos grands atouts ?',
+    });
     assert.match((await lead.get(`${file}/dossier/questions/vos-atouts`)).text, /Vos grands atouts.*Le port/);
     assert.match(
       (await edit({ questions: 'Votre projet ?' })).text,

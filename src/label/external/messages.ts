@@ -47,8 +47,16 @@ export const externalWords = {
   },
   editCall: { fr: 'Modifier l’appel et les questions', en: 'Edit the call and its questions' },
   editLead: {
-    fr: 'Une question déplacée ou reformulée garde sa réponse. Les versions déposées ne changent pas.',
-    en: 'A question that you move or reword keeps its answer. Submitted versions do not change.',
+    fr: 'Une ligne déplacée ou dont vous corrigez l’orthographe garde son contenu. Si vous la changez davantage, vous choisirez de le reprendre ou non. Les versions déposées ne changent pas.',
+    en: 'A line keeps its content if you move it or correct its spelling. If you change it further, you will choose whether to carry the content over. Submitted versions do not change.',
+  },
+  followHint: {
+    fr: 'Sinon, la nouvelle ligne est vide. L’ancienne réponse reste lisible en bas du dossier, et un fichier passe dans les annexes.',
+    en: 'If not, the new line starts empty. The former answer can still be read at the bottom of the application, and a file moves to the annexes.',
+  },
+  followSectionHint: {
+    fr: 'Il s’agit des consignes et du poids de cette partie. Ses questions gardent leurs réponses dans les deux cas.',
+    en: 'This concerns the section’s guidance and weight. Its questions keep their answers either way.',
   },
   dropAnswers: {
     fr: 'Autoriser la suppression de questions qui ont déjà une réponse',

@@ -9,13 +9,17 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import type { ExternalCallTables, LabelTables } from '../model/tables.ts';
 import { addPrivateEdition } from './call.actions.ts';
+import { removedItems } from './items.queries.ts';
+import { callItems } from './items.rules.ts';
 import type { OfficeCall } from './office-call.rules.ts';
+import { withOwnKeys } from './office-keys.rules.ts';
 
-/** Moves the caller's own dossier to a newer version of the office's call. Answers stay under their keys. */
+/** Moves the caller's own dossier to a newer version of the office's call. Answers follow, except those of the items in `declined`. */
 export function followNewerCall(
   ctx: Ctx,
   { id, slug, organisationId }: Candidature,
   newer: OfficeCall,
+  declined: readonly string[],
 ): Promise<Result<null, Repeated>> {
   return runAction<null, Repeated>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.manage'),
@@ -26,8 +30,11 @@ export function followNewerCall(
       const held: Ctx = { ...ctx, db: readOnly(tx) };
       if ((await externalCall(held, id)).call_id === newer.id)
         return refuse({ field: null, code: 'ALREADY_DONE' });
-      const { call } = present(await findCandidature(held, slug), 'a held candidature exists');
-      const edition = { slug: call.slug, version: call.version + 1, organisationId, content: newer.content };
+      const candidature = present(await findCandidature(held, slug), 'a held candidature exists');
+      const { call } = candidature;
+      const own = [...callItems(call.content), ...(await removedItems(held, candidature))];
+      const content = withOwnKeys(newer, own, declined);
+      const edition = { slug: call.slug, version: call.version + 1, organisationId, content };
       const editionId = await addPrivateEdition(tx, ctx.now(), edition, {
         callName: newer.name,
         closes: newer.closes,

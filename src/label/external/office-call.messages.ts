@@ -21,6 +21,14 @@ export const officeCallWords = {
     en: 'The dates and questions are updated. Your answers are kept.',
   },
   notAsked: { fr: 'Ce que l’appel ne demande plus', en: 'What the call no longer asks for' },
+  notAskedHint: {
+    fr: 'Pour rétablir une ligne et son contenu, saisissez-la de nouveau dans les questions de l’appel.',
+    en: 'To restore a line and its content, type it again in the call’s questions.',
+  },
+  nowAnnexes: {
+    fr: (names: string) => `${names} (toujours dans le dossier, en annexe)`,
+    en: (names: string) => `${names} (still in the application, among the annexes)`,
+  },
   filing: { fr: 'Déposer sur le site de l’organisateur', en: 'Submit on the organiser’s site' },
   download: { fr: 'Télécharger le dossier signé (zip)', en: 'Download the signed application (zip)' },
   signUp: {

@@ -6,8 +6,17 @@ import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import {
+  asksFollow,
+  followAnswer,
+  followQuestion,
+  mayAskFollow,
+  proposedFollowAnswers,
+  type Rewording,
+} from '#kit/questionnaire/follow-question.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
@@ -16,11 +25,14 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { type NewExternal, startExternal } from './call.actions.ts';
+import { readItemHistory } from './items.queries.ts';
+import { callItems } from './items.rules.ts';
 import { externalWords } from './messages.ts';
 import { followNewerCall } from './office-call.actions.ts';
 import { officeCallRefusals, officeCallWords } from './office-call.messages.ts';
 import { officeCalls } from './office-call.queries.ts';
 import type { OfficeCall } from './office-call.rules.ts';
+import { replacedByOffice, withOwnKeys } from './office-keys.rules.ts';
 import { endAtOffice } from './office-record.rules.ts';
 import { type ExternalApplication, externalApplications } from './queries.ts';
 
@@ -78,7 +90,7 @@ async function renewalDossier(visit: Visit, slug: string, call: OfficeCall | und
         origin: { office_url, call_slug, call_version, call_id },
       };
   return {
-    content: start.content,
+    content: call ? withOwnKeys(call, callItems(own.content)) : start.content,
     details: { ...start.details, title },
     origin: { ...start.origin, renews: id },
   };
@@ -105,20 +117,31 @@ export const startForm = fieldForm({
   back: () => externalCallsPath,
 });
 
-export const updateForm = fieldForm({
-  load: loadChosen,
-  form: ({ lang }, chosen) => ({
+export async function replacedItems(
+  { ctx, lang }: Visit,
+  candidature: Candidature,
+  newer: OfficeCall,
+): Promise<Rewording[]> {
+  return replacedByOffice(candidature.call.content, newer, await readItemHistory(ctx, candidature), lang);
+}
+
+export const updateForm = declareForm({
+  load: (visit): Promise<Chosen & { readonly replaced?: readonly Rewording[] }> => loadChosen(visit),
+  form: ({ lang }, { replaced = [], ...chosen }) => ({
     path: externalCallsPath,
-    hidden: { ...chosen, act: 'update' },
+    hidden: { ...chosen, ...asksFollow, act: 'update' },
+    questions: replaced.map((one) => followQuestion(one, externalWords.followHint, lang)),
+    values: proposedFollowAnswers(replaced),
     intro: officeCallWords.updateHint[lang],
     button: { label: officeCallWords.update[lang], kind: 'secondary' },
   }),
-  act: async (visit, chosen) => {
+  act: async (visit, chosen, { form }) => {
     const [candidature, record] = await ownExternal(visit, chosen.dossier);
     const call = (await officeCalls(visit, candidature.organisationId)).find(({ id }) => id === chosen.call);
-    return call && answers(record, call)
-      ? followNewerCall(visit.ctx, candidature, call)
-      : refuse('CALL_GONE');
+    if (!call || !answers(record, call)) return refuse('CALL_GONE');
+    const replaced = mayAskFollow(form) ? await replacedItems(visit, candidature, call) : [];
+    const declined = replaced.filter((one) => !followAnswer(form, one)).map((one) => one.id);
+    return followNewerCall(visit.ctx, candidature, call, declined);
   },
   refusals: officeCallRefusals,
   back: (_, { dossier }) => `/candidatures/${dossier}/dossier`,

@@ -7,7 +7,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { answeredCall } from '../calls/queries.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import { importPath } from '../candidatures/navigation.component.tsx';
 import { ownAddress } from '../candidatures/own-address.queries.ts';
@@ -15,8 +14,10 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
 import { readFiling } from '../filing/queries.ts';
+import { removedItems } from './items.queries.ts';
+import { type CallItem, itemId } from './items.rules.ts';
 import { officeCallWords } from './office-call.messages.ts';
-import { answers, renewable, startForm, updateForm } from './office-call.page.tsx';
+import { answers, renewable, replacedItems, startForm, updateForm } from './office-call.page.tsx';
 import { officeCalls } from './office-call.queries.ts';
 import { externalApplications } from './queries.ts';
 
@@ -36,7 +37,14 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
     <>
       {call && call.version > (record.call_version ?? 0) && (
         <Notice kind="warning" title={w.newer} text={call.content.effect?.[lang]}>
-          <updateForm.Form visit={visit} thing={{ call: call.id, dossier: candidature.slug }} />
+          <updateForm.Form
+            visit={visit}
+            thing={{
+              call: call.id,
+              dossier: candidature.slug,
+              replaced: await replacedItems(visit, candidature, call),
+            }}
+          />
         </Notice>
       )}
       <section class="prose" aria-labelledby="office-filing">
@@ -81,32 +89,36 @@ async function renewalOffer(visit: Visit, { slug, organisationId }: Candidature)
   );
 }
 
-/** The answers and figures that were given to an earlier version of the office's call, and have no place in this one. */
+/** What was given to an earlier version of the call, and has no place in this one. */
 export async function noLongerAsked({ ctx, lang }: Visit, candidature: Candidature): Promise<VNode | null> {
-  const { slug, version } = candidature.call;
-  if (version === 1 || (await externalCall(ctx, candidature.id)).call_id === null) return null;
+  const removed = await removedItems(ctx, candidature);
+  if (removed.length === 0) return null;
   const { toFreeze: draft } = await readFiling(ctx, candidature);
-  const items = new Map<string, { readonly name: string; readonly text: string }>();
-  for (let number = 1; number <= version; number += 1) {
-    const { criteria, indicators } = (await answeredCall(ctx, { slug, version: number })).content;
-    const note = (key: string, name: string, text: string | undefined): void => {
-      if (text && number < version) items.set(key, { name, text });
-      else items.delete(key);
-    };
-    for (const { key, ask } of criteria.flatMap((one) => one.questions))
-      note(`question/${key}`, ask[lang], draft.answers.find((one) => one.question === key)?.text);
-    for (const { key, name } of indicators) {
-      const id = draft.figures.find((one) => one.indicator === key)?.figureId;
-      const figure = draft.chosen.find((one) => one.id === id);
-      note(`figure/${key}`, name[lang], figure && figureText(figure, lang));
+  const textOf = ({ kind, key }: CallItem): string | null | undefined => {
+    if (kind === 'question') {
+      const answer = draft.answers.find((one) => one.question === key);
+      return answer?.text || answer?.blankReason;
     }
-  }
-  if (items.size === 0) return null;
+    if (kind === 'piece') {
+      const names = draft.pieces.filter((one) => one.slot === key).map((one) => one.filename);
+      return names.length > 0
+        ? officeCallWords.nowAnnexes[lang](names.join(', '))
+        : draft.blanks.findLast((one) => one.slot === key)?.reason;
+    }
+    const choice = draft.figures.find((one) => one.indicator === key);
+    const figure = draft.chosen.find((one) => one.id === choice?.figureId);
+    return figure ? figureText(figure, lang) : choice?.blankReason;
+  };
+  const items = removed
+    .map((item) => ({ key: itemId(item), name: item.name[lang], text: textOf(item) ?? '' }))
+    .filter((item) => item.text !== '');
+  if (items.length === 0) return null;
   return (
     <section aria-labelledby="not-asked">
       <h2 id="not-asked">{officeCallWords.notAsked[lang]}</h2>
+      <p>{officeCallWords.notAskedHint[lang]}</p>
       <dl class="facts">
-        {[...items].map(([key, { name, text }]) => (
+        {items.map(({ key, name, text }) => (
           <Fact key={key} term={name}>
             <TypedText text={text} />
           </Fact>

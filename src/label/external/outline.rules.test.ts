@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { callTemplates } from '../call-editor/queries.ts';
 import { emptyCall } from '../model/no-call.rules.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
-import { outlineOf, withOutline } from './outline.rules.ts';
+import { callItems, itemId } from './items.rules.ts';
+import { outlineOf, replacedLines, withOutline } from './outline.rules.ts';
 
 const read = (before, text, lang = 'fr' as const) => {
   const result = withOutline(before, text, lang);
@@ -63,4 +64,23 @@ test('a file that is no call is refused with its cause', () => {
     const result = readCallText(text);
     assert.equal(!result.ok && result.refusals[0]?.code, code);
   }
+});
+
+test('no kind of line inherits from the one that it replaces, unless that is chosen', () => {
+  const typed = read(emptyCall, '# Équipe\nQui ?\nChiffre : Emplois 2025\nPièce : Statuts');
+  const call = { ...typed, criteria: typed.criteria.map((one) => ({ ...one, weight: 40 })) };
+  const ids = callItems(call).map(itemId);
+  const history = { started: new Set(ids.slice(1)), removed: [] };
+  const outline = '# Export\nOù ?\nChiffre : Emplois 2026\nPièce : Budget';
+  assert.deepEqual(
+    replacedLines(call, outline, 'fr', history).map((one) => one.id),
+    ids,
+  );
+  const edited = (followed: string[]) => {
+    const result = withOutline(call, outline, 'fr', { history, followed: new Set(followed) });
+    assert.ok(result.ok);
+    return callItems(result.value).map((item) => (item.kind === 'section' ? item.held.weight : item.key));
+  };
+  assert.deepEqual(edited([]), [null, 'ou', 'emplois-2026', 'budget']);
+  assert.deepEqual(edited(ids), [40, 'qui', 'emplois-2025', 'statuts']);
 });

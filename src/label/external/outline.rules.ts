@@ -3,16 +3,23 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
-import type { CallContent, CallCriterion, CallIndicator, CallPiece } from '../model/call-content.rules.ts';
+import type { Rewording } from '#kit/questionnaire/follow-question.ts';
+import { areSameTerms, isSlightChange, termsOf } from '#kit/questionnaire/rewording.ts';
+import type {
+  CallContent,
+  CallCriterion,
+  CallIndicator,
+  CallPiece,
+  CallQuestion,
+} from '../model/call-content.rules.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
+import { type CallItem, callItems, hasContent, type ItemHistory, itemId } from './items.rules.ts';
 
 const outlineLinesMax = 200;
 const lineLengthMax = 1000;
 
-type Kind = 'section' | 'question' | 'figure' | 'piece';
-
 interface Line {
-  readonly kind: Kind;
+  readonly kind: CallItem['kind'];
   readonly text: string;
 }
 
@@ -49,12 +56,52 @@ export function outlineOf({ criteria, indicators, pieces }: CallContent, lang: L
     .trim();
 }
 
-/** `before` with the typed items. One that was moved or reworded keeps its key, and so its answer. */
+interface Choices {
+  readonly history: ItemHistory;
+  /** The ids of the replaced items whose content follows. */
+  readonly followed: ReadonlySet<string>;
+}
+
+/**
+ * `before` with the typed items. One that was moved or slightly changed keeps its key, and so its answer.
+ * One that was replaced keeps it if `choices` says so, or if there are none.
+ */
 export function withOutline(
   before: CallContent,
   typed: string,
   lang: Lang,
+  choices?: Choices,
 ): Result<CallContent, OutlineFault> {
+  const lines = readLines(typed);
+  if (!lines.ok) return lines;
+  const history = choices?.history;
+  const pairs = formerItems(lines.value, before, lang, history).filter(
+    ([line, item]) =>
+      !choices || choices.followed.has(itemId(item)) || isSlightChange(item.name[lang], line.text),
+  );
+  const reserved = [...callItems(before), ...restorable(history)].map((one) => one.key);
+  return ok({ ...before, ...itemsOf(lines.value, new Map(pairs), reserved, lang) });
+}
+
+/** The typed lines that take the place of an item with some content, and say something else. */
+export function replacedLines(
+  before: CallContent,
+  typed: string,
+  lang: Lang,
+  history: ItemHistory,
+): Rewording[] {
+  const lines = readLines(typed);
+  if (!lines.ok) return [];
+  return formerItems(lines.value, before, lang, history)
+    .filter(([line, item]) => hasContent(item, history) && !isSlightChange(item.name[lang], line.text))
+    .map(([line, item]) => ({ id: itemId(item), was: item.name[lang], now: line.text }));
+}
+
+function restorable(history: ItemHistory | undefined): CallItem[] {
+  return history?.removed.filter((item) => hasContent(item, history)) ?? [];
+}
+
+function readLines(typed: string): Result<Line[], OutlineFault> {
   const lines = typed
     .split('\n')
     .map(readLine)
@@ -67,34 +114,26 @@ export function withOutline(
     return refuse({ code: 'NO_QUESTION' });
   if (lines.find(({ kind }) => kind !== 'piece')?.kind !== 'section')
     lines.unshift({ kind: 'section', text: 'Questions' });
-  return ok({ ...before, ...itemsOf(lines, before, lang) });
+  return ok(lines);
 }
 
 function itemsOf(
   lines: readonly Line[],
-  before: CallContent,
+  pairs: ReadonlyMap<Line, CallItem>,
+  reserved: readonly string[],
   lang: Lang,
 ): Pick<CallContent, 'criteria' | 'indicators' | 'pieces'> {
-  const asked = before.criteria.flatMap((one) => one.questions);
-  const among = (kind: Kind): Line[] => lines.filter((line) => line.kind === kind);
-  const formerSection = pairLines(among('section'), before.criteria, (one) => one.name[lang]);
-  const formerQuestion = pairLines(among('question'), asked, (one) => one.ask[lang]);
-  const formerFigure = pairLines(among('figure'), before.indicators, (one) => one.name[lang]);
-  const formerPiece = pairLines(among('piece'), before.pieces, (one) => one.name[lang]);
-  const newKey = keyMaker([
-    annexSlot,
-    ...[...asked, ...before.indicators].map((one) => one.key),
-    ...before.pieces.map((one) => one.slot),
-  ]);
+  const newKey = keyMaker([annexSlot, ...reserved]);
   // An unchanged text keeps its translation.
   const said = ({ text }: Line, former?: Said): Said =>
     former && oneLine(former[lang]) === text ? former : { fr: text, en: text };
-  const criteria: (CallCriterion & { questions: typeof asked })[] = [];
+  const criteria: (CallCriterion & { questions: CallQuestion[] })[] = [];
   const indicators: CallIndicator[] = [];
   const pieces: CallPiece[] = [];
   for (const line of lines) {
+    const item = pairs.get(line);
     if (line.kind === 'section') {
-      const former = formerSection.get(line);
+      const former = item?.kind === 'section' ? item.held : undefined;
       const kept = former ?? { looksAt: blank, weight: null, threshold: null, guidance: null, sources: [] };
       criteria.push({
         ...kept,
@@ -103,11 +142,11 @@ function itemsOf(
         questions: [],
       });
     } else if (line.kind === 'question') {
-      const former = formerQuestion.get(line);
+      const former = item?.kind === 'question' ? item.held : undefined;
       const kept = former ?? { key: newKey(line), why: blank, sources: [] };
       criteria.at(-1)?.questions.push({ ...kept, ask: said(line, former?.ask) });
     } else if (line.kind === 'figure') {
-      const former = formerFigure.get(line);
+      const former = item?.kind === 'figure' ? item.held : undefined;
       const kept = former ?? {
         key: newKey(line),
         evidence: null,
@@ -117,7 +156,7 @@ function itemsOf(
       };
       indicators.push({ ...kept, criterion: `C${criteria.length}`, name: said(line, former?.name) });
     } else {
-      const former = formerPiece.get(line);
+      const former = item?.kind === 'piece' ? item.held : undefined;
       pieces.push({
         ...(former ?? { slot: newKey(line), why: blank, sources: [] }),
         name: said(line, former?.name),
@@ -150,38 +189,57 @@ function keyMaker(reserved: readonly string[]): (line: Line) => string {
   };
 }
 
-/** The former item of each line: the same text, else the one that shares most words (half at least), else the only one left. */
-function pairLines<Item>(
+/** The lines that have a former item, in their order. */
+function formerItems(
   lines: readonly Line[],
-  former: readonly Item[],
-  textOf: (item: Item) => string,
-): Map<Line, Item> {
-  const [typed, known] = [
-    lines.map((line) => wordsOf(line.text)),
-    former.map((item) => wordsOf(textOf(item))),
-  ];
-  const texts = former.map((item) => oneLine(textOf(item)));
-  const candidates = lines.flatMap((line, row) =>
-    former.map((item, column) => ({
-      line,
-      item,
-      score: line.text === texts[column] ? 2 : sharedPart(typed[row], known[column]),
-    })),
-  );
-  const pairs = new Map<Line, Item>();
-  const left = new Set(former);
-  for (const { line, item } of candidates.filter((one) => one.score >= 0.5).sort((a, b) => b.score - a.score))
+  before: CallContent,
+  lang: Lang,
+  history: ItemHistory | undefined,
+): (readonly [Line, CallItem])[] {
+  const pairs = new Map<Line, CallItem>();
+  for (const [kind, typed] of Map.groupBy(lines, (line) => line.kind)) {
+    const current = callItems(before).filter((item) => item.kind === kind);
+    const removed = history && restorable(history).filter((item) => item.kind === kind);
+    for (const [line, item] of pairLines(typed, current, removed, lang)) pairs.set(line, item);
+  }
+  return [...pairs].sort(([one], [other]) => lines.indexOf(one) - lines.indexOf(other));
+}
+
+/**
+ * Pairs by the same text, else a slight change, else the most shared words (half at least), else the same place.
+ * Without `removed` nobody is asked: slight changes are not looked for, and a place counts only if one line is left.
+ */
+function pairLines(
+  lines: readonly Line[],
+  current: readonly CallItem[],
+  removed: readonly CallItem[] | undefined,
+  lang: Lang,
+): Map<Line, CallItem> {
+  const known = [...current, ...(removed ?? [])].map((item, rank) => {
+    const text = oneLine(item.name[lang]);
+    return { item, text, words: wordsOf(text), terms: termsOf(text), isCurrent: rank < current.length };
+  });
+  const candidates = lines.flatMap((line) => {
+    const [words, terms] = [wordsOf(line.text), termsOf(line.text)];
+    const scoreOf = (one: (typeof known)[number]): number => {
+      if (one.text === line.text) return 3;
+      if (removed && areSameTerms(one.terms, terms)) return 2;
+      return one.isCurrent ? sharedPart(words, one.words) : 0;
+    };
+    return known
+      .map((one) => ({ line, item: one.item, score: scoreOf(one) }))
+      .filter((one) => one.score >= 0.5);
+  });
+  const pairs = new Map<Line, CallItem>();
+  const left = new Set(known.map((one) => one.item));
+  for (const { line, item } of candidates.sort((a, b) => b.score - a.score))
     if (!pairs.has(line) && left.delete(item)) pairs.set(line, item);
-  const [[line, ...otherLines], [item]] = [lines.filter((one) => !pairs.has(one)), left];
-  // Reworded from end to end, in the same place.
-  if (
-    line &&
-    item &&
-    otherLines.length === 0 &&
-    left.size === 1 &&
-    lines.indexOf(line) === former.indexOf(item)
-  )
-    pairs.set(line, item);
+  const unpaired = lines.filter((line) => !pairs.has(line));
+  if (!removed && (unpaired.length > 1 || left.size > 1)) return pairs;
+  for (const line of unpaired) {
+    const item = current[lines.indexOf(line)];
+    if (item && left.has(item)) pairs.set(line, item);
+  }
   return pairs;
 }
 
@@ -189,7 +247,7 @@ function wordsOf(text: string): Set<string> {
   return new Set(text.toLowerCase().match(/[\p{L}\p{N}]+/gu));
 }
 
-function sharedPart(a: ReadonlySet<string> = new Set(), b: ReadonlySet<string> = new Set()): number {
+function sharedPart(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   let shared = 0;
   for (const word of a) if (b.has(word)) shared += 1;
   return (2 * shared) / (a.size + b.size);

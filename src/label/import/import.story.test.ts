@@ -309,6 +309,9 @@ onEmpty('answers follow a newer call on both sites, and what no longer fits is l
       await lead.send((await lead.get(ownNetworkPath)).form(memberWords.refresh));
       const updated = await lead.send((await lead.get(`${dossier}/dossier`)).form(officeCallWords.update));
       updated.find('region', officeCallWords.notAsked).shows('Un atelier partagé');
+      assert.equal(updated.root.querySelector(`a[href="${dossier}/dossier/questions/atouts"]`), null);
+      const replacement = await lead.follow(updated, 'Vos forces ?');
+      assert.equal(replacement.root.querySelector('textarea[name=text]')?.text.trim(), '');
       assert.equal((await candidatureAt(home, dossier)).call.closes, '2027-04-30');
     }),
   ),

@@ -16,7 +16,7 @@ import { ownColumns } from '../fields/queries.ts';
 import { editors } from '../table/change.actions.ts';
 import { type CampaignFault, readCampaign } from './campaign.rules.ts';
 import { answerable, keepsAnswers, valueKey } from './own-questions.rules.ts';
-import { readCampaigns } from './queries.ts';
+import { isAnswered, readCampaigns } from './queries.ts';
 import type { Campaign, ColumnLink } from './questions.rules.ts';
 
 /** Every write about a campaign starts here, so they run one at a time. Returns it as it then stands. */
@@ -25,12 +25,6 @@ export async function lockCampaign(tx: Tx, { territory }: Ctx, id: string): Prom
     tx,
   );
   return found((await readCampaigns({ db: tx, territory })).find((one) => one.id === id));
-}
-
-async function isAnswered(tx: Tx, id: string): Promise<boolean> {
-  const { rows } = await sql`select from register.survey_answer where invitation_id in (
-    select id from register.survey_invitation where campaign_id = ${id}) limit 1`.execute(tx);
-  return rows.length > 0;
 }
 
 type Refusal = CampaignFault | Objection<'YEAR_TAKEN'>;
@@ -50,7 +44,7 @@ export function saveCampaign(
     work: async (tx) => {
       const stored = storedId ? await lockCampaign(tx, ctx, id) : null;
       const columns = (await ownColumns({ db: tx, territory: ctx.territory })).filter((one) => !one.removed);
-      const hasAnswers = await isAnswered(tx, id);
+      const hasAnswers = await isAnswered({ db: tx }, id);
       const copied = (await readCampaigns({ db: tx, territory: ctx.territory })).find(
         (one) => one.id === form.text('copie'),
       );
@@ -92,7 +86,7 @@ export function editQuestions(
     events: { event: 'survey.saved', subject: `register/survey/${id}` },
     work: async (tx) => {
       const stored = await lockCampaign(tx, ctx, id);
-      const hasAnswers = await isAnswered(tx, id);
+      const hasAnswers = await isAnswered({ db: tx }, id);
       const edited = edit(stored.questionnaire, hasAnswers);
       if (!edited.ok) return edited;
       if (!keepsAnswers(stored.questionnaire, edited.value) && hasAnswers)
@@ -117,7 +111,7 @@ export function deleteCampaign(ctx: Ctx, id: string): Promise<Result<null, 'HAS_
     events: { event: 'survey.deleted', subject: `register/survey/${id}` },
     work: async (tx) => {
       await lockCampaign(tx, ctx, id);
-      if (await isAnswered(tx, id)) return refuse('HAS_ANSWERS');
+      if (await isAnswered({ db: tx }, id)) return refuse('HAS_ANSWERS');
       await sql`delete from register.survey_decision where campaign_id = ${id}`.execute(tx);
       await sql`delete from register.campaign where id = ${id}`.execute(tx);
       return ok(null);

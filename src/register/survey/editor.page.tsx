@@ -16,7 +16,7 @@ import { campaignPath, surveysPath } from './campaign.rules.ts';
 import { questionsUnlikeColumns, withColumnChoices } from './columns.rules.ts';
 import { campaignWords, surveyRefusals } from './messages.ts';
 import { valueKey } from './own-questions.rules.ts';
-import { readCampaigns } from './queries.ts';
+import { isAnswered, readCampaigns } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
 
 interface Linking {
@@ -68,8 +68,8 @@ const columnsForm = declareForm<Linking, string, unknown>({
           ctx,
           campaign.id,
           sent,
-          (current, isAnswered) =>
-            checked(current, withColumnChoices(current, links, columns, isAnswered), [], lang),
+          (current, hasAnswers) =>
+            checked(current, withColumnChoices(current, links, columns, hasAnswers), [], lang),
           links,
         );
   },
@@ -101,6 +101,8 @@ const editor = questionnaireEditor({
         </>
       ),
       questionnaire: campaign.questionnaire,
+      isAnswered: await isAnswered(visit.ctx, campaign.id),
+      keepsAnswered: true,
       ownFields: [],
       withoutFiles: true,
       withoutEligibility: true,

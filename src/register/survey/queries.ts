@@ -223,3 +223,9 @@ export async function findDecision(
       and at > ${ctx.now()}::timestamptz - make_interval(days => ${undoDays})`.execute(ctx.db);
   return rows[0] ?? null;
 }
+
+export async function isAnswered({ db }: Pick<Reader, 'db'>, campaignId: string): Promise<boolean> {
+  const { rows } = await sql`select from register.survey_answer where invitation_id in (
+    select id from register.survey_invitation where campaign_id = ${campaignId}) limit 1`.execute(db);
+  return rows.length > 0;
+}

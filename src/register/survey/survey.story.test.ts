@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { type Mail, MailError } from '#kit/context/mail.ts';
+import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { unsubscribeWords } from '#people/outbox/mailing.messages.ts';
 import { countMentions } from '#people/privacy/mentions.queries.ts';
@@ -158,6 +159,10 @@ onPeople(
     assert.equal(await edit({ act: 'remove', key: '2' }), 422);
     assert.equal(await edit({ act: 'paste', list: '# Remarques', type: 'text' }), 200);
     assert.equal(await edit({ act: 'columns', question_1: 'col_1' }), 200);
+    const question = await lead.get(`${survey}/questionnaire?question=2`);
+    const asked = await lead.send(question.form(editorWords.save), { labelFr: 'Stages', required: false });
+    assert.equal(asked.status, 422);
+    (await lead.send(asked.form(editorWords.save))).withStatus(200).shows('Embauches prévues', 'Stages');
     assert.equal((await press(lead, `${survey}/suppression`, campaignWords.delete.fr)).status, 422);
 
     const detail = await lead.get(accepted.root.querySelector('tbody a')?.attributes['href'] ?? '');

@@ -152,6 +152,22 @@ function withNewKeys(
   };
 }
 
+/** Gives an edited item a new key, so that it has no answers. `former` is listed as removed, and can be restored. */
+export function asNewItem(one: Questionnaire, former: Located): Edited {
+  const found = locate(one, former.item.key);
+  if (!found) return gone;
+  const keys = new Keys(one);
+  const { items } = withNewKeys({ items: [found.item], rules: [] }, keys);
+  const siblings = (siblingsIn(one, found.parent) ?? []).flatMap((item) =>
+    item === found.item ? items : item,
+  );
+  return ok({
+    ...withSiblings(one, found.parent, siblings),
+    lastKey: keys.last,
+    removed: [...(one.removed ?? []), former].slice(-removedMax),
+  });
+}
+
 /** A section is duplicated with its questions. */
 export function duplicate(one: Questionnaire, key: string): Edited {
   const found = locate(one, key);

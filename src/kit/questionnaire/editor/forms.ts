@@ -1,18 +1,31 @@
 // The editor's forms. All are sent to its one address, and told apart by `act`.
-import { inLang } from '../../base/i18n.ts';
+import { inLang, type Lang } from '../../base/i18n.ts';
 import { ok, refuse } from '../../base/result.ts';
 import { fieldQuestion } from '../../fields/form.ts';
 import { type DeclaredForm, declareForm, type Sent } from '../../forms/declare-form.tsx';
 import { choicesOf } from '../../forms/questions.tsx';
+import type { Form } from '../../http/form.ts';
 import type { Visit } from '../../http/visit.ts';
 import { testableFields } from '../conditions.ts';
-import { answerTypes, type Item, isFile, limits, type Questionnaire } from '../definition.ts';
+import { allItems, answerTypes, type Item, isFile, limits, type Questionnaire } from '../definition.ts';
 import { evaluateFilling, type Filling, openFilling } from '../filling.ts';
 import { fillingQuestion, siretNote } from '../filling-view.tsx';
+import {
+  asksFollow,
+  followAnswer,
+  followQuestion,
+  followRefusals,
+  mayAskFollow,
+  type Rewording,
+  unansweredFollows,
+  withProposedAnswers,
+} from '../follow-question.ts';
 import { kindNames, typeNames } from '../messages.ts';
+import { isSlightChange } from '../rewording.ts';
 import { grantLabel } from './budget-rules-form.ts';
 import { conditionQuestions, conditionValues, readCondition } from './condition-form.ts';
 import {
+  asNewItem,
   checked,
   copyFrom,
   duplicate,
@@ -33,7 +46,7 @@ import { withPasted } from './paste.ts';
 import { EditorReader, saidValues } from './reader.ts';
 
 export type Keyed<Thing> = Thing & { readonly key: string };
-export type Targeted<Thing> = Thing & { readonly target: ItemTarget };
+export type Targeted<Thing> = Thing & { readonly target: ItemTarget; readonly posted?: Form };
 export type Tried<Thing> = Thing & { readonly filling: Filling };
 export type WithSources<Thing> = Thing & { readonly sources: readonly CopySource[] };
 
@@ -52,7 +65,7 @@ export const rowActs = {
 const pastedTypes = answerTypes.filter((one) => one !== 'choice' && one !== 'choices');
 
 function refusalsOf<Thing extends Editing>(owner: EditorOwner<Thing>): EditorOwner<Thing>['refusals'] {
-  return { ...owner.refusals, ...editorRefusals };
+  return { ...owner.refusals, ...editorRefusals, ...followRefusals };
 }
 
 function saveChecked<Thing extends Editing>(
@@ -77,6 +90,36 @@ async function loadKeyed<Thing extends Editing>(
   return { ...(await owner.load(visit)), key: (await visit.form()).text('key') };
 }
 
+/** The posted item, if it may have answers and now says something else. */
+function replacedItems({
+  questionnaire,
+  published,
+  isAnswered,
+  target,
+  posted,
+}: Targeted<Editing>): Rewording[] {
+  const item = locate(questionnaire, target.key)?.item;
+  if (!posted || !mayAskFollow(posted) || !item || !('required' in item)) return [];
+  const answered = published ? locate(published, item.key)?.item : isAnswered && item;
+  const now = (posted.text('labelFr') || posted.text('labelEn')).slice(0, limits.label);
+  if (!answered || now === '' || [item, answered].some(({ label }) => isSlightChange(label.fr, now)))
+    return [];
+  return [{ id: item.key, was: item.label.fr, now }];
+}
+
+function withPostedItem(form: Form, thing: Targeted<Editing>, lang: Lang): Edited {
+  const { posted = form, questionnaire, target } = thing;
+  const replaced = replacedItems(thing);
+  const unanswered = unansweredFollows(posted, replaced);
+  const edited = withItem(form, target, { ...thing, lang });
+  if (unanswered.length > 0) return refuse(...unanswered, ...(edited.ok ? [] : edited.refusals));
+  const former = locate(questionnaire, target.key);
+  const isNew = replaced.some((one) => !followAnswer(posted, one));
+  if (!edited.ok || !former || !isNew) return edited;
+  const added = asNewItem(edited.value, former);
+  return added.ok && thing.keepsAnswered ? restore(added.value, target.key) : added;
+}
+
 export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): DeclaredForm<Targeted<Thing>> {
   return declareForm<Targeted<Thing>, string, string>({
     refusals: refusalsOf(owner),
@@ -84,8 +127,9 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
       const [thing, form] = [await loadKeyed(owner, visit), await visit.form()];
       const parent = form.text('parent') || null;
       const kind = (parent === null && kindNamed(form.text('kind'))) || 'question';
-      return { ...thing, target: { kind, key: thing.key, parent } };
+      return { ...thing, target: { kind, key: thing.key, parent }, posted: form };
     },
+    revise: (thing) => (thing.posted ? withProposedAnswers(thing.posted, replacedItems(thing)) : null),
     form: ({ lang }, thing) => {
       const w = inLang(editorWords, lang);
       const { kind, key, parent } = thing.target;
@@ -93,8 +137,18 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
       const isChained = kind === 'question' && !held;
       return {
         path: thing.path,
-        hidden: { act: 'item', kind, key, parent: parent ?? '', ...(thing.hasJury && { juryAsked: 'yes' }) },
-        questions: itemQuestions(thing.target, { ...thing, lang }),
+        hidden: {
+          act: 'item',
+          kind,
+          key,
+          parent: parent ?? '',
+          ...asksFollow,
+          ...(thing.hasJury && { juryAsked: 'yes' }),
+        },
+        questions: [
+          ...replacedItems(thing).map((one) => followQuestion(one, editorWords.followHint, lang)),
+          ...itemQuestions(thing.target, { ...thing, lang }),
+        ],
         ...(held
           ? { saved: itemValues(held, { ...thing, lang }) }
           : { values: { required: 'yes', open: 'yes', grantLabel: grantLabel.fr } }),
@@ -111,8 +165,10 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
     act: async (visit, thing, sent) => {
       let key = thing.target.key;
       const done = await saveChecked(owner, visit, thing, sent, (questionnaire) => {
-        key ||= new Keys(questionnaire).next();
-        return withItem(sent.form, thing.target, { ...thing, questionnaire, lang: visit.lang });
+        const edited = withPostedItem(sent.form, { ...thing, questionnaire }, visit.lang);
+        if (edited.ok && !locate(edited.value, key))
+          key = allItems(edited.value).find((item) => !locate(questionnaire, item.key))?.key ?? key;
+        return edited;
       });
       if (!done.ok) return done;
       const parent = thing.target.kind === 'rows' && !thing.target.key ? key : thing.target.parent;

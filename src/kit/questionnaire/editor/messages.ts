@@ -42,6 +42,10 @@ const listNames = {
 } as const;
 
 export const editorWords = {
+  followHint: {
+    fr: 'Sinon, une nouvelle question est créée, et les réponses déjà données restent sous l’ancien intitulé.',
+    en: 'If not, a new question is created, and the answers already given stay under the former wording.',
+  },
   lead: {
     fr: 'Vos modifications ne sont visibles des candidats qu’une fois publiées.',
     en: 'Applicants do not see your changes until you publish them.',

@@ -31,6 +31,10 @@ export interface Editing {
   readonly questionnaire: Questionnaire;
   /** What is being answered today, for an owner that has `publication`. */
   readonly published?: Questionnaire;
+  /** For an owner without `publication`: somebody may have answered the working copy. */
+  readonly isAnswered?: boolean;
+  /** An answered question cannot be removed, so one that is replaced stays before the new one. */
+  readonly keepsAnswered?: boolean;
   readonly ownFields: readonly OwnField[];
   /** The owner asks for files in a way of its own, or for none. */
   readonly withoutFiles?: boolean;
