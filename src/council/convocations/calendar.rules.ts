@@ -1,7 +1,4 @@
-import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
-import type { CalendarEvent } from '#kit/formats/icalendar.ts';
-import { councilWords } from '../model/messages.ts';
-import { cancellationWords } from './messages.ts';
+import type { Said } from '#kit/base/i18n.ts';
 
 export const calendarProduct = '-//Totem//Council//FR';
 
@@ -20,37 +17,4 @@ export interface CalendarSitting {
   readonly cancelled: { readonly at: Date; readonly reason: string } | null;
   /** When it was closed, and whether it ever opened; null while it was not closed. */
   readonly closed: { readonly at: Date; readonly held: 'held' | 'not_held' } | null;
-}
-
-export function sittingEntry(lang: Lang, sitting: CalendarSitting, url: string): CalendarEvent {
-  // What was sent never changes; that a sitting is cancelled, or was not held, for want of a quorum, is all a calendar learns.
-  const noQuorum = sitting.closed?.held === 'not_held' ? sitting.closed.at : null;
-  const notHeld = sitting.cancelled?.at ?? noQuorum;
-  return {
-    uid: `${sitting.id}@${new URL(url).hostname}`,
-    sequence: notHeld === null ? 0 : 1,
-    stamp: notHeld ?? sitting.sentAt,
-    start: sitting.plannedAt,
-    end: null,
-    status: notHeld === null ? 'CONFIRMED' : 'CANCELLED',
-    summary: `${sitting.assembly}${lang === 'fr' ? ' : ' : ': '}${titleOf(lang, sitting)}`,
-    location: sitting.place,
-    description: [...cancelledLines(lang, sitting), agendaLines(lang, sitting)].join('\n'),
-    url,
-  };
-}
-
-export function cancelledLines(lang: Lang, { cancelled }: CalendarSitting): string[] {
-  const w = inLang(cancellationWords, lang);
-  return cancelled === null ? [] : [`${w.cancelled}${lang === 'fr' ? ' : ' : ': '}${cancelled.reason}`];
-}
-
-export function agendaLines(lang: Lang, sitting: CalendarSitting): string {
-  return sitting.items.map((item) => `${item.rank}. ${item.title[lang]}`).join('\n');
-}
-
-/** Outside our own pages too, fictitious members are said to be so. */
-export function titleOf(lang: Lang, sitting: CalendarSitting): string {
-  const title = sitting.title[lang];
-  return sitting.members === 'fictitious' ? `${title} (${councilWords.fictitious[lang]})` : title;
 }

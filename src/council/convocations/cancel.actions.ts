@@ -14,7 +14,8 @@ import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { sittingTransition } from '../model/sitting-state.rules.ts';
 import { sittingEvent, storeSittingStep } from '../sittings/transaction.actions.ts';
 import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
-import { calendarProduct, sittingEntry } from './calendar.rules.ts';
+import { sittingEntry } from './calendar.messages.ts';
+import { calendarProduct } from './calendar.rules.ts';
 import {
   type ConvocationRefusal,
   cancellationFaults,

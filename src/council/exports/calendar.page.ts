@@ -4,14 +4,8 @@ import { atomFeed } from '#kit/formats/atom-feed.ts';
 import { iCalendar } from '#kit/formats/icalendar.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import {
-  agendaLines,
-  type CalendarSitting,
-  calendarProduct,
-  cancelledLines,
-  sittingEntry,
-  titleOf,
-} from '../convocations/calendar.rules.ts';
+import { agendaLines, cancelledLines, sittingEntry, titleOf } from '../convocations/calendar.messages.ts';
+import { type CalendarSitting, calendarProduct } from '../convocations/calendar.rules.ts';
 import { cancellationWords, convocationWords } from '../convocations/messages.ts';
 import { calendarSittings } from '../convocations/queries.ts';
 import { listDeliberations } from '../deliberations/queries.ts';
