@@ -56,10 +56,6 @@ export function followAnswer(form: Form, rewording: Rewording): boolean | null {
   return answer === 'yes' || answer === 'no' ? answer === 'yes' : null;
 }
 
-export function proposedFollowAnswers(rewordings: readonly Rewording[]): Record<string, string> {
-  return Object.fromEntries(rewordings.map((one) => [followField(one), 'no']));
-}
-
 /** For `revise`: a form that comes back shows « no ». Read the answers in the form as it was posted. */
 export function withProposedAnswers(form: Form, rewordings: readonly Rewording[]): Revision | null {
   if (rewordings.length === 0) return null;

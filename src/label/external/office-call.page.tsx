@@ -5,18 +5,11 @@ import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import {
-  asksFollow,
-  followAnswer,
-  followQuestion,
-  mayAskFollow,
-  proposedFollowAnswers,
-  type Rewording,
-} from '#kit/questionnaire/follow-question.ts';
+import { asksFollow, followField, followWords, type Rewording } from '#kit/questionnaire/follow-question.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
@@ -125,26 +118,51 @@ export async function replacedItems(
   return replacedByOffice(candidature.call.content, newer, await readItemHistory(ctx, candidature), lang);
 }
 
-export const updateForm = declareForm({
-  load: (visit): Promise<Chosen & { readonly replaced?: readonly Rewording[] }> => loadChosen(visit),
-  form: ({ lang }, { replaced = [], ...chosen }) => ({
+interface Update {
+  readonly candidature: Candidature;
+  /** Undefined if the office has changed or closed it since. */
+  readonly call: OfficeCall | undefined;
+  readonly replaced: readonly Rewording[];
+}
+
+async function loadUpdate(visit: Visit): Promise<Update> {
+  const chosen = await loadChosen(visit);
+  const [candidature, record] = await ownExternal(visit, chosen.dossier);
+  const calls = await officeCalls(visit, candidature.organisationId);
+  const call = calls.find((one) => one.id === chosen.call && answers(record, one));
+  const isAsked = (await hiddenField(visit, 'asksFollow')) !== '';
+  return {
+    candidature,
+    call,
+    replaced: call && isAsked ? await replacedItems(visit, candidature, call) : [],
+  };
+}
+
+export const updateForm = fieldForm({
+  load: loadUpdate,
+  fields: ({ lang }, { replaced }) => {
+    const { question, no, yes } = followWords;
+    const look = { kind: 'radio', hint: externalWords.followHint } as const;
+    return Object.fromEntries(
+      replaced.map((one) => [
+        followField(one),
+        ask.choice(question[lang](one.was, one.now), { no, yes }, look).ifAbsent('no'),
+      ]),
+    );
+  },
+  form: ({ lang }, { candidature, call, replaced }) => ({
     path: externalCallsPath,
-    hidden: { ...chosen, ...asksFollow, act: 'update' },
-    questions: replaced.map((one) => followQuestion(one, externalWords.followHint, lang)),
-    values: proposedFollowAnswers(replaced),
+    hidden: { call: call?.id ?? '', dossier: candidature.slug, ...asksFollow, act: 'update' },
+    values: Object.fromEntries(replaced.map((one) => [followField(one), 'no' as const])),
     intro: officeCallWords.updateHint[lang],
     button: { label: officeCallWords.update[lang], kind: 'secondary' },
   }),
-  act: async (visit, chosen, { form }) => {
-    const [candidature, record] = await ownExternal(visit, chosen.dossier);
-    const call = (await officeCalls(visit, candidature.organisationId)).find(({ id }) => id === chosen.call);
-    if (!call || !answers(record, call)) return refuse('CALL_GONE');
-    const replaced = mayAskFollow(form) ? await replacedItems(visit, candidature, call) : [];
-    const declined = replaced.filter((one) => !followAnswer(form, one)).map((one) => one.id);
-    return followNewerCall(visit.ctx, candidature, call, declined);
+  act: async ({ ctx }, { candidature, call, replaced }, { values }) => {
+    const declined = replaced.filter((one) => values[followField(one)] !== 'yes').map((one) => one.id);
+    return call ? followNewerCall(ctx, candidature, call, declined) : refuse('CALL_GONE');
   },
   refusals: officeCallRefusals,
-  back: (_, { dossier }) => `/candidatures/${dossier}/dossier`,
+  back: (_, { candidature }) => `/candidatures/${candidature.slug}/dossier`,
 });
 
 /** The successful dossiers that no other dossier renews yet, unless the office has ended their label. */

@@ -39,11 +39,7 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
         <Notice kind="warning" title={w.newer} text={call.content.effect?.[lang]}>
           <updateForm.Form
             visit={visit}
-            thing={{
-              call: call.id,
-              dossier: candidature.slug,
-              replaced: await replacedItems(visit, candidature, call),
-            }}
+            thing={{ candidature, call, replaced: await replacedItems(visit, candidature, call) }}
           />
         </Notice>
       )}

@@ -5,6 +5,7 @@ import { fieldQuestion } from '../../fields/form.ts';
 import { type DeclaredForm, declareForm, type Sent } from '../../forms/declare-form.tsx';
 import { choicesOf } from '../../forms/questions.tsx';
 import type { Form } from '../../http/form.ts';
+import type { Objection } from '../../http/objection.ts';
 import type { Visit } from '../../http/visit.ts';
 import { testableFields } from '../conditions.ts';
 import { allItems, answerTypes, type Item, isFile, limits, type Questionnaire } from '../definition.ts';
@@ -110,7 +111,7 @@ function replacedItems({
 function withPostedItem(form: Form, thing: Targeted<Editing>, lang: Lang): Edited {
   const { posted = form, questionnaire, target } = thing;
   const replaced = replacedItems(thing);
-  const unanswered = unansweredFollows(posted, replaced);
+  const unanswered: Objection[] = unansweredFollows(posted, replaced);
   const edited = withItem(form, target, { ...thing, lang });
   if (unanswered.length > 0) return refuse(...unanswered, ...(edited.ok ? [] : edited.refusals));
   const former = locate(questionnaire, target.key);
