@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import { writingWords } from '#label/dossier/writing/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
@@ -101,4 +102,43 @@ test('a comment loses nothing of an unsaved answer, with or without scripts', as
     assert.equal(await page.locator('textarea[name=text]').inputValue(), text);
     if (javaScriptEnabled) assert.deepEqual(await axeViolations(page), []);
   }
+});
+
+test('the warning about a cut PDF takes the focus, in sight, with or without scripts', async () => {
+  for (const javaScriptEnabled of [true, false]) {
+    const page = await enter('territory-editor', { javaScriptEnabled });
+    await page.goto(`${app.url}${file}/dossier/pieces`);
+    const form = page.locator('#annexe form:has([type=file])');
+    const buffer = Buffer.from(`%PDF-1.7\n1 0 obj\n${javaScriptEnabled}`);
+    await form
+      .locator('[type=file]')
+      .setInputFiles({ name: 'scan.pdf', mimeType: 'application/pdf', buffer });
+    await form.locator('button:not([type=button])').click();
+    const box = await page.locator('[role=alert]:focus', { hasText: frameWords.pdfCut.fr }).boundingBox();
+    assert.ok(box && box.y >= 0 && box.y < 720, `the warning is at ${box?.y} px`);
+  }
+});
+
+test('a printed table keeps its last column, and a long text does not cut the figures beside it', async () => {
+  const page = await enter('territory-editor', { javaScriptEnabled: false });
+  const tables = [3, 8, 12].map((columns) => {
+    const row = [...Array(columns - 1).fill('1250000'), 'Une longue description. '.repeat(20)].join('\t');
+    return `${Array(columns).fill('Investissements').join('\t')}\n${row}`;
+  });
+  await page.goto(`${app.url}${file}/dossier/questions/projet`);
+  await page.locator('textarea[name=text]').fill(tables.join('\n\nSuite\n\n'));
+  await page.getByRole('button', { name: 'Enregistrer', exact: true }).click();
+  await page.goto(`${app.url}${file}/dossier/lecture`);
+  // An A4 page without its margins.
+  await page.setViewportSize({ width: 673, height: 980 });
+  await page.emulateMedia({ media: 'print' });
+  const cells = await page.locator('td', { hasText: '1250000' }).evaluateAll((all) =>
+    all.map((cell) => {
+      const range = document.createRange();
+      range.selectNodeContents(cell);
+      const right = cell.closest('table')?.getBoundingClientRect().right ?? Infinity;
+      return { lines: range.getClientRects().length, fits: right <= window.innerWidth };
+    }),
+  );
+  assert.deepEqual(cells, Array(20).fill({ lines: 1, fits: true }));
 });

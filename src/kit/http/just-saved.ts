@@ -15,11 +15,19 @@ export type Confirmation = (typeof confirmations)[number];
 export function markSaved(visit: Visit, redirection: Response, kind: Confirmation = 'saved'): Response {
   const { headers } = redirection;
   if (headers.getSetCookie().some((one) => one.startsWith(`${cookieName}=`))) return redirection;
-  return replaceConfirmation(visit, redirection, kind);
+  return withCookie(visit, redirection, kind);
+}
+
+/** For a warning. A browser is not sent to the redirect's anchor, where the warning would be out of sight. */
+export function replaceConfirmation(visit: Visit, redirection: Response, kind: Confirmation): Response {
+  const { headers } = redirection;
+  if (visit.request.headers.get('accept')?.includes('text/html'))
+    headers.set('location', (headers.get('location') ?? '').replace(/#.*/, ''));
+  return withCookie(visit, redirection, kind);
 }
 
 /** A browser keeps the last cookie of a name. */
-export function replaceConfirmation(visit: Visit, redirection: Response, kind: Confirmation): Response {
+function withCookie(visit: Visit, redirection: Response, kind: Confirmation): Response {
   const { headers } = redirection;
   const { pathname } = new URL(headers.get('location') ?? '', visit.url);
   const value = valueFor(pathname, kind) + (visit.site.menu ? fromWork : '');

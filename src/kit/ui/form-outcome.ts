@@ -3,6 +3,7 @@
 const errorSummary = /<div class="error-summary"/;
 const errorNotice = /<div class="notice" data-kind="error" role="alert"/;
 const successNotice = /<div class="notice" data-kind="success" role="status"/;
+const warningAlert = /<div class="notice" data-kind="warning" role="alert"/;
 const statusNotice = /<div class="notice" data-kind="\w+" role="status"/;
 
 /** Statuses of a form that comes back to be corrected or sent again. */
@@ -17,6 +18,11 @@ export function hasConfirmation(markup: string): boolean {
 export function withConfirmationFocused(markup: string, successOnly: boolean): string {
   if (successNotice.test(markup)) return focused(markup, successNotice);
   return successOnly ? markup : focused(markup, statusNotice);
+}
+
+/** The markup with the focus on its warning about the form, even if it also has a confirmation. */
+export function withWarningFocused(markup: string): string {
+  return focused(markup, warningAlert);
 }
 
 /** The markup with the focus on its errors and `prefix` before its title; null when it reports no error. */

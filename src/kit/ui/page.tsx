@@ -14,7 +14,12 @@ import { withTermsExplained } from '../http/terms.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
 import { sections } from '../http/workspace-sections.ts';
-import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
+import {
+  hasConfirmation,
+  withConfirmationFocused,
+  withErrorsFocused,
+  withWarningFocused,
+} from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { withIndexingRule } from './indexing.ts';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
@@ -123,7 +128,7 @@ function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmatio
   if (!confirmation || status !== 200) return markup;
   const text = frameWords[confirmation][lang];
   if (confirmation === 'pdfCut' || confirmation === 'pdfEncrypted')
-    return withConfirmationFocused(draw({ text, isShown: true, kind: 'warning' }), false);
+    return withWarningFocused(draw({ text, isShown: true, kind: 'warning' }));
   // A notice would move a live desk's buttons at each act, and leave at the next refresh.
   if (live && confirmation === 'recorded')
     return withConfirmationFocused(draw({ text, isShown: false }), true);
@@ -135,6 +140,10 @@ interface Confirmed {
   readonly text: string;
   readonly isShown: boolean;
   readonly kind?: 'warning';
+}
+
+function ConfirmedNotice({ kind, text }: Confirmed): VNode {
+  return kind ? <Notice kind={kind} role="alert" text={text} /> : <Notice kind="success" text={text} />;
 }
 
 interface DrawnOptions extends PageOptions {
@@ -255,9 +264,7 @@ function Main({ visit, options }: { visit: Visit; options: DrawnOptions }): VNod
         {...{ visit, title, heading, actions, tabs, head }}
         breadcrumb={crumbs?.length ? breadcrumb : null}
       />
-      {options.confirmed?.isShown && (
-        <Notice kind={options.confirmed.kind ?? 'success'} text={options.confirmed.text} />
-      )}
+      {options.confirmed?.isShown && <ConfirmedNotice {...options.confirmed} />}
       {notice && <Notice {...notice} />}
       <listLead.Provider value={leadsFromTop(heading, head) ? null : heading.lead}>
         <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
@@ -275,9 +282,7 @@ function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): V
       )}
       {heading && visit.site.record?.bar}
       {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
-      {options.confirmed?.isShown && (
-        <Notice kind={options.confirmed.kind ?? 'success'} text={options.confirmed.text} />
-      )}
+      {options.confirmed?.isShown && <ConfirmedNotice {...options.confirmed} />}
       {notice && <Notice {...notice} />}
       <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
     </>
