@@ -29,11 +29,14 @@ export const showCompleteness: Screen = async (visit) => {
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
   const old = await oldFigures(ctx, candidature);
   const warnings = await printWarningList(visit, candidature);
+  const fileWarnings = await attachmentWarnings(visit, candidature);
+  const isReady = missing.length + old.length === 0 && !warnings && !fileWarnings;
+  const warned = warnings ? printWarningWords.status : fileWarnings && printWarningWords.filesStatus;
   const status =
     missing.length === 0 && old.length > 0
       ? oldFigureWords.count[lang](old.length)
-      : missing.length === 0 && warnings
-        ? printWarningWords.status[lang]
+      : missing.length === 0 && warned
+        ? warned[lang]
         : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
   return page(visit, {
@@ -45,7 +48,7 @@ export const showCompleteness: Screen = async (visit) => {
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
-        <Notice kind={missing.length + old.length === 0 && !warnings ? 'success' : 'warning'} text={status}>
+        <Notice kind={isReady ? 'success' : 'warning'} text={status}>
           {missing.length === 0 && visit.viewer.acting?.role !== 'territory_writer' && (
             <p>
               <a
@@ -58,7 +61,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
-        {await attachmentWarnings(visit, candidature)}
+        {fileWarnings}
         {warnings}
         <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />
         <Listed

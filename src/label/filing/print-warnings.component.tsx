@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { recordedVotes } from '#council/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { lostWords, wordsOf } from '#kit/pdf/lost-words.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -15,12 +16,18 @@ function lostOrNone(texts: readonly string[]): Promise<ReadonlySet<string>> {
   return lostWords(texts).catch(() => new Set<string>());
 }
 
-/** What the PDF cannot print outside the written answers: in letters, commitments, the steering body or files' names. */
+/** What the PDF cannot print outside the written answers: in questions, votes, letters, commitments, the steering body or files' names. */
 async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidature): Promise<VNode[]> {
   const { toFreeze } = await readFiling(ctx, candidature);
   const { answers, letters, ...others } = frozenPart(toFreeze);
   const blocks = answers.map((one) => one.rich?.blocks);
-  const texts = textsIn([toFreeze.title, toFreeze.carrier, blocks, others]);
+  // Only an outside call's questions are the team's to correct.
+  const { name, content } = candidature.call;
+  const headings = content.criteria.map((one) => [one.name, one.questions.map(({ ask }) => ask)]);
+  const call = candidature.isExternal ? [name, headings] : [];
+  const { cited } = await recordedVotes(ctx, `label/candidature/${candidature.id}`);
+  const votes = cited.map(({ assembly, title }) => [assembly.name, title]);
+  const texts = textsIn([toFreeze.title, toFreeze.carrier, call, votes, blocks, others]);
   const letterTexts = new Map<string, string[]>();
   for (const { id } of letters)
     letterTexts.set(id, textsIn((await letterVersions(ctx, id)).find((one) => one.id === id)));

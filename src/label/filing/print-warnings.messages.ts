@@ -4,6 +4,10 @@ export const printWarningWords = {
     fr: 'Tout est rempli, mais certaines réponses s’imprimeraient mal.',
     en: 'Everything is filled in, but some answers would not print well.',
   },
+  filesStatus: {
+    fr: 'Tout est rempli, mais certains fichiers sont à vérifier.',
+    en: 'Everything is filled in, but some files need checking.',
+  },
   IMAGE_MISSING: { fr: 'Une image attend son fichier.', en: 'A picture still needs its file.' },
   IMAGE_UNDESCRIBED: { fr: 'Une image n’a pas de description.', en: 'A picture has no description.' },
   BLOCK_EMPTY: { fr: 'Un bloc de données est vide.', en: 'A data block is empty.' },

@@ -40,7 +40,7 @@ export function printWarnings(
       return [{ code: kind === 'image' ? 'IMAGE_MISSING' : 'BLOCK_EMPTY', text: label }];
     return kind === 'image' && label === '' ? [{ code: 'IMAGE_UNDESCRIBED', text: '' }] : [];
   });
-  const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word));
+  const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word)).map(withoutMarkup);
   return [
     ...ofEmbeds,
     ...wideTables,
@@ -49,6 +49,11 @@ export function printWarnings(
       : []),
     ...around('TABLE_FLATTENED', text.search(tabbedCells)),
   ];
+}
+
+/** A word as the editor shows it. Its emphasis or its link may start or end in another word. */
+function withoutMarkup(word: string): string {
+  return word.replace(/\]\(\S*\)|[*[\\]/g, '');
 }
 
 /** The texts anywhere in a record. */
