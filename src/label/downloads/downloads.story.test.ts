@@ -8,11 +8,13 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { proclaimedDeliberation } from '../../../test/harness/rehearsal-deliberation.ts';
+import { signedPdf } from '../../../test/harness/support-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { laterVoteWords } from '../filing/later-votes.messages.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
+import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { downloadWords as w } from './messages.ts';
 
 async function bytesOf(who: Visitor, path: string) {
@@ -117,5 +119,35 @@ story(
     assert.doesNotMatch(await textOf('/depots/2/dossier.pdf'), /démonstrateur/);
     assert.doesNotMatch(await textOf('/depots/1/recepisse.pdf'), /canonique/);
     assert.match(await textOf('/depots/2/recepisse.pdf'), /canonique/);
+  },
+);
+
+story(
+  'the office and an expert reach a later vote’s signed copy, and their zips stay the same',
+  async (world) => {
+    const folders = {
+      'mandate/programme-office': `${rehearsalFile}/depots/1`,
+      [expertMandate(1)]: `/expertise/${(await addJury(world, [[1, 1]])).assignment(1, 1)}`,
+    };
+    const zips = new Map<string, Uint8Array>();
+    for (const [mandate, folder] of Object.entries(folders))
+      zips.set(mandate, await bytesOf(await world.enter(mandate), `${folder}/dossier.zip`));
+    world.at('2026-11-24T09:00:00Z');
+    const lead = await world.enter('mandate/territory-lead');
+    const form = (await lead.get(`${rehearsalFile}/dossier/deliberations`)).form(outsideVoteWords.save);
+    const vote = {
+      assembly: 'Armor',
+      date: '2026-11-02',
+      number: '14',
+      object: 'Tardif',
+      outcome: 'adopted',
+    };
+    await lead.send(form, { ...vote, files: signedPdf('vote') });
+    for (const [mandate, folder] of Object.entries(folders)) {
+      const reader = await world.enter(mandate);
+      const { path } = (await reader.follow(await reader.get(folder), vote.object)).withStatus(200);
+      assert.equal((await bytesOf(reader, `${path}?fichier`)).length, signedPdf('vote').size);
+      assert.deepEqual(await bytesOf(reader, `${folder}/dossier.zip`), zips.get(mandate));
+    }
   },
 );

@@ -27,6 +27,7 @@ import { readDraft } from '../dossier/draft.queries.ts';
 import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
+import { laterVotes } from '../filing/later-votes.component.tsx';
 import { filingWords } from '../filing/messages.ts';
 import { MissingList } from '../filing/missing-items.component.tsx';
 import { OldFigures } from '../filing/old-figures.page.tsx';
@@ -243,7 +244,9 @@ export async function showOutcome(visit: Visit): Promise<Response> {
   const isLead = may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   const [isFiled, isDecided] = [record.filed_on !== null, record.decision !== null];
   const isAtOffice = isFiledAtOffice(record);
-  const versions = (await listDeposits(ctx, candidature.id)).map((one) => one.number);
+  const deposits = await listDeposits(ctx, candidature.id);
+  const versions = deposits.map((one) => one.number);
+  const sent = deposits.find((one) => one.number === record.deposit);
   return page(visit, {
     title: dossierNavWords.outcome[lang],
     ...dossierFrame(lang, candidature),
@@ -277,6 +280,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
           <FilingFacts visit={visit} external={external} versions={versions} />
           {isLead && isFiled && <filingRemoval.Form visit={visit} thing={external} />}
         </section>
+        {sent && (await laterVotes(visit, candidature.id, sent.at))}
         <section class="stack" aria-labelledby="decision">
           <h2 id="decision">{w.decision}</h2>
           <DecisionFacts visit={visit} external={external} />

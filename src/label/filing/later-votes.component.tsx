@@ -4,14 +4,12 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { laterVoteWords } from './later-votes.messages.ts';
 
 /** Beside a filed version: the council votes that were added, corrected or withdrawn after it, each with its day. */
-export async function laterVotes(
-  { ctx, lang }: Visit,
-  candidatureId: string,
-  filedAt: Date,
-): Promise<VNode | null> {
+export async function laterVotes(visit: Visit, candidatureId: string, filedAt: Date): Promise<VNode | null> {
+  const { ctx, lang } = visit;
   const changes = await voteChangesSince(ctx, `label/candidature/${candidatureId}`, filedAt);
   if (changes.length === 0) return null;
   const w = inLang(laterVoteWords, lang);
@@ -24,7 +22,14 @@ export async function laterVotes(
           <li key={vote.id}>
             {[vote.assembly.name, vote.date && formatPartialDate(vote.date, lang)].filter(Boolean).join(', ')}
             <br />
-            {vote.title[lang]} – {vote.wording[lang]}
+            {change === 'withdrawn' ? (
+              vote.title[lang]
+            ) : (
+              <AreaLink visit={visit} path={`/conseil/deliberations/${vote.slug}`}>
+                {vote.title[lang]}
+              </AreaLink>
+            )}{' '}
+            – {vote.wording[lang]}
             <br />
             <strong>{w[change](formatDay(at, lang))}</strong>
           </li>

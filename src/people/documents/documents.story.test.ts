@@ -82,7 +82,8 @@ onPeople(
     world.at('2026-11-24T09:00:00Z');
     const later = await world.enter('mandate/territory-lead');
     await recordVote(later, dossier, 'Soutien tardif');
-    (await later.get(version)).shows('Soutien tardif', () => laterVoteWords.added.fr('24 novembre 2026'));
+    for (const path of [version, `${dossier}/externe`])
+      (await later.get(path)).shows('Soutien tardif', () => laterVoteWords.added.fr('24 novembre 2026'));
     assert.deepEqual(await bytesAt(later, `${version}/dossier.zip`), zip);
 
     // The cover follows a correction of the filing, whose files were stored.
@@ -174,8 +175,9 @@ onPeople(
     }
     assert.deepEqual(
       logged.map((line) => line.task),
-      ['documents', 'documents'],
+      ['documents', 'documents', 'documents'],
     );
+    assert.equal((await storedRow(world, 'journal.task_run', { name: 'documents' })).succeeded_at, null);
     assert.equal((await storedRows(world, table, { kind: 'label.dossier' })).length, 4);
   },
 );

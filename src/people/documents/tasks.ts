@@ -20,9 +20,15 @@ interface Missing {
   readonly id: string;
 }
 
+interface Failure {
+  readonly at: number;
+  /** Undefined if the record turned out to have no such document. */
+  readonly cause: unknown;
+}
+
 /** Stores the files of issued documents that have none, one at a time: after an issue, an upgrade, a restore or an erasure. */
 export function documentsTask({ isDemo }: { readonly isDemo: boolean }): RecurringTask {
-  const failedAt = new Map<string, number>();
+  const failures = new Map<string, Failure>();
   /** The journal's last row when nothing was missing. */
   let completeAt: string | null = null;
   return {
@@ -35,19 +41,20 @@ export function documentsTask({ isDemo }: { readonly isDemo: boolean }): Recurri
       await discardErasedDocuments(ctx);
       const position = `${(await journalPosition(ctx)).hash} ${Math.floor(ctx.now().getTime() / retryMs)}`;
       if (position === completeAt) return;
-      for (const [id, at] of failedAt) if (ctx.now().getTime() - at >= retryMs) failedAt.delete(id);
-      const missing = (await allMissing(ctx, filesOfKind + failedAt.size)).filter(
-        ({ id }) => !failedAt.has(id),
-      );
-      if (missing.length === 0) completeAt = position;
-      const failures: Error[] = [];
-      for (const { kind, file, id } of missing) {
+      const missing = await allMissing(ctx, filesOfKind + failures.size);
+      const ids = new Set(missing.map(({ id }) => id));
+      for (const [id, { at }] of failures)
+        if (!ids.has(id) || ctx.now().getTime() - at >= retryMs) failures.delete(id);
+      const due = missing.filter(({ id }) => !failures.has(id));
+      for (const { kind, file, id } of due) {
         if (signal.aborted || performance.now() - began > runMs) break;
         const storing = await storeFile(ctx, kind, file).catch((failure: unknown) => ({ failure }));
-        if (storing === null || storing.failure) failedAt.set(id, ctx.now().getTime());
-        if (storing?.failure) failures.push(new Error(`${id} was not stored`, { cause: storing.failure }));
+        if (storing === null || storing.failure)
+          failures.set(id, { at: ctx.now().getTime(), cause: storing?.failure });
       }
-      if (failures[0]) throw failures[0];
+      // Site status shows only the last run, so each run fails until the file is stored.
+      for (const [id, { cause }] of failures) if (cause) throw new Error(`${id} was not stored`, { cause });
+      if (due.length === 0) completeAt = position;
     },
   };
 }
