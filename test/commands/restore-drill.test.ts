@@ -4,6 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
+import { strFromU8, unzipSync } from 'fflate';
 import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
 import { fileStoreOf, keyFileOf } from '#cli/adapters.ts';
@@ -16,7 +17,12 @@ import { verifyRecords } from '#journal/verification.queries.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { smtpMailer } from '#kit/context/mail.ts';
 import { nobody } from '#kit/context/viewer.ts';
+import { isStored } from '#kit/files/file-store.ts';
 import type { S3Place } from '#kit/files/s3-place.ts';
+import { externalWords } from '#label/external/messages.ts';
+import { eraseSignatory } from '#label/letters/files/erasure.actions.ts';
+import { letterVersions } from '#label/letters/queries.ts';
+import { replacementWords } from '#people/documents/messages.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { setSubscription } from '#people/outbox/unsubscribe.actions.ts';
 import { findUnsubscribeLink } from '#people/outbox/unsubscribe.queries.ts';
@@ -40,6 +46,7 @@ import { mockBucket } from '../harness/s3-mock.ts';
 import { runTask } from '../harness/scheduler.ts';
 import { smtpServer } from '../harness/smtp-server.ts';
 import { outbox, storedRow, storedRows } from '../harness/stored.ts';
+import { signer, startExternal, uploadLetter } from '../harness/support-steps.ts';
 import { type World, worldOn } from '../harness/world.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
 
@@ -169,13 +176,17 @@ async function review(site: Site, answers: Record<string, string>): Promise<void
   assert.equal((await anna.send(page.form(restoreWords.save), answers)).status, 200);
 }
 
+async function setUp(site: Site): Promise<void> {
+  await setUpKeys(site.ctx);
+  await loadPeopleExample({ ...site.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
+  await startBackups(site.ctx, { sendsAlerts: false });
+  await signInAdministrator(site);
+}
+
 const live = await start(await newSettings(liveUrl));
 
 test('a copy at another address runs for six weeks, and the live site loses nothing', async () => {
-  await setUpKeys(live.ctx);
-  await loadPeopleExample({ ...live.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
-  await startBackups(live.ctx, { sendsAlerts: false });
-  await signInAdministrator(live);
+  await setUp(live);
   const team = await live.enter('mandate/territory-lead');
   for (const [name, email] of Object.entries({ Algorel: erased, Borvane: refusing, Cyntaris: staying })) {
     await saveForm(team, '/acteurs/nouveau', { name, kind: 'startup' });
@@ -290,4 +301,45 @@ test('without the record, the last numbers are asked for; a damaged backup names
   const { error, message } = await runRestore(await newSettings(liveUrl));
   assert.equal(error, 'DAMAGED');
   assert.ok(String(message).endsWith(others.join(', ')));
+});
+
+test('a name erased after the backup leaves the restored dossier, whose earlier files go at the confirmation', async () => {
+  backups.objects.clear();
+  const first = await start(await newSettings(liveUrl));
+  await setUp(first);
+  const team = await first.enter('mandate/territory-lead');
+  const dossier = await startExternal(team);
+  await uploadLetter(team, dossier, 'Algorel');
+  await uploadLetter(team, dossier, 'Borvane', { name: 'Yann Voisin' });
+  await team.send((await team.get(`${dossier}/externe/depot`)).form(externalWords.save), {});
+  const printed = async (site: Site): Promise<boolean[]> => {
+    const lead = await site.enter('mandate/territory-lead');
+    const docx = unzipSync(await lead.download(`/en${dossier}/depots/1/dossier.docx`));
+    const text = strFromU8(docx['word/document.xml'] ?? assert.fail('not a DOCX'));
+    const note = replacementWords.erased.en('10 January 2027');
+    return [signer.name, 'Yann Voisin', note].map((words) => text.includes(words));
+  };
+  assert.deepEqual(await printed(first), [true, true, false]);
+  const letter = await storedRow(first, 'label.letter', { structure_name: 'Algorel' });
+  const hashes = [(await storedRow(first, 'people.issued_document'))['sha256'], letter['file_sha256']];
+  const stored = (site: Site): Promise<boolean[]> =>
+    Promise.all(hashes.map((hash) => isStored(site.ctx.files, String(hash))));
+  await night(first, 48);
+
+  waitAMinute(first);
+  const [signed] = await letterVersions(first.ctx, String(letter['id']));
+  assert.ok(signed && (await eraseSignatory(first.ctx, signed)).ok);
+  assert.deepEqual(await stored(first), [false, false]);
+  await runTask(first, 'obligations');
+  live.at(first.ctx.now().toISOString());
+  await first.destroy();
+
+  const site = await restored(liveUrl);
+  assert.deepEqual(await printed(site), [false, true, true]);
+  assert.deepEqual(await stored(site), [true, true]);
+  await review(site, { mode: 'live' });
+  for (const { name } of recurringTasks(site.parts))
+    if (name === 'documents' || name.startsWith('retention.')) await runTask(site, name);
+  assert.deepEqual(await stored(site), [false, false]);
+  assert.deepEqual((await verifyRecords(site.ctx)).faults, []);
 });
