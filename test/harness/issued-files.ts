@@ -46,7 +46,7 @@ export async function issuedHashes(world: World): Promise<Record<string, string>
 }
 
 /**
- * Runs the work in another time zone, after every person and organisation was renamed and every letterhead replaced. That is
+ * Runs the work in another time zone, after every person, organisation and candidature was renamed and every letterhead replaced. That is
  * done behind the journal's back and backdated, so that no history can give the former values. It breaks their seals.
  */
 export async function withOtherSurroundings(world: World, work: () => Promise<void>): Promise<void> {
@@ -54,6 +54,7 @@ export async function withOtherSurroundings(world: World, work: () => Promise<vo
     'set session_replication_role = replica',
     `update people.person set name = 'Successeur ' || left(md5(id::text), 6) where name is not null`,
     `update people.organisation set name = 'Renommée ' || left(md5(id::text), 6)`,
+    `update label.candidature set title_fr = 'Renommée', title_en = 'Renamed'`,
     'delete from people.former_name',
     'delete from people.former_title',
     'delete from people.letterhead',
