@@ -110,7 +110,7 @@ export async function outsiderSignsALetter(street: Street): Promise<void> {
   await outsider.presses('Relire avant de signer');
   await outsider.reads('Rien n’est encore signé ni transmis.', 'Nous soutenons cette candidature.');
   await outsider.presses('Signer la lettre');
-  await outsider.reads('Lettre signée', 'Empreinte (SHA-256)');
+  await outsider.reads('Lettre signée', 'Télécharger la lettre (PDF)');
 
   await lead.opens(`${file}/dossier/lettres`);
   const row = lead.page.getByRole('row').filter({ hasText: 'Structure 1 (fictive)' });
