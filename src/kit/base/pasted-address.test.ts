@@ -14,6 +14,7 @@ test('a form, a cell and a list read an address as mail programs write it', () =
     `LENOIR, Sara (Helvane) < ${sara.toUpperCase()} >; `,
     `'${sara}' <${sara}>`,
     `Sara Lenoir (${sara})`,
+    `${sara} (Sara Lenoir)`,
     `Sara Lenoir [mailto:${sara}]`,
     `Sara <${sara}<mailto:${sara}>>`,
     `mailto:${sara}`,

@@ -30,8 +30,8 @@ export function holdsSeveralAddresses(text: string): boolean {
 export function bareAddress(text: string): string {
   if (text.length > lengthMax || /^[\w.+-]+@[\w.-]*\w$/.test(text)) return text;
   const entry = withoutMailto(tidyValue(text)).replace(/^[ ,;]+|[ ,;.]+$/g, '');
-  const bracketed = /[<([]([^<>()[\]]+)[>)\]]+$/.exec(entry)?.[1] ?? entry;
-  const address = bracketed
+  const bracketed = /[<([]([^<>()[\]]+)[>)\]]+$/.exec(entry)?.[1] ?? '';
+  const address = (bracketed.includes('@') ? bracketed : entry.replace(/ \([^()@]*\)$/, ''))
     .trim()
     .replace(/^["'«“‘](.*)["'»”’]$/, '$1')
     .trim();

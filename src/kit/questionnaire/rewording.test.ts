@@ -10,6 +10,7 @@ test('a spelling is a slight change; another word, year or unit is not', () => {
     ['Décrivez votre gouvernance', 'Décrivez votre stratégie', false],
     ['Emplois', 'Emplois créés', false],
     ['Emplois directs', 'Emplois indirects', false],
+    ['Entreprises créées', 'Entreprises cédées', false],
     ['Importations', 'Exportations', false],
     ['Part des hommes', 'Part des femmes', false],
     ['Budget 2026', 'Budget 2027', false],

@@ -15,9 +15,12 @@ export function termsOf(text: string): string[] {
 function isSameWord(one: string, other: string): boolean {
   if (one === other) return true;
   if (one[0] !== other[0] || /\p{N}/u.test(one) || Math.max(one.length, other.length) < 5) return false;
-  return (
-    Math.abs(one.length - other.length) <= 1 && diffChars(one, other, { maxEditLength: 2 }) !== undefined
-  );
+  if (Math.abs(one.length - other.length) > 1) return false;
+  const edits = diffChars(one, other, { maxEditLength: 2 })?.filter((part) => part.added || part.removed);
+  if (!edits) return false;
+  const isMoved = edits[0]?.value === edits[1]?.value;
+  const isChanged = [...one].filter((letter, rank) => letter !== other[rank]).length === 1;
+  return edits.length === 1 || isMoved || isChanged;
 }
 
 export function areSameTerms(one: readonly string[], other: readonly string[]): boolean {
