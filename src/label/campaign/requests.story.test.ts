@@ -5,13 +5,21 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { signPledge } from '../../../test/harness/dossier-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { editContact } from '../../../test/harness/person-steps.ts';
 import { waitAMinute } from '../../../test/harness/publishing-steps.ts';
-import { answerAllPairs, deliverLetterMail, linkOpens } from '../../../test/harness/signatory-steps.ts';
+import type { Answers } from '../../../test/harness/seen-form.ts';
+import {
+  answerAllPairs,
+  askFromTable,
+  deliverLetterMail,
+  linkOpens,
+} from '../../../test/harness/signatory-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import {
   contactAddress,
   importWorkshops,
   previewAnnouncement,
+  signedPdf,
   signer,
   startExternal,
   uploadLetter,
@@ -20,9 +28,11 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { copyWords } from '../letters/copies/messages.ts';
 import { deadlineWords } from '../letters/deadline/messages.ts';
+import { fileWords } from '../letters/files/messages.ts';
 import { listingWords } from '../letters/listing.messages.ts';
 import { letterWords } from '../letters/messages.ts';
 import { pairWords } from '../letters/pairs/messages.ts';
+import { pledgeWords } from '../letters/pledge.messages.ts';
 import { refusalWords } from '../letters/refusals/messages.ts';
 import { requestRefusals, requestWords } from '../letters/requests/messages.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
@@ -172,4 +182,100 @@ onPeople('merged profiles are one supporter, until they are separated', async (w
   (await visitor.get(dossier)).shows(filled(campaignWords.supporterCount, 1));
   await separateProfile(lead, 'atelier-2');
   (await visitor.get(dossier)).shows(filled(campaignWords.supporterCount, 2));
+});
+
+async function correctPdf(world: World, letters: string, structure: string, answers: Answers): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: structure });
+  (await lead.send((await lead.get(`${letters}/${id}/pdf`)).form(fileWords.save), answers)).withStatus(200);
+}
+
+for (const [name, status] of [
+  [signer.name, 200],
+  ['Gaston Roux', 422],
+] as const)
+  onPeople(`a kept PDF without an address goes back only to its own signatory: ${name}`, async (world) => {
+    const { lead, dossier, invite, visitor } = await started(world);
+    const { link } = await invite('Estival');
+    await signPledge(visitor, await visitor.get(link), { ...signer, listed: true });
+    await answerAllPairs(lead, await uploadLetter(lead, dossier, 'Estival SAS', { name }), 'second');
+    (await visitor.send((await visitor.get(link)).withStatus(410).form(copyWords.renew))).withStatus(status);
+    const mails = await deliverLetterMail(world);
+    assert.deepEqual(
+      mails.map((one) => one.to),
+      status === 200 ? [email] : [],
+    );
+  });
+
+onPeople('unticking the agreement on a kept PDF hides the name', async (world) => {
+  const { lead, dossier, letters, invite, visitor } = await started(world);
+  await signPledge(visitor, await visitor.get((await invite('Estival')).link), { ...signer, listed: true });
+  await answerAllPairs(lead, await uploadLetter(lead, dossier, 'Estival SAS'), 'second');
+  (await visitor.get(dossier)).shows('Estival');
+  await correctPdf(world, letters, 'Estival SAS', { listed: false });
+  (await visitor.get(dossier)).lacks('Estival');
+});
+
+onPeople('a request stays answered when another copy of its letter is kept', async (world) => {
+  const { lead, dossier, invite } = await started(world);
+  await invite('Helvane');
+  await answerAllPairs(lead, await uploadLetter(lead, dossier, 'Helvane Technologies', { email }), 'same');
+  waitAMinute(world);
+  const list = await uploadLetter(lead, dossier, 'Helvane Technologies SAS', { email });
+  (await answerAllPairs(lead, list, 'second')).shows(letterWords.answered).lacks(requestWords.remindAll);
+});
+
+onPeople(
+  'correcting a contact closes the link of a copy that went to the mistyped address',
+  async (world) => {
+    const { lead, dossier } = await started(world);
+    await importWorkshops(lead, 1);
+    const mistyped = 'soizic.fictive@atelir.invalid';
+    await editContact(world, lead, contactAddress(1), { name: signer.name, email: mistyped });
+    await uploadLetter(lead, dossier, 'Atelier 1', { email: mistyped, copy: true });
+    const [{ link }] = await deliverLetterMail(world);
+    const corrected = 'soizic.fictive@atelier.invalid';
+    await editContact(world, lead, mistyped, { email: corrected });
+    await storedRow(world, 'label.letter_signatory', { email: corrected });
+    assert.equal(await linkOpens(world, link), false);
+  },
+);
+
+onPeople('a copy that waits is dropped when the team corrects its file or its signatory', async (world) => {
+  const { lead, dossier, letters } = await started(world);
+  const corrections = {
+    Criée: { files: signedPdf('another') },
+    Voilerie: { name: 'Gaston Roux', email: 'gaston@exemple.invalid' },
+    Chantier: { capacity: 'Présidente' },
+  };
+  for (const [rank, [structure, answers]] of Object.entries(corrections).entries()) {
+    await uploadLetter(lead, dossier, structure, { email: contactAddress(rank), copy: true });
+    await correctPdf(world, letters, structure, answers);
+  }
+  assert.deepEqual(
+    (await deliverLetterMail(world)).map((one) => one.to),
+    [contactAddress(2)],
+  );
+});
+
+onPeople('a letter signed for another profile does not show the one that was asked', async (world) => {
+  const { lead, dossier, visitor } = await started(world);
+  await importWorkshops(lead, 2);
+  await askFromTable(
+    world,
+    lead,
+    String((await storedRow(world, 'register.actor', { slug: 'atelier-1' }))['id']),
+  );
+  const [{ link }] = await deliverLetterMail(world);
+  await signPledge(visitor, await visitor.get(link), { ...signer, structure: 'Atelier 2', listed: true });
+  const shown = (await visitor.get(dossier)).root.querySelector('.campaign-supporters a');
+  assert.match(shown?.getAttribute('href') ?? '', /atelier-2$/);
+});
+
+onPeople('a supporter that is not named is told that its pledge may be published', async (world) => {
+  const { lead, dossier, visitor } = await started(world);
+  await uploadLetter(lead, dossier, 'Groupe Muet', { ...pledge, email, copy: true });
+  const [{ text, link }] = await deliverLetterMail(world);
+  assert.ok(text.includes(pledgeWords.willBeFollowed.fr));
+  (await visitor.get(link)).shows(listingWords.unlisted, pledgeWords.willBeFollowed);
 });

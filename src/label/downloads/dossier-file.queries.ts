@@ -9,6 +9,7 @@ import { countedFigures } from '../dossier/figures/queries.ts';
 import { findQuestionnaire } from '../dossier/questionnaire/queries.ts';
 import { letterFile } from '../letters/files/rules.ts';
 import type { SignedLetter } from '../letters/queries.ts';
+import { hiddenPublishedLetters } from '../letters/supporters/queries.ts';
 import { slotName } from '../model/completeness.rules.ts';
 import type { Filled } from '../model/deposit-content.rules.ts';
 import {
@@ -66,8 +67,18 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
       target: one.target ?? null,
     })),
     letters: dossier.letters.map(letterOf),
+    ...(await hiddenLetters(ctx, dossier)),
     votes: await readVotes(ctx, dossier),
   };
+}
+
+async function hiddenLetters(
+  ctx: Ctx,
+  { candidature, letters }: PrintedDossier,
+): Promise<Pick<DossierFile, 'hiddenLetters'>> {
+  const hidden = await hiddenPublishedLetters(ctx, candidature.id);
+  const ids = letters.map((one) => one.invitationId).filter((id) => hidden.includes(id));
+  return ids.length > 0 ? { hiddenLetters: ids } : {};
 }
 
 function signedLetters({ letters }: PrintedDossier): DossierFile['documents'] {

@@ -189,6 +189,8 @@ export const dossierFileShape = z.object({
     .nullable(),
   commitments: listOf(commitment, (one) => one.id),
   letters: listOf(letter, (one) => one.invitationId),
+  // By `invitationId`. A letter's `publication` is hashed, so a later refusal is given apart.
+  hiddenLetters: listOf(id, (one) => one).exactOptional(),
   votes: listOf(vote, (one) => one.id),
   illustrations: illustrationsShape.exactOptional(),
 });

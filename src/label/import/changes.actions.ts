@@ -1,10 +1,12 @@
 // Writes an import's changes, inside the action that holds the candidature.
+
 import { sql } from 'kysely';
 import { storeOutsideVote } from '#council/writes.ts';
 import { addPiece, withdrawPiece } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
+import { storeListing } from '../letters/listing.actions.ts';
 import { storeLetter } from '../letters/signing.actions.ts';
 import type { CandidatureTables, LabelTables, SupportTables } from '../model/tables.ts';
 import type { Changes } from './changes.queries.ts';
@@ -119,7 +121,7 @@ async function writeFigures(tx: Tx, author: Author, { figures }: Changes): Promi
 async function writeLetters(
   tx: Tx,
   author: Author,
-  { addedLetters, removedLetters }: Changes,
+  { addedLetters, removedLetters, hiddenLetters }: Changes,
 ): Promise<void> {
   const db = tx.withTables<SupportTables>();
   const { at, person_id, mandate_id } = author;
@@ -143,4 +145,6 @@ async function writeLetters(
         .execute();
     await storeLetter(tx, letter);
   }
+  // As the team's choice, since the signatory has no link here to take it back.
+  for (const invitationId of hiddenLetters) await storeListing(tx, invitationId, 'team', false);
 }

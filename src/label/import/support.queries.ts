@@ -14,6 +14,7 @@ import type { DossierFile, FileLetter } from '../downloads/dossier-file.rules.ts
 import type { StoredLetter } from '../letters/letter.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
+import { storedRequests } from '../letters/requests/queries.ts';
 import { attachmentKey } from './archive.queries.ts';
 import type { Fit } from './fit.rules.ts';
 import type { Upload } from './queries.ts';
@@ -42,6 +43,8 @@ export interface SupportChanges {
     readonly before: SignedLetter | undefined;
   }[];
   readonly removedLetters: readonly SignedLetter[];
+  /** The invitations of the letters that were hidden on the territory's site, and are not yet here. */
+  readonly hiddenLetters: readonly string[];
   readonly commitments: readonly CommitmentChange[];
   readonly votes: readonly VoteChange[];
 }
@@ -69,7 +72,7 @@ async function letterChanges(
   ctx: Ctx,
   { file, record }: Upload,
   { id: candidatureId, call }: Target,
-): Promise<Pick<SupportChanges, 'addedLetters' | 'removedLetters'> & Refused> {
+): Promise<Pick<SupportChanges, 'addedLetters' | 'removedLetters' | 'hiddenLetters'> & Refused> {
   const inForce = await lettersInForce(ctx, candidatureId);
   const unmatched = new Map(
     inForce.flatMap((one) => (one.origin ? [[one.origin.invitationId, one] as const] : [])),
@@ -105,7 +108,12 @@ async function letterChanges(
     };
     addedLetters.push({ letter, before: held });
   }
-  return { addedLetters, removedLetters: [...unmatched.values()], refusedLetters };
+  const alreadyHidden = (await storedRequests(ctx, candidatureId)).filter((one) => one.teamLists === false);
+  const hiddenLetters = [...inForce, ...addedLetters.map((one) => one.letter)]
+    .filter(({ origin }) => origin && file.hiddenLetters?.includes(origin.invitationId))
+    .map((one) => one.invitationId)
+    .filter((id) => !alreadyHidden.some((one) => one.invitationId === id));
+  return { addedLetters, hiddenLetters, removedLetters: [...unmatched.values()], refusedLetters };
 }
 
 async function commitmentChanges(

@@ -25,14 +25,19 @@ export const letterTopic: MailTopic = {
   },
 };
 
-/** The letter of which it carries a copy is not withdrawn, and its signatory is not erased. */
+/**
+ * The letter of which it carries a copy is not withdrawn, and its signatory is not erased. One that the team added still has the same
+ * file, and this address is still its signatory's.
+ */
 export const copyTopic: MailTopic = {
   name: 'label.letter_copy',
-  holds: async ({ db }, { id }) => {
-    const { rows } = await sql`select from label.letter join label.letter_signatory on letter_id = id
-      where id = ${id} and name is not null and invitation_id not in (select invitation_id from label.letter_revocation)`.execute(
-      db,
-    );
+  holds: async ({ db }, { id, recipient }) => {
+    const { rows } = await sql`select from label.letter as sent join label.letter_signatory on letter_id = id
+      where id = ${id} and name is not null and invitation_id not in (select invitation_id from label.letter_revocation)
+        and (added_by is null or (
+          select email = ${recipient} and file_sha256 is not distinct from sent.file_sha256
+          from label.letter join label.letter_signatory on letter_id = id
+          where invitation_id = sent.invitation_id order by version desc limit 1))`.execute(db);
     return rows.length > 0;
   },
 };

@@ -33,7 +33,7 @@ export async function moveLetters(tx: Tx, moves: readonly AddressMove[], at: Dat
   }>`update label.letter_invitation set recipient_email = "to" from ${given}
     where recipient_email = "from" and ${isInScope} returning id`.execute(tx);
   const unsigned = sql`invitation_id = any(${requests.rows.map((row) => row.id)}::uuid[])
-    and invitation_id not in (select invitation_id from label.letter)`;
+    and invitation_id not in (select invitation_id from label.letter where added_by is null)`;
   await revokeLinksWhere(tx, letterLinkKind, unsigned, at);
   const { rows } = await sql<{ id: string; name: string; to: string; names: string[] | null }>`
     select letter_id as id, name, "to", names from ${given}

@@ -221,6 +221,7 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
       </p>
     ),
     <ownListing.Form key="listing" visit={visit} thing={link} />,
+    current.promise && <p key="pledge">{pledgeWords.willBeFollowed[visit.lang]}</p>,
     link.window === 'may_correct' ? (
       <div key="correct" class="blocked">
         <a

@@ -1,4 +1,5 @@
 // Mails a signatory thanks, their letter, their pledge and a new link.
+
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, inLang, type Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -24,6 +25,7 @@ import type { StoredLetter } from '../letter.rules.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { consentWords } from '../listing.messages.ts';
 import { copyTopic } from '../mail-topic.queries.ts';
+import { pledgeWords } from '../pledge.messages.ts';
 import { letterVersions } from '../queries.ts';
 import { storeRecipient } from '../recipient.actions.ts';
 import { mailRequest } from '../requests/mail.actions.ts';
@@ -62,6 +64,7 @@ function copyText(letter: StoredLetter, { consent }: TeamLetter, title: Said, ad
     opening.filter(Boolean).join(' '),
     pledge.join('\n'),
     consentWords[consent][lang],
+    letter.promise && pledgeWords.willBeFollowed[lang],
     w.link(address),
     isTyped && `${w.text}\n\n${letter.body}`,
   ]

@@ -49,7 +49,8 @@ export async function sendSignedPdf(ctx: Ctx, secret: string, upload: Upload): R
 
 interface TeamUpload extends Upload {
   readonly candidatureId: string;
-  readonly isHiddenByTeam?: boolean;
+  /** An empty box means no, and not unknown: the team hid the name, or takes back the signatory's agreement. */
+  readonly hidesIfUnticked?: boolean;
   /** Null for a new letter, which answers the request to its organisation if there is one. */
   readonly invitationId: string | null;
   /** The signatory's. Null keeps the current one. */
@@ -115,9 +116,12 @@ export async function addSignedPdf(
       const email = await signatoryAddress(tx, ctx, invitationId, upload);
       const added = await addVersion(tx, letter, upload.version, email);
       if (!added.ok) return added;
-      // A correction that leaves the box empty does not undo the team's choice to hide the name.
-      if (upload.isListed || !upload.isHiddenByTeam)
-        await storeListing(tx, invitationId, 'team', upload.isListed || null);
+      await storeListing(
+        tx,
+        invitationId,
+        'team',
+        upload.isListed || (upload.hidesIfUnticked ? false : null),
+      );
       if (
         upload.copyUrl &&
         (await mailCopies(tx, candidatureId, [invitationId], upload.copyUrl, at)).length === 0

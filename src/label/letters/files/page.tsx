@@ -191,7 +191,7 @@ export const teamUpload: ActScreens = fieldScreens({
     const target = {
       candidatureId: candidature.id,
       invitationId: request?.invitationId ?? null,
-      isHiddenByTeam: request?.teamLists === false,
+      hidesIfUnticked: request?.teamLists === false || request?.signatoryLists === true,
       copyUrl: copyUrl(visit, values.copy),
     };
     return addSignedPdf(ctx, viewer, { ...values, ...target, fileSha256, lang, once: key });

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
+import { isSamePerson } from '#kit/imports/person-names.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
@@ -12,10 +13,30 @@ import { storeRevocation } from '../invitation.actions.ts';
 import { takeOverPledge } from '../pledge.actions.ts';
 import { storedRequests } from '../requests/queries.ts';
 import type { TeamLetter } from '../requests/rules.ts';
+import { readSignatories } from '../signatory.queries.ts';
 import type { Pair, PairChoice } from './rules.ts';
 
 export interface PairAnswer extends Pair {
   readonly choice: PairChoice;
+}
+
+/** Without it, whoever signed both would have no way back to the letter. */
+async function takeOverAddress(tx: Tx, kept: string, dropped: string): Promise<void> {
+  const reader = { db: readOnly(tx) };
+  const [own] = await readSignatories(reader, kept);
+  const [other] = await readSignatories(reader, dropped);
+  if (!own?.name || !other?.name || !isSamePerson(own.name, other.name)) return;
+  await sql`update label.letter_signatory set email = ${other.email}
+    where letter_id = ${own.letterId} and email is null`.execute(tx);
+}
+
+/** What the team said of the dropped copy, such as which request it answers, holds for the kept one. */
+async function takeOverAnswers(tx: Tx, kept: string, dropped: string): Promise<void> {
+  await sql`insert into label.letter_pair (first_id, second_id, is_same)
+    select least(other, ${kept}::uuid), greatest(other, ${kept}::uuid), is_same
+    from label.letter_pair, unnest(array[first_id, second_id]) as other
+    where ${dropped}::uuid in (first_id, second_id) and other not in (${kept}::uuid, ${dropped}::uuid)
+    on conflict do nothing`.execute(tx);
 }
 
 /** The letter that stays keeps what was said of naming the organisation with either of the two. */
@@ -24,6 +45,8 @@ async function keepOne(tx: Tx, viewer: Viewer, kept: string, dropped: string, at
     set signatory_lists = least(kept.signatory_lists, dropped.signatory_lists), team_lists = least(kept.team_lists, dropped.team_lists),
       signatory_hides = kept.signatory_hides or dropped.signatory_hides
     from label.letter_invitation as dropped where kept.id = ${kept} and dropped.id = ${dropped}`.execute(tx);
+  await takeOverAddress(tx, kept, dropped);
+  await takeOverAnswers(tx, kept, dropped);
   await takeOverPledge(tx, viewer, { kept, dropped }, at);
   await storeRevocation(tx, viewer, dropped, at);
 }

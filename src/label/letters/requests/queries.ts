@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findScope, isClosedLink, undeliveredAbout, uninvitableAmong } from '#people/public.ts';
-import { slugFinder } from '#register/public.ts';
+import { isSameOrganisation, slugFinder } from '#register/public.ts';
 import { type LetterRecords, letterState } from '../letter.rules.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { type WaitingOffer, withAnswers } from '../pairs/rules.ts';
@@ -22,7 +22,7 @@ async function readRows({ db }: Reader, candidatureId: string, only: string | un
   const { rows } = await sql<Row>`
     select invitation.id as "invitationId", coalesce(letter.structure_name, invitation.structure_name) as "structureName",
       coalesce((select slug from register.actor where id = ${organisationId}), actor_slug) as "actorSlug",
-      recipient_email as email, ${presentAddress} as "presentAddress", invitation.lang, invitation.at as "askedAt",
+      invitation.structure_name as "askedName", recipient_email as email, ${presentAddress} as "presentAddress", invitation.lang, invitation.at as "askedAt",
       opening.at as "openedAt", revocation.at as "revokedAt", declined_at as "declinedAt", declined_by as "declinedBy", links.*,
       signatory_lists as "signatoryLists", signatory_hides as "signatoryHides", team_lists as "teamLists",
       publication = 'published' is true as "isTextPublished", signed_at as "signedAt", coalesce(version, 0) as version,
@@ -44,16 +44,24 @@ async function readRows({ db }: Reader, candidatureId: string, only: string | un
   return rows;
 }
 
-/** One without a profile takes that of the request that the team matched it with, or else the one that has its name. */
+function hasOtherName({ askedName, structureName }: Organisation): boolean {
+  return askedName !== undefined && !isSameOrganisation(askedName, structureName);
+}
+
+/**
+ * One without a profile takes that of the request that the team matched it with, or else the one that has its name.
+ * A letter that is signed in the name of another profile than the one asked is that other's.
+ */
 async function withProfiles<One extends Organisation>(
   ctx: Reader,
   candidatureId: string,
   all: One[],
 ): Promise<One[]> {
-  if (all.every((one) => one.actorSlug !== null)) return all;
+  if (all.every((one) => one.actorSlug !== null && !hasOtherName(one))) return all;
   const slugOf = 'live' in ctx ? await directoryOf(ctx, candidatureId) : null;
   return all.map((one) => {
-    if (one.actorSlug !== null) return one;
+    if (one.actorSlug !== null)
+      return hasOtherName(one) ? { ...one, actorSlug: slugOf?.(one.structureName) ?? one.actorSlug } : one;
     const matched = all.find((other) => other.actorSlug && one.sameAs?.[other.invitationId ?? '']);
     return { ...one, actorSlug: matched?.actorSlug ?? slugOf?.(one.structureName) ?? null };
   });

@@ -45,3 +45,11 @@ export async function alsoSupported(
   }
   return Map.groupBy(found, (one) => one.name);
 }
+
+/** The requests whose letter was signed with its text to be published, and that may no longer be named. */
+export async function hiddenPublishedLetters(ctx: Ctx, candidatureId: string): Promise<string[]> {
+  const requests = await storedRequests(ctx, candidatureId);
+  const signed = requests.filter(({ state }) => state === 'signed');
+  const named = new Set(supportersOf(signed, true).named.flatMap((one) => one.letters));
+  return requests.filter((one) => one.isTextPublished && !named.has(one)).map((one) => one.invitationId);
+}

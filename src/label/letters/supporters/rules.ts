@@ -6,6 +6,8 @@ export interface Organisation {
   /** Of its profile in the directory, or of the one that absorbed it. */
   readonly actorSlug: string | null;
   readonly invitationId?: string;
+  /** The name in the request, which the letter may have changed. */
+  readonly askedName?: string;
   /** By request: whether the team said that it is the same organisation's. */
   readonly sameAs?: Readonly<Record<string, boolean>>;
 }
