@@ -180,6 +180,10 @@ onPeople('merged profiles are one supporter, until they are separated', async (w
   for (const name of ['Atelier 1', 'Atelier 2']) await uploadLetter(lead, dossier, name, { listed: true });
   await mergeProfiles(lead, ['atelier-1', 'atelier-2'], 'Atelier 1');
   (await visitor.get(dossier)).shows(filled(campaignWords.supporterCount, 1));
+  for (const step of ['archiver', 'restaurer']) {
+    await lead.post(`/acteurs/atelier-1/${step}`, {});
+    (await visitor.get(dossier)).shows(filled(campaignWords.supporterCount, 1));
+  }
   await separateProfile(lead, 'atelier-2');
   (await visitor.get(dossier)).shows(filled(campaignWords.supporterCount, 2));
 });

@@ -100,10 +100,15 @@ export async function publicActorFinder(ctx: Reader): Promise<ActorFinder> {
   };
 }
 
-/** The slug of the one listed actor that has a name, for many look-ups. It includes team-only ones. */
+/** The slug of the one actor that has a name, for many look-ups. It may be team-only, or archived if no listed one has that name. */
 export async function slugFinder(ctx: Reader): Promise<(name: string) => string | null> {
   const index = await actorIndex(ctx);
-  return (name) => index.find({ name }).actor?.slug ?? null;
+  return (name) => {
+    const { actor, candidates } = index.find({ name });
+    if (candidates.length > 0) return actor?.slug ?? null;
+    const [only, other] = index.matching({ name }).filter(({ state }) => state !== 'withdrawn');
+    return only && !other ? only.slug : null;
+  };
 }
 
 /** The listed actors that a typed text may mean, by their names only. It includes team-only ones, so it is for the team. */
