@@ -28,6 +28,8 @@ export interface FranceLayout {
 
 const overseasDepartments = ['971', '972', '973', '974', '976'];
 const inset = { widthMin: 96, height: 84, caption: 18 };
+/** On a narrower map, a name at the end of a line would lie over another region. */
+const leadersFromWidth = 480;
 
 /** France by department. Under it, the overseas departments, and the collectivities that hold one of the places. */
 export function franceLayout(places: readonly FrancePlace[], width: number): FranceLayout {
@@ -67,7 +69,13 @@ export function franceLayout(places: readonly FrancePlace[], width: number): Fra
     departments: all,
     captions: insets.map((one) => one.caption),
     dots,
-    names: placeNames(dots, { width, height: frame.height, reserved: [], townsMax: 0 }),
+    names: placeNames(dots, {
+      width,
+      height: frame.height,
+      reserved: [],
+      townsMax: 0,
+      withoutLeaders: width < leadersFromWidth,
+    }),
   };
 }
 

@@ -123,3 +123,29 @@ test('the larger town names a group, unless it has far fewer organisations', () 
     ).map((one) => one.name);
   assert.deepEqual([10, 9, 4].flatMap(names), ['Rennes', 'Rennes', 'Saint-Grégoire']);
 });
+
+test('on a narrow map of France, a name touches its point or is left out', () => {
+  const places = Object.entries({
+    Brest: '29',
+    Rennes: '35',
+    Nantes: '44',
+    Angers: '49',
+    Vendée: '85',
+    Limoges: '87',
+    Périgueux: '24',
+    Bordeaux: '33',
+    Pau: '64',
+    Toulouse: '31',
+    Montpellier: '34',
+  }).map(([name, department]) => ({ name, department }));
+  const { dots, names } = franceLayout(places, 288);
+  assert.equal(dots.length, places.length);
+  assert.ok(names.length > places.length / 2);
+  for (const { box, wish, text } of names) {
+    const gap = Math.hypot(
+      Math.max(box.left - wish.x, 0, wish.x - box.right),
+      Math.max(box.top - wish.y, 0, wish.y - box.bottom),
+    );
+    assert.ok(gap < wish.radius + 5, text);
+  }
+});

@@ -137,7 +137,13 @@ const letterWidths: Readonly<Record<NameKind, number>> = { held: 0.66, town: 0.6
 /** Names that cover no disc, no reserved box and no other name, the first asked served first. One without room is left out. */
 export function placeNames(
   wishes: readonly NameWish[],
-  picture: { width: number; height: number; reserved: readonly Box[]; townsMax: number },
+  picture: {
+    width: number;
+    height: number;
+    reserved: readonly Box[];
+    townsMax: number;
+    withoutLeaders?: boolean;
+  },
 ): Name[] {
   const discs = wishes.filter(({ radius }) => radius > 0);
   const taken: Box[] = [...picture.reserved];
@@ -154,7 +160,8 @@ export function placeNames(
     if (wish.kind === 'town' && (towns >= picture.townsMax || !isFree(around(wish, 9)))) continue;
     const fits = ({ box, way }: Candidate) => isFree(box) && way.every((step) => isFree(around(step, 1)));
     let name: Candidate | undefined;
-    for (const reach of reaches[wish.kind]) name ??= placesOf(wish, reach).find(fits);
+    const distances = reaches[wish.kind].slice(0, picture.withoutLeaders ? 1 : undefined);
+    for (const reach of distances) name ??= placesOf(wish, reach).find(fits);
     if (name === undefined) continue;
     names.push(name);
     taken.push(name.box, ...name.way.map((step) => around(step, 1)));
