@@ -43,6 +43,11 @@ export const pastWords = {
   },
   carrier: { fr: 'Organisation porteuse', en: 'Lead organisation' },
   departments: { fr: 'Numéros des départements', en: 'French département codes' },
+  place: { fr: 'Ville', en: 'City' },
+  placeHint: {
+    fr: 'À l’étranger, la ville puis le pays : Montréal, Canada. En France, une commune ou une intercommunalité : son département s’ajoute aux numéros.',
+    en: 'Outside France, the city then the country: Montreal, Canada. In France, a commune or a group of communes: its département is added to the codes.',
+  },
   event: { fr: 'Étape', en: 'Step' },
   date: { fr: 'Date', en: 'Date' },
   dateHint: {
@@ -101,6 +106,10 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   URL_INVALID: {
     fr: 'L’adresse doit commencer par https:// ou http://.',
     en: 'The link must start with https:// or http://.',
+  },
+  PLACE_UNKNOWN: {
+    fr: 'Ce lieu est inconnu, ou plusieurs portent ce nom. Ajoutez son code postal, ou une virgule et son pays.',
+    en: 'This place is not known, or several have this name. Add its French postcode, or a comma and its country.',
   },
   DEPARTMENT_INVALID: {
     fr: 'Saisissez des numéros séparés par des virgules : 22, 2A, 974.',

@@ -35,6 +35,7 @@ export type PastFault =
   | 'ENDS_BEFORE'
   | 'URL_INVALID'
   | 'DEPARTMENT_INVALID'
+  | 'PLACE_UNKNOWN'
   | 'TITLE_TAKEN'
   | 'WAIVED_TWICE'
   | 'AMOUNT_NOT_FOR_KIND';

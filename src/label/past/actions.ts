@@ -31,12 +31,13 @@ import type { PastFault, PastStep } from '../model/past-step.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { type CommitmentFacts, type IdentityAnswers, type NewStep, stepAfter } from './answers.rules.ts';
 import { freeSlug } from './paths.rules.ts';
+import type { LabelPlace } from './place.rules.ts';
 import { readSteps, withdrawnSlugs } from './queries.ts';
 
 export interface PastCandidature
-  extends Pick<Candidature, 'id' | 'slug' | 'organisationId' | 'carrier' | 'title' | 'about'> {
+  extends Pick<Candidature, 'id' | 'slug' | 'organisationId' | 'carrier' | 'title' | 'about'>,
+    LabelPlace {
   readonly editionId: string;
-  readonly departments: readonly string[];
   /** Only for the example's fictitious labels. */
   readonly standing?: 'rehearsal';
 }
@@ -57,6 +58,7 @@ export async function storePastCandidature(tx: Tx, at: Date, past: PastCandidatu
       title_en: title.en,
       about_fr: about.fr,
       about_en: about.en,
+      ...past.abroad,
       standing: past.standing ?? 'historical',
       state: 'draft',
       version: 0,
@@ -179,12 +181,13 @@ export interface PastIdentity extends Omit<PastCandidature, 'id' | 'slug' | 'edi
 
 /** Without a territory it has no team: the office keeps the record. */
 export function identityOf(answers: IdentityAnswers, viewer: Viewer): PastIdentity {
-  const { title, about, carrier, departments, call, territory } = answers;
+  const { title, about, carrier, departments, place, call, territory } = answers;
   return {
     title,
     about,
     carrier,
-    departments,
+    departments: [...new Set([...departments, ...(place?.departments ?? [])])],
+    ...(place && { abroad: place.abroad ?? null }),
     callId: call?.id ?? null,
     organisationId: territory?.id ?? present(viewer.acting, 'the office has a mandate').organisationId,
   };

@@ -1,4 +1,5 @@
 // What the forms about a past label give, and how it is stored.
+
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
@@ -9,6 +10,7 @@ import type {
   TransitionDetails,
 } from '../model/candidature-states.rules.ts';
 import { type PastStep, pastMoves, type StepFacts } from '../model/past-step.rules.ts';
+import type { LabelPlace } from './place.rules.ts';
 
 export interface IdentityAnswers {
   readonly title: Said;
@@ -16,6 +18,8 @@ export interface IdentityAnswers {
   readonly territory: { readonly id: string } | null;
   readonly carrier: string;
   readonly departments: readonly string[];
+  /** Undefined in a post that lacks the field, which keeps the city abroad. */
+  readonly place: LabelPlace | undefined;
   readonly about: Said;
 }
 

@@ -52,7 +52,7 @@ export function correctPastLabel(
 }
 
 async function storeIdentity(tx: Tx, id: string, editionId: string, identity: PastIdentity): Promise<void> {
-  const { title, about, carrier, departments, organisationId } = identity;
+  const { title, about, carrier, departments, abroad, organisationId } = identity;
   const db = tx.withTables<LabelTables & LifeTables>();
   await db
     .updateTable('label.candidature')
@@ -64,6 +64,7 @@ async function storeIdentity(tx: Tx, id: string, editionId: string, identity: Pa
       carrier,
       organisation_id: organisationId,
       edition_id: editionId,
+      ...(abroad !== undefined && { city: abroad?.city ?? null, country: abroad?.country ?? null }),
     })
     .where('id', '=', id)
     .execute();

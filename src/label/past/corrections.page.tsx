@@ -9,7 +9,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
-import { pastSources } from '../candidatures/queries.ts';
+import { findAim, pastSources } from '../candidatures/queries.ts';
 import { eventNames } from '../core/messages.ts';
 import { pastRefusals, pastWords } from '../core/past.messages.ts';
 import { pastCandidature } from './actions.ts';
@@ -24,8 +24,10 @@ import { identityChoices } from './record.page.tsx';
 export const pastLabelCorrection = correctionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '', { withdrawn: true });
+    const { city, country } = await findAim(ctx, past.id);
     return {
       past,
+      abroad: city && country ? { city, country } : null,
       choices: await identityChoices(ctx),
       departments: await departmentsOf(ctx, past.id),
       steps: await readSteps(ctx, past.id),
@@ -34,7 +36,7 @@ export const pastLabelCorrection = correctionScreens({
     };
   },
   fields: ({ viewer }, { choices }) => ask.group(identityFields(viewer, choices)),
-  page: (visit, { past, choices, departments, steps, commitments, ofParts }) => ({
+  page: (visit, { past, choices, departments, abroad, steps, commitments, ofParts }) => ({
     record: {
       kind: 'label/candidature',
       id: past.id,
@@ -50,6 +52,7 @@ export const pastLabelCorrection = correctionScreens({
       territory: choices.territories.find((one) => one.id === past.organisationId),
       carrier: past.carrier,
       departments,
+      place: { departments: [], abroad },
       about: past.about,
     },
     after: (

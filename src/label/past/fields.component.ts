@@ -1,4 +1,5 @@
 // What is asked about a label from before this instance, its steps and its commitments.
+
 import type { Source } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { mayWithAny, type Viewer } from '#kit/context/viewer.ts';
@@ -20,8 +21,10 @@ import { labelPermissions } from '../core/permissions.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { departmentsIn, pastMoves } from '../model/past-step.rules.ts';
+import { placeSaid } from '../model/territory.rules.ts';
 import type { CommitmentFacts, IdentityAnswers, NewStep, StepAnswers } from './answers.rules.ts';
 import { importWords } from './import.messages.ts';
+import { type LabelPlace, noPlace, readLabelPlace } from './place.rules.ts';
 
 export interface IdentityChoices {
   readonly calls: readonly Call[];
@@ -54,6 +57,15 @@ export function identityFields(
       .text(w.departments, { max: 2000 })
       .parse<readonly string[]>(departmentsIn, 'DEPARTMENT_INVALID', (numbers) => numbers.join(', '))
       .or([]),
+    place: ask
+      .text(w.place, { hint: w.placeHint })
+      .parse<LabelPlace>(
+        (text) => readLabelPlace(text),
+        'PLACE_UNKNOWN',
+        ({ abroad }) => (abroad ? placeSaid(abroad, 'fr') : ''),
+      )
+      .or(noPlace)
+      .ifAbsent(undefined),
     about: ask.said(w.about, { max: 2000 }).or({ fr: '', en: '' }),
   };
 }

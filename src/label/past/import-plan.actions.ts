@@ -1,4 +1,5 @@
 // Which rows of a list add a label. Two labels of one title and one year are the same, unless the person says otherwise.
+
 import { inLang } from '#kit/base/i18n.ts';
 import { slugKey, slugOf } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -7,9 +8,18 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
+import { placeSaid } from '../model/territory.rules.ts';
 import { likeWords, rowFaults } from './import.messages.ts';
-import { type ImportContext, type LabelFacts, labelKey, type PlannedLabel, readRow } from './import.rules.ts';
+import {
+  type ImportContext,
+  type LabelFacts,
+  labelKey,
+  type PlannedLabel,
+  placeCells,
+  readRow,
+} from './import.rules.ts';
 import { freeSlug } from './paths.rules.ts';
+import { hasPlace, readLabelPlace } from './place.rules.ts';
 
 /** « 2019 » agrees with « 2019-04-03 », and a blank with anything. */
 function datesAgree(one: string | null, other: string | null): boolean {
@@ -17,9 +27,9 @@ function datesAgree(one: string | null, other: string | null): boolean {
 }
 
 function agree(one: LabelFacts, other: LabelFacts): boolean {
-  const texts = ({ carrier, departments, territoryId, callId }: LabelFacts): string[] => [
+  const texts = ({ carrier, departments, abroad, territoryId, callId }: LabelFacts): string[] => [
     slugOf(carrier),
-    departments.toSorted().join(),
+    abroad ? slugOf(placeSaid(abroad, 'fr')) : departments.toSorted().join(),
     territoryId ?? '',
     callId ?? '',
   ];
@@ -45,7 +55,8 @@ function completed(first: PlannedLabel, second: PlannedLabel): PlannedLabel {
     date: finer(first.date, second.date),
     until: finer(first.until, second.until),
     carrier: first.carrier || second.carrier,
-    departments: first.departments.length > 0 ? first.departments : second.departments,
+    departments: hasPlace(first) ? first.departments : second.departments,
+    ...(!hasPlace(first) && second.abroad && { abroad: second.abroad }),
     territoryId: first.territoryId ?? second.territoryId,
     callId: first.callId ?? second.callId,
     callName: first.callName || second.callName,
@@ -61,6 +72,7 @@ function described(label: LabelFacts, { calls, territories }: ImportContext, lan
     until && likeWords.until[lang](formatPartialDate(until, lang)),
     carrier,
     ...departments,
+    label.abroad && placeSaid(label.abroad, lang),
     ...names.map((one) => one.label[lang]),
   ]
     .filter(Boolean)
@@ -88,6 +100,21 @@ function askLike(
   });
 }
 
+function saysMore(label: LabelFacts, known: LabelFacts): boolean {
+  return (label.until !== null && known.until === null) || (hasPlace(label) && !hasPlace(known));
+}
+
+/** A label whose place is not understood is imported without it. */
+function unreadPlaces({ rows, lang }: ImportFile, labels: readonly PlannedLabel[]): string[] {
+  const lines = new Set(labels.filter((one) => !hasPlace(one)).map((one) => one.line));
+  const places = rows
+    .filter((row) => lines.has(row.line))
+    .map(placeCells)
+    .filter((cells) => readLabelPlace(...cells) === null)
+    .map((cells) => cells.filter(Boolean).join(', '));
+  return places.length > 0 ? [likeWords.unreadPlaces[lang]([...new Set(places)])] : [];
+}
+
 /** An import never changes a recorded label: what was corrected since stays. */
 export function planImport(
   file: ImportFile,
@@ -110,8 +137,7 @@ export function planImport(
     const isSame = (one: LabelFacts): boolean =>
       agree(label, one) && (label.date === null) === (one.date === null);
     const known = recorded.find(isSame);
-    if (known)
-      return ['unchanged', label.until !== null && known.until === null ? faults.DIFFERS : faults.KNOWN];
+    if (known) return ['unchanged', saysMore(label, known) ? faults.DIFFERS : faults.KNOWN];
     // Its title was corrected since, or it is examined here.
     const earlierSlug = labelKey(label.title, label.date, slugKey);
     if (recorded.length === 0 && (context.slugs.has(label.slug) || context.slugs.has(earlierSlug)))
@@ -146,5 +172,5 @@ export function planImport(
     const [outcome, detail] = place(row);
     rows.push({ line: row.line, name: row.cell('title'), outcome, detail });
   }
-  return { items: labels, rows };
+  return { items: labels, rows, notes: unreadPlaces(file, labels) };
 }

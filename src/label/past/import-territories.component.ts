@@ -130,6 +130,7 @@ export function withTerritories(
   );
   const byLine = new Map(placed.map((one) => [one.line, one]));
   return {
+    ...plan,
     items: labels.map((one) => ({ ...one, links: links.get(one.line)?.map(([, link]) => link) })),
     rows: plan.rows.map((row) => {
       const label = byLine.get(row.line);

@@ -70,13 +70,14 @@ export async function applyImport(
 }
 
 async function storeLabel(tx: Tx, at: Date, viewer: Viewer, label: PlannedLabel): Promise<void> {
-  const { slug, title, carrier, departments, until } = label;
+  const { slug, title, carrier, departments, abroad, until } = label;
   const id = newId(at);
   await storePastCandidature(tx, at, {
     id,
     slug,
     carrier,
     departments,
+    abroad,
     title: { fr: title, en: title },
     about: { fr: '', en: '' },
     organisationId: label.territoryId ?? present(viewer.acting, 'the office has a mandate').organisationId,

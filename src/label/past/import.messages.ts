@@ -3,8 +3,8 @@ import { counted } from '#kit/base/grammar.ts';
 export const importWords = {
   title: { fr: 'Importer des labels antérieurs', en: 'Import earlier labels' },
   lead: {
-    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, type, statut, structure porteuse, départements, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
-    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, kind, status, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
+    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, type, statut, structure porteuse, départements, ville, pays, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
+    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, kind, status, lead organisation, departments, city, country, territory, call, source and link. You will see a preview before importing.',
   },
   kind: { fr: 'Type de label', en: 'Kind of label' },
   sourceHint: {
@@ -24,6 +24,12 @@ export const importWords = {
 export const likeWords = {
   until: { fr: (day: string) => `fin : ${day}`, en: (day: string) => `ends: ${day}` },
   source: { fr: (name: string) => `Source : ${name}.`, en: (name: string) => `Source: ${name}.` },
+  unreadPlaces: {
+    fr: (places: readonly string[]) =>
+      `Ces lieux sont inconnus, ambigus ou sans ville : ${places.join(' ; ')}. Leurs labels seront importés sans lieu. Précisez-les dans le fichier, ou corrigez ces labels ensuite.`,
+    en: (places: readonly string[]) =>
+      `These places are unknown, ambiguous or lack a city: ${places.join('; ')}. Their labels will be imported without a place. Complete the file, or correct these labels afterwards.`,
+  },
   question: {
     fr: (title: string, line: number, facts: string) =>
       `${title}, ligne ${line} : ${facts}. De quoi s’agit-il ?`,

@@ -40,6 +40,7 @@ async function pastLabels({ db }: Reader): Promise<LabelFacts[]> {
     select title_fr as title, step.known_date as date, step.details ->> 'until' as until, carrier,
       to_json(array(select department from label.place where candidature_id = c.id)) as departments,
       (select id from people.organisation where id = c.organisation_id and kind = 'territory') as "territoryId",
+      case when city is not null then jsonb_build_object('city', city, 'country', country) end as abroad,
       null as "callId"
     from label.candidature as c join label.corrected_transition as step on step.candidature_id = c.id and event = 'labelled'
     where not ${isWithdrawn('label/candidature', 'c.id')} and (standing = 'historical' or known_date is not null)

@@ -22,6 +22,7 @@ import { departmentsIn } from '../model/past-step.rules.ts';
 import type { ProposedTerritory } from '../territories/names.rules.ts';
 import type { TerritoryLink } from '../territories/rules.ts';
 import { freeSlug } from './paths.rules.ts';
+import { type LabelPlace, noPlace, readLabelPlace } from './place.rules.ts';
 
 /** What a file is compared with. The values of calls and territories are their ids. */
 export interface ImportContext {
@@ -36,12 +37,11 @@ export interface ImportContext {
   readonly today: string;
 }
 
-export interface LabelFacts {
+export interface LabelFacts extends LabelPlace {
   readonly title: string;
   readonly date: PartialDate | null;
   readonly until: PartialDate | null;
   readonly carrier: string;
-  readonly departments: readonly string[];
   readonly territoryId: string | null;
   readonly callId: string | null;
 }
@@ -229,6 +229,26 @@ const kindField: TargetField = {
   ],
 };
 
+const cityHeadings = [
+  'ville',
+  'commune',
+  'ville principale',
+  'lieu',
+  'localisation',
+  'city',
+  'town',
+  'location',
+];
+
+const placeFields: readonly TargetField[] = [
+  { name: 'city', label: { fr: 'Ville', en: 'City' }, headings: cityHeadings },
+  {
+    name: 'country',
+    label: { fr: 'Pays', en: 'Country' },
+    headings: ['pays', 'code pays', 'country', 'country code'],
+  },
+];
+
 export function labelsTarget({
   calls,
   territories,
@@ -260,6 +280,7 @@ export function labelsTarget({
         headings: ['lien', 'url', 'link'],
       },
       kindField,
+      ...placeFields,
     ],
     review: (found, headings, rows) =>
       withoutSharedTitle(found, rows).map((field, index, fields) => {
@@ -272,11 +293,27 @@ export function labelsTarget({
             plainWords(headings[index] ?? ''),
           );
         if (field === 'status' && isOther && !cells.some(decisionOf)) return null;
+        if (placeFields.some(({ name }) => name === field) && fields.indexOf(field) < index) return null;
+        // In a list of towns, their column stays free to be chosen as the title.
+        if (field === 'city' && !hasOtherNames(fields, rows)) return null;
         // A list of labels is often a list of territories, with no other title.
         return field === 'territory' && !fields.includes('title') ? 'title' : field;
       }),
     suspects: (_, cells) => mostly('date', cells) || mostly('year', cells),
   };
+}
+
+function hasOtherNames(fields: readonly (string | null)[], rows: readonly SheetRow[]): boolean {
+  return fields.some((field, index) =>
+    field === null ? mostly('name', samplesOf(rows, index)) : field === 'title' || field === 'territory',
+  );
+}
+
+/** The row's city and country, as written. */
+export function placeCells(row: ImportRow): [city: string, country: string] {
+  const title = row.all('title').find(({ column }) => cityHeadings.includes(plainWords(column.heading)));
+  const stated = (text = ''): string => (saysNothing(text) ? '' : text.slice(0, 256).toWellFormed());
+  return [stated(row.cell('city') || title?.text), stated(row.cell('country'))];
 }
 
 /** Two labels are the same if they have one title and one year. */
@@ -349,7 +386,7 @@ export function readRow(
     date,
     until,
     carrier: cell('carrier'),
-    departments,
+    ...(departments.length > 0 ? { departments } : (readLabelPlace(...placeCells(row)) ?? noPlace)),
     territoryId,
     callId: option('call', context.calls),
     callName: cell('call'),
