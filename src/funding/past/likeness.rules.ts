@@ -146,13 +146,17 @@ export function compare(row: AwardRow, known: KnownAward): Comparison {
   };
 }
 
+function isTakenByOtherRow({ rowId }: AwardRow, known: KnownAward): boolean {
+  return rowId !== undefined && known.rows.some((one) => one.rowId !== rowId);
+}
+
 /** The row states this award, or a change of its amount that is recorded. Only its payments may be new. */
 export function isSame(row: AwardRow, known: KnownAward): boolean {
   const { isSamePurpose, isLikePurpose, reference, isSameDay, isSameAmount, isSameKind } = compare(
     row,
     known,
   );
-  if (!isSameKind) return false;
+  if (!isSameKind || isTakenByOtherRow(row, known)) return false;
   const isLaterStep = known.steps
     .slice(1)
     .some(({ day, change, total }) => day === row.day && [change, total].includes(row.cents));
@@ -181,6 +185,7 @@ export function resemblance(row: AwardRow, known: KnownAward): number {
     row,
     known,
   );
+  if (isSamePurpose && isTakenByOtherRow(row, known)) return 0;
   const traits = [isLikePurpose, reference === 'same', isSameDay, isSameAmount].filter(Boolean).length;
   // A file that lists both tells them apart by their purpose, their instrument or their reference.
   const isListed = known.rows.length > 0;

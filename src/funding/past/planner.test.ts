@@ -66,8 +66,34 @@ const bounced = list(
   'Bêta;Four;9000;14/03/2024;4500;15/06/2024;gelé',
 );
 const beta = 'Bêta;Essai;7000;14/03/2024';
+const scdl = (...rows: string[]): string =>
+  [
+    'nomBeneficiaire;objet;montant;dateConvention;idBeneficiaire;referenceDecision;datesPeriodeVersement;id',
+    ...rows,
+  ].join('\n');
+const both = [granted, 'Bêta +7000 2024-03-14'];
+const withoutSirets = scdl(`${alpha};7,17E+13;;;`, `${beta};X1A00042;;;`);
+const withoutDays = scdl('Alpha;Essai;5000;;;;2024-03-14;');
+const withPeriod = scdl(`${alpha};;;;`, 'Bêta;Essai;7000;;;;2024-03-14/2024-12-31;');
+const twins = scdl(`${alpha};;;;A1`, `${alpha};;;;A2`, `${alpha};;;;A2`);
 
 const cases: readonly (readonly [file: string, result: readonly string[], answers?: Answers])[] = [
+  [withoutSirets, ['? without-siret']],
+  [withoutSirets, both, { 'without-siret': 'without' }],
+  [withoutSirets, [], { asks: '' }],
+  [withoutDays, ['? filled-column-day']],
+  [withoutDays, [granted], { 'filled-column-day': '6' }],
+  [withoutDays, [], { asks: '' }],
+  [list(';Dispositif aide', 'Alpha;;5000;14/03/2024;Essai'), [granted], { 'filled-column-purpose': '4' }],
+  [withPeriod, ['? payment-period']],
+  [withPeriod, both, { 'payment-period': 'use' }],
+  [withPeriod, [granted], { asks: '' }],
+  [twins, ['? row-ids']],
+  [twins, [granted, granted], { 'row-ids': 'separate' }],
+  [twins, [granted], { 'row-ids': 'ignored' }],
+  [twins, [granted], { asks: '' }],
+  [scdl(`${alpha};;D-1;;A1`, `${alpha};;D-1;;A2`), [granted, granted], { 'row-ids': 'separate' }],
+  [scdl(`${alpha};X1;;;A1`, 'Alpha;Essai;6000;20240314;X1;;;A2'), ['? without-siret', '? row-ids']],
   ['rejected-requests.csv', ['Fauvarque +12000 2024-04-19']],
   ['decision-column.csv', ['Isambel +12000 2024-04-22']],
   ['scdl-shared-grant.csv', ['Tessandier +70000 2024-05-16', 'Quillard +30000 2024-05-16']],
@@ -370,4 +396,13 @@ test('a doubtful beneficiary is asked about, unless the SIRENs or an earlier for
   assert.deepEqual((await tried(file, { asksChanges: '' })).open, []);
   const rows = ['Tarvelo;Essai;5000;14/03/2024;901979211', 'Groupe Tarvelo;Four;9000;14/03/2025;200040715'];
   assert.deepEqual((await tried(list(';SIREN', ...rows))).open, []);
+});
+
+test('of two rows that differ by their id, a later file adds only the one that is not recorded', async () => {
+  const answers = { 'row-ids': 'separate' };
+  const awards = ['A1', 'A2'].map((id) => ({ ...recordedAward('Alpha', id), id }));
+  assert.deepEqual(await resultOf(twins, answers, { awards }), []);
+  assert.deepEqual(await resultOf(twins, answers, { awards: [recordedAward('Alpha', storedWords.act)] }), [
+    granted,
+  ]);
 });

@@ -94,6 +94,46 @@ export const rowQuestions = {
     options: optionsOf({ ...instrumentNames, skip: skipRows }),
     released: 'grant',
   }),
+  withoutSiret: {
+    name: 'without-siret',
+    label: {
+      fr: 'Des identifiants ne sont pas des SIRET valides. Importer ces aides sans SIRET ?',
+      en: 'Some identifiers are not valid SIRETs. Import these awards without a SIRET?',
+    },
+    hint: {
+      fr: 'Ce peut être un code interne, ou un numéro abrégé par un tableur. Les bénéficiaires seront reconnus par leur nom. Une aide sans SIRET ne figure pas dans l’export SCDL.',
+      en: 'They may be internal codes, or numbers that a spreadsheet shortened. Beneficiaries will be matched by name. An award without a SIRET is left out of the SCDL export.',
+    },
+    options: optionsOf({
+      without: { fr: 'Oui, les importer sans SIRET', en: 'Yes, import them without a SIRET' },
+      skip: skipRows,
+    }),
+    released: 'skip',
+    withoutChanges: 'skip',
+  } as ImportQuestion,
+  paymentPeriod: (heading: string): ImportQuestion => ({
+    name: 'payment-period',
+    label: {
+      fr: `Des aides n’ont pas de date d’attribution. Prendre la première date de « ${heading} » ?`,
+      en: `Some awards have no award date. Use the first date under “${heading}”?`,
+    },
+    options: optionsOf({ use: { fr: 'Oui, prendre cette date', en: 'Yes, use that date' }, skip: skipRows }),
+    released: 'skip',
+    withoutChanges: 'skip',
+  }),
+  rowIds: (heading: string): ImportQuestion => ({
+    name: 'row-ids',
+    label: {
+      fr: `Des lignes ont le même bénéficiaire et le même objet, mais diffèrent par « ${heading} ». Sont-elles des aides distinctes ?`,
+      en: `Some rows have the same beneficiary and purpose, but differ under “${heading}”. Are they separate awards?`,
+    },
+    options: optionsOf({
+      separate: { fr: 'Oui, une aide par identifiant', en: 'Yes, one award for each identifier' },
+      ignored: { fr: 'Non, ne pas tenir compte de cette colonne', en: 'No, ignore this column' },
+    }),
+    released: 'ignored',
+    withoutChanges: 'ignored',
+  }),
   partialDay: {
     name: 'partial-day',
     label: {

@@ -6,8 +6,10 @@ import { sumCents } from '#kit/base/money.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import { earliestDay } from '#kit/dates/partial-date.ts';
+import { parseDate } from '#kit/dates/parse-date.ts';
+import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
+import { periodStart } from '#kit/imports/column-values.ts';
 import { decisionOf } from '#kit/imports/decision-words.ts';
 import type { ImportQuestion } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
@@ -19,6 +21,7 @@ import { rowQuestions } from './questions.messages.ts';
 import { type AwardRow, dayOf, type RowFault, type StatedPayment, storedWords } from './rules.ts';
 import {
   namesLoanTerm,
+  namesRowId,
   otherCurrencyIn,
   statesNoSiret,
   suggestsOtherKind,
@@ -26,11 +29,16 @@ import {
   wholeShare,
 } from './values.rules.ts';
 
-function identityOf(text: string, beneficiary: string): Identity | null {
+const textMax = 140;
+
+function identityOf(text: string, beneficiary: string, { ask }: ImportFile): Identity | null {
   if (statesNoSiret(text)) return identityByName(beneficiary);
   const [siret, siren] = [parseSiret(text), parseSiren(text)];
   if (siret) return { siret, country: null, registration: null };
-  return siren ? identityBySiren(siren) : null;
+  if (siren) return identityBySiren(siren);
+  const answer = ask(rowQuestions.withoutSiret, `${beneficiary} (${text.slice(0, 40).toWellFormed()})`);
+  // While the question is open the row is read on, so that its other questions come on the same page.
+  return answer === 'skip' ? null : identityByName(beneficiary);
 }
 
 /** The currency of a row that is not in euros: an ISO code, or the file's own word. */
@@ -78,6 +86,22 @@ function whyNoAward(
     : null;
 }
 
+/** An SCDL row may give no date but that of its payment, which is a day or a period. */
+function statedDate(row: ImportRow, { choices, ask }: ImportFile): PartialDate | null {
+  const [own] = row.all('day');
+  const startOf = (text = ''): PartialDate | null => {
+    const read = parseDate(periodStart(text), own?.column.dateOrder ?? own?.column.notation?.order);
+    return read.ok ? read.value : null;
+  };
+  if (own?.text) return own.date() || startOf(own.text);
+  const period = choices.columns.find(({ heading }) =>
+    /^dates? ?periode ?versement$/.test(plainWords(heading)),
+  );
+  const start = period && startOf(row.texts[period.index]);
+  if (!period || !start) return null;
+  return ask(rowQuestions.paymentPeriod(period.heading), row.cell('beneficiary')) === 'use' ? start : null;
+}
+
 /** The day of an award. For a year or a month, the file's answer gives it, but never later than a payment or today. */
 function awardDay(
   row: ImportRow,
@@ -85,7 +109,7 @@ function awardDay(
   file: ImportFile,
   today: string,
 ): string | null {
-  const date = row.date('day');
+  const date = statedDate(row, file);
   if (!date || date.length === 10) return dayOf(date);
   const answer = file.ask(rowQuestions.partialDay, row.cell('day'));
   const first = earliestDay(date);
@@ -105,9 +129,9 @@ function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: st
   if (notAward || !state) return notAward ?? 'LEFT_OUT';
   if (plainWords(beneficiary) === '') return 'NO_BENEFICIARY';
   if (purpose === '') return 'NO_PURPOSE';
-  if ([beneficiary, reference, territory].some((one) => one.length > 140) || purpose.length > 256)
+  if ([beneficiary, reference, territory].some((one) => one.length > textMax) || purpose.length > 256)
     return 'TOO_LONG';
-  const identity = identityOf(cell('siret'), beneficiary);
+  const identity = identityOf(cell('siret'), beneficiary, file);
   if (identity === null) return 'SIRET_INVALID';
   const paid = paymentsOf(row, state.isNotMade);
   const back = typeof paid === 'string' ? undefined : paid.payments.find((one) => one.cents < 0n);
@@ -156,9 +180,37 @@ function withShares(read: ReadRows, { ask }: ImportFile): void {
   }
 }
 
+/** Rows that only an unread identifier tells apart get it in their reference, if they are separate awards. */
+function withRowIds(read: ReadRows, { choices, ask }: ImportFile): void {
+  const rows = [...read.values()].filter((row) => typeof row !== 'string').filter((row) => row.cents > 0n);
+  const column = choices.columns.find(
+    ({ field, heading, index }) =>
+      field === null && namesRowId(heading) && rows.some((row) => row.cells.texts[index]),
+  );
+  if (!column) return;
+  const idOf = ({ cells }: AwardRow): string => (cells.texts[column.index] ?? '').trim();
+  const alike = Map.groupBy(rows.filter(idOf), (row) =>
+    [legalUnitOf(row), plainWords(row.purpose), row.reference].join('\n'),
+  );
+  for (const group of alike.values()) {
+    const ids = [...new Set(group.map(idOf))];
+    if (ids.length < 2) continue;
+    // While the question is open they count as separate, or each row would raise its own question too.
+    if (ask(rowQuestions.rowIds(column.heading), group[0]?.beneficiary) === 'ignored') continue;
+    for (const row of group) {
+      const id = idOf(row);
+      // The first keeps the reference under which an earlier file may have recorded it.
+      if (row.reference && id === ids[0]) continue;
+      const reference = row.reference ? `${row.reference} (${id})` : id;
+      read.set(row.cells, reference.length > textMax ? 'TOO_LONG' : { ...row, reference, rowId: id });
+    }
+  }
+}
+
 export function readRows(file: ImportFile, standing: Standing, today: string): ReadRows {
   const read: ReadRows = new Map(file.rows.map((row) => [row, readRow(row, file, standing, today)]));
   withShares(read, file);
+  withRowIds(read, file);
   return read;
 }
 

@@ -75,6 +75,8 @@ export interface StatedPayment {
 
 export interface AwardRow extends Omit<PastAward, 'instrument'> {
   readonly cells: ImportRow;
+  /** Its identifier in the file, where that makes it another award than the rows like it. */
+  readonly rowId?: string;
   /** Null if the file does not say. */
   readonly instrument: Instrument | null;
   /** Below zero for a row that takes something back. */

@@ -39,7 +39,7 @@ export function paymentStateOf(text: string): 'paid' | 'unpaid' | 'not_made' | u
 
 const instrumentWords: Readonly<Record<Instrument, RegExp>> = {
   grant:
-    /^(?:subventions?(?: d (?:investissement|equipement|exploitation)| de fonctionnement| exceptionnelle)?|aide en numeraire|numeraire|grants?|subsidy)$/,
+    /^(?:subventions?(?: d (?:investissement|equipement|exploitation)| de fonctionnement| exceptionnelle)?|(?:aide en |en )?numeraire|grants?|subsidy)$/,
   equity: /^(?:prise de participation|participation|fonds propres|equity)$/,
   loan: /^(?:prets?(?: d honneur| a taux zero| participatif| d amorcage| bonifie)?|(?:interest free )?loans?)$/,
   recoverable_advance: /^(?:avances?(?: (?:recuperable|remboursable)s?)?|(?:recoverable|repayable) advance)$/,
@@ -105,6 +105,14 @@ export function shareOf(text: string): bigint | undefined {
 /** Whether a cell of identifiers only says that there is no SIRET: « 0 », « NC », or an association's RNA number. */
 export function statesNoSiret(text: string): boolean {
   return !/[1-9]/.test(text) || /^W\w\d{8}$/.test(text);
+}
+
+/** Whether a heading names the funder's own number for each award. */
+export function namesRowId(heading: string): boolean {
+  const words = plainWords(heading).replace(/\b(?:de|du|la|l|d)\b| /g, '');
+  return /^(?:u?u?id|identifi(?:ant|er)|n|no|num|numero|(?:id|identifiant|n|no|num|numero|code)(?:dossier|subvention|aide|demande|engagement|unique)|(?:grant|award|record)id)$/.test(
+    words,
+  );
 }
 
 const stageWords =

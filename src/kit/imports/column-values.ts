@@ -80,3 +80,8 @@ export function holdsFewWords(cells: Sequence<string>): boolean {
     !(['email', 'website', 'phone', 'date', 'time', 'number'] as const).some((kind) => mostly(kind, first))
   );
 }
+
+/** The first day of a period such as « 2023-03-01/2023-12-31 ». Any other text is unchanged. */
+export function periodStart(text: string): string {
+  return /^(\d{4}-\d\d-\d\d) ?[/_] ?\d{4}-\d\d-\d\d$/.exec(text)?.[1] ?? text;
+}

@@ -18,7 +18,7 @@ import {
 } from '../tables/notation.ts';
 import type { StoredRows } from '../tables/stored-rows.ts';
 import { columnName } from './answers.ts';
-import { holdsFewWords, mostly, testedMax } from './column-values.ts';
+import { holdsFewWords, mostly, periodStart, testedMax } from './column-values.ts';
 import { mailRefusalField } from './mail-refusals/columns.ts';
 import { questionWords } from './messages.ts';
 import { type Ask, questionName, type ValueOption } from './questions.ts';
@@ -165,6 +165,45 @@ export function askMissingColumns(
     columns = columns.map((one) => (String(one.index) === answer ? { ...one, field: field.name } : one));
   }
   return columns;
+}
+
+/** Offers the filled columns for each required field whose own column is empty in every row. */
+export function askEmptyColumns(target: ImportTarget, chosen: Columns, ask: Ask, rows: StoredRows): Columns {
+  const isFilled = ({ index }: ColumnChoice): boolean => rows.filled(index).some(() => true);
+  let columns = chosen;
+  for (const names of target.required ?? []) {
+    const own = columns.filter((one) => names.includes(one.field ?? ''));
+    const [empty] = own;
+    const field = empty && fieldOf(target, empty);
+    if (!empty || !field || own.some(isFilled)) continue;
+    const others = columns.filter((one) => one.field === null && looksLike(field, rows.filled(one.index)));
+    if (others.length === 0) continue;
+    const answer = ask({
+      name: `filled-column-${field.name}`,
+      label: questionWords.missingColumn(field.label),
+      hint: questionWords.emptyColumn(columnName(empty)),
+      options: [
+        ...others.map((one) => ({
+          value: String(one.index),
+          label: { fr: columnName(one), en: columnName(one) },
+        })),
+        { value: ignored, label: questionWords.noOtherColumn },
+      ],
+      released: ignored,
+      withoutChanges: ignored,
+    });
+    if (answer === undefined || answer === ignored) continue;
+    columns = columns.map((one) => {
+      if (one === empty) return { ...one, field: null };
+      return String(one.index) === answer ? { ...one, field: field.name } : one;
+    });
+  }
+  return columns;
+}
+
+function looksLike({ type, holds }: TargetField, cells: Sequence<string>): boolean {
+  if (type === 'date') return mostly('date', cells.map(periodStart)) || mostly('year', cells);
+  return mostly(type === 'amount' || type === 'number' ? 'number' : (holds ?? 'name'), cells);
 }
 
 export function doubleQuestion(field: string | null | undefined): string {

@@ -127,6 +127,11 @@ export const questionWords = {
     fr: `Dans quelle colonne se trouve « ${field.fr} » ?`,
     en: `Which column contains “${field.en}”?`,
   }),
+  emptyColumn: (name: string): Said => ({
+    fr: `La colonne « ${name} » est vide.`,
+    en: `The column “${name}” is empty.`,
+  }),
+  noOtherColumn: { fr: 'Aucune de ces colonnes', en: 'None of these columns' },
   missingColumnHint: {
     fr: 'Cette information est obligatoire. Si le fichier ne la contient pas, ajoutez-lui une colonne.',
     en: 'This information is required. If the file does not have it, add a column to it.',

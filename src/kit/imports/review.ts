@@ -10,6 +10,7 @@ import { storeSheetRows } from '../tables/stored-rows.ts';
 import { type ChoiceFault, choiceFaults, questionFault, valueField } from './answers.ts';
 import {
   askDoubledColumns,
+  askEmptyColumns,
   askMissingColumns,
   askNotation,
   askUnreadColumns,
@@ -95,7 +96,7 @@ async function settledFields(
   const titles = textsAround(sheet, headerLine);
   const complete = askMissingColumns(
     { ...target, required: requiredFields(target, sent, titles) },
-    sent,
+    askEmptyColumns(target, sent, ask, rows),
     ask,
     rows,
   );
