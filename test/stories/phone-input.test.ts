@@ -4,8 +4,8 @@ import { imageRefusals } from '#kit/files/images.ts';
 import { valueRefusals } from '#kit/forms/messages.ts';
 import { fileWords, teamFileRefusals } from '#label/letters/files/messages.ts';
 import { letterWords } from '#label/letters/messages.ts';
-import { outbox } from '../harness/stored.ts';
-import { startExternal, uploadLetter } from '../harness/support-steps.ts';
+import { outbox, storedRows } from '../harness/stored.ts';
+import { importWorkshops, startExternal, uploadLetter } from '../harness/support-steps.ts';
 import { tablesWith } from '../harness/tables-with.ts';
 import { onPeople } from '../harness/world.ts';
 
@@ -41,4 +41,24 @@ onPeople('a form that checks an address itself also takes it with its name', asy
   assert.deepEqual(refused.refusals(valueRefusals), { email: 'SEVERAL_ADDRESSES' });
   await lead.post(page.path, { name, email: `Sara Lenoir <${sara}>` });
   assert.equal((await outbox(world, { to: sara })).length, 1);
+});
+
+onPeople('an imported list gives the addresses that were copied from a mail program', async (world) => {
+  const rows = [
+    `Helvane;Start-up;Brest;Sara Lenoir <${sara}>`,
+    'Corvane;Start-up;Brest;mailto:ana@exemple.invalid',
+    `Brinok;Start-up;Brest;${two}`,
+  ];
+  await importWorkshops(await world.enter('mandate/territory-lead'), 0, rows.join('\n'));
+  const contacts = await storedRows(world, 'register.contact', {});
+  assert.deepEqual(contacts.map((one) => one['email']).sort(), ['ana@exemple.invalid', sara]);
+});
+
+onPeople('a photograph that is heavier than a logo becomes one', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await importWorkshops(lead, 1);
+  const body = new FormData();
+  body.set('files', new File([readFileSync('example/dossier-plan.jpg'), Buffer.alloc(8_000_000)], 'IMG_1'));
+  await lead.navigate('/acteurs/atelier-1/logo', body);
+  assert.ok((await lead.get('/acteurs/atelier-1')).root.querySelector('main img.logo'));
 });
