@@ -56,6 +56,7 @@ CREATE TABLE evidence.commitment_event (
   mark evidence.mark NOT NULL,
   added_at timestamptz NOT NULL,
   added_by text NOT NULL,
+  resolution_id uuid,
   PRIMARY KEY (id),
   FOREIGN KEY (commitment_id) REFERENCES evidence.commitment(id),
   FOREIGN KEY (source_id) REFERENCES evidence.source(id),
@@ -82,6 +83,13 @@ CREATE TABLE evidence.commitment_report (
   content jsonb NOT NULL,
   read_on date NOT NULL,
   PRIMARY KEY (subject)
+);
+
+CREATE TABLE evidence.commitment_resolution (
+  commitment_id uuid NOT NULL,
+  resolution_id uuid,
+  PRIMARY KEY (commitment_id),
+  FOREIGN KEY (commitment_id) REFERENCES evidence.commitment(id)
 );
 
 CREATE TABLE evidence.correction (

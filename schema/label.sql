@@ -387,6 +387,8 @@ CREATE TABLE label.council_note (
   sent jsonb,
   sent_at timestamptz,
   settled_at timestamptz,
+  owners jsonb,
+  written jsonb,
   PRIMARY KEY (id),
   CONSTRAINT council_note_once UNIQUE (candidature_id, council),
   CONSTRAINT council_note_sent_once UNIQUE (candidature_id, council_id),
@@ -912,6 +914,17 @@ CREATE TABLE label.letter_structure (
   CONSTRAINT letter_one_per_structure UNIQUE (candidature_id, structure_key),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   FOREIGN KEY (invitation_id) REFERENCES label.letter_invitation(id)
+);
+
+CREATE TABLE label.local_team (
+  candidature_id uuid NOT NULL,
+  leader_name text,
+  leader_title text,
+  leader_since evidence.partial_date,
+  building_slug text,
+  source jsonb,
+  PRIMARY KEY (candidature_id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id)
 );
 
 CREATE TABLE label.meeting (

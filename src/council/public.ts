@@ -6,6 +6,7 @@ export type { LegalProfile } from './assemblies/new-assembly.rules.ts';
 export { listAssemblies } from './assemblies/queries.ts';
 export { whoSat } from './attendance/queries.ts';
 export { amendmentsOf, failedRecount } from './deliberations/detail.queries.ts';
+export { type PledgeResolution, resolutionsOf } from './deliberations/pledges.rules.ts';
 export { deliberationsOf, findDeliberation, listDeliberations } from './deliberations/queries.ts';
 export { type MissingFromScdl, missingFromScdl } from './deliberations/scdl/queries.ts';
 export { statutesSay } from './law/association.rules.ts';

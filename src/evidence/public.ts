@@ -25,6 +25,7 @@ export {
   type CommitmentProgress,
   type CommitmentReport,
   matchReports,
+  wordingKey,
 } from './core/commitment-report.rules.ts';
 export type {
   Figure,

@@ -7,6 +7,7 @@ import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
 
 export { replaceCommitmentReports } from './commitments/reports.writes.ts';
+export { citeResolution } from './commitments/resolution.writes.ts';
 export {
   addCorrection,
   type CorrectionResult,
@@ -169,6 +170,7 @@ export interface NewCommitmentEvent {
   readonly words: { readonly fr: string; readonly en?: Wording['en'] };
   readonly sourceId?: string | null;
   readonly mark?: Mark;
+  readonly resolutionId?: string | undefined;
   readonly recordedAt: Date;
   readonly addedBy: string;
 }
@@ -191,6 +193,7 @@ export async function addCommitmentEvent(tx: Tx, event: NewCommitmentEvent): Pro
       mark: event.mark ?? 'S',
       added_at: event.recordedAt,
       added_by: event.addedBy,
+      resolution_id: event.resolutionId ?? null,
     })
     .execute();
 }

@@ -255,6 +255,7 @@ export {
 export type { Registrants } from './persons/queries.ts';
 export { territoryAbroad } from './places/abroad.queries.ts';
 export type { PlaceAbroad } from './places/abroad.rules.ts';
+export { listBuildings } from './places/buildings.queries.ts';
 export { everyEpci, findEpci } from './places/epci.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
 export { type CountedPerimeter, perimeterOf, townSide } from './places/in-perimeter.rules.ts';

@@ -257,5 +257,5 @@ export const publicTables: ReadonlySet<string> = new Set([
   // What everybody may know of, both worlds hold: `knownToExist`.
   ...tablesOf(knownToExist),
   // The follow-up of a label, and the days that its public steps open.
-  ...['label.meeting', 'label.delivery', 'label.deadline', 'label.deadline_reminder'],
+  ...['label.local_team', 'label.meeting', 'label.delivery', 'label.deadline', 'label.deadline_reminder'],
 ]);

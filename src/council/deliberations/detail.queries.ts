@@ -8,6 +8,7 @@ import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { readCorrections } from '../sittings/corrections.queries.ts';
+import { resolutionsOf } from './pledges.rules.ts';
 
 /** An amendment as the record of the deliberation lists it. */
 export interface AmendmentResult {
@@ -59,13 +60,14 @@ export async function amendmentsOf(
  * itself took. What others promised for the same candidature is not the council's.
  */
 export async function promisesOf(ctx: Pick<Ctx, 'db'>, deliberation: Deliberation): Promise<Commitment[]> {
-  const { id, subject, assembly } = deliberation;
+  const { id, subject } = deliberation;
   const own = await commitmentsOf(ctx, `council/deliberation/${id}`);
   const around = subject === null ? [] : await commitmentsOf(ctx, subject);
+  const voted = resolutionsOf(around, [deliberation]);
+  const cites = (one: Commitment): boolean =>
+    voted.has(one.id) || one.events.some((event) => event.resolutionId === id);
   // What a team still prepares is not public: the page of a deliberation must not tell it first.
-  return [...own, ...around.filter((one) => one.owner === assembly.name)].filter(
-    (one) => one.publishedAt !== null,
-  );
+  return [...own, ...around.filter(cites)].filter((one) => one.publishedAt !== null);
 }
 
 /** Whether this deliberation had a majority in the room and was not adopted because it failed the recount. */

@@ -88,7 +88,11 @@ function Annexes({ visit, sitting, item, annexes }: HeldItem & { readonly visit:
   );
 }
 
-function Pledges({ visit, promises }: { visit: Visit; promises: readonly Commitment[] }): VNode | null {
+function Pledges({
+  visit,
+  deliberation,
+  promises,
+}: Props & { promises: readonly Commitment[] }): VNode | null {
   if (promises.length === 0) return null;
   return (
     <section aria-labelledby="promises">
@@ -98,6 +102,13 @@ function Pledges({ visit, promises }: { visit: Visit; promises: readonly Commitm
           <CommitmentCard key={one.id} visit={visit} commitment={one} brief />
         ))}
       </div>
+      {deliberation.subject?.startsWith('label/candidature/') && (
+        <p>
+          <a href={visit.href(`/sujets/${deliberation.subject}/suivi`)}>
+            {deliberationWords.mission[visit.lang]}
+          </a>
+        </p>
+      )}
     </section>
   );
 }
@@ -146,7 +157,7 @@ export const showDeliberation =
           {held && deliberation.outcome === 'appointed' && (
             <ElectionRounds visit={visit} sitting={held.sitting} item={held.item} />
           )}
-          <Pledges visit={visit} promises={promises} />
+          <Pledges {...shared} promises={promises} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
           {hasPositions && <GroupPositions {...shared} />}
           <DeliberationDebate {...shared} />

@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -23,6 +23,8 @@ interface Props {
   readonly badge?: VNode;
   /** Folds its dates and source. An unknown amount stays in view. */
   readonly brief?: boolean;
+  /** Shown at the end of the card. */
+  readonly children?: ComponentChildren;
 }
 
 /** One commitment: what was said, by whom, for how much (unknown is said), for when, and where it stands. */
@@ -34,6 +36,7 @@ export function CommitmentCard({
   heading,
   badge,
   brief = false,
+  children,
 }: Props) {
   const w = inLang(evidenceWords, visit.lang);
   const Heading = `h${level}` as const;
@@ -58,6 +61,7 @@ export function CommitmentCard({
       ) : (
         <Facts visit={visit} commitment={commitment} />
       )}
+      {children}
     </article>
   );
 }

@@ -97,7 +97,15 @@ export const showPublicCommitment: Screen = async (visit) => {
           </h1>
           {note && <p class="lead">{note[visit.lang]}</p>}
         </header>
-        <CommitmentCard visit={visit} commitment={commitment} level={2} heading={w.whereItStands} />
+        <CommitmentCard visit={visit} commitment={commitment} level={2} heading={w.whereItStands}>
+          {[commitment, ...events].some((one) => one.resolutionId) && (
+            <p>
+              <a href={visit.href(`/sujets/${commitment.subject}/suivi#engagement-${commitment.id}`)}>
+                {w.resolution}
+              </a>
+            </p>
+          )}
+        </CommitmentCard>
         <section class="stack" aria-labelledby="suites">
           <h2 id="suites">{w.events}</h2>
           {events.length === 0 ? (

@@ -17,10 +17,11 @@ export const commitmentsData: DataDeclaration = {
       authors: { label: 'added_by' },
     },
     'evidence.commitment_event': {
-      plain: 'at kind due mark',
+      plain: 'at kind due mark resolution_id',
       text: 'words_fr words_en',
       authors: { label: 'added_by' },
     },
+    'evidence.commitment_resolution': { plain: 'resolution_id' },
     'evidence.commitment_publication': { authors: { label: 'published_by' } },
   },
 };

@@ -54,8 +54,9 @@ async function read(
   let query = db
     .selectFrom('evidence.commitment as c')
     .leftJoin('evidence.commitment_publication as p', 'p.commitment_id', 'c.id')
+    .leftJoin('evidence.commitment_resolution as r', 'r.commitment_id', 'c.id')
     .selectAll('c')
-    .select('p.published_at')
+    .select(['p.published_at', 'r.resolution_id', 'r.commitment_id as answered_id'])
     .select(sql<boolean>`c.subject in (select subject from evidence.commitment_report)`.as('has_report'))
     // A withdrawn subject takes its commitments with it.
     .where(
@@ -93,7 +94,13 @@ async function read(
     const own = (eventsById.get(row.id) ?? []).map((event) => eventOf(event, sources));
     const { overridden_amounts = [], overridden_dues = [] }: CommitmentRow = row;
     const counted = own.filter(({ id }) => !overridden_amounts.includes(id) && !overridden_dues.includes(id));
-    return { ...made, events: own, now: commitmentNow(made, counted), ...(reported && { reported }) };
+    return {
+      ...made,
+      events: own,
+      now: commitmentNow(made, counted),
+      ...(reported && { reported }),
+      ...(row.answered_id !== null && { resolutionId: row.resolution_id }),
+    };
   });
 }
 
@@ -146,5 +153,6 @@ function eventOf(row: EvidenceTables['evidence.commitment_event'], sources: Sour
     words: { fr: row.words_fr, en: row.words_en },
     source: row.source_id === null ? null : (sources.get(row.source_id) ?? null),
     mark: row.mark,
+    ...(row.resolution_id !== null && { resolutionId: row.resolution_id }),
   };
 }

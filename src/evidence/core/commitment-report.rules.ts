@@ -33,8 +33,13 @@ interface Recorded {
   readonly owner: string;
 }
 
+/** A commitment's words without case, accents or punctuation. */
+export function wordingKey(text: string): string {
+  return plainWords(text) || text;
+}
+
 function textKey(wording: string, owner: string): string {
-  return [wording, owner].map((text) => plainWords(text) || text).join('\n');
+  return [wording, owner].map(wordingKey).join('\n');
 }
 
 /** Each commitment's report, by its id here. One that was typed on both sites is found by its wording and owner, if no other has them. */

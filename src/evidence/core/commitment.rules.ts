@@ -40,6 +40,8 @@ export interface CommitmentEvent {
   readonly words: Wording;
   readonly source: Source | null;
   readonly mark: Mark;
+  /** The resolution that is its source. */
+  readonly resolutionId?: string;
 }
 
 /** The value that a commitment promises for an indicator. */
@@ -88,6 +90,8 @@ export type Commitment = CommitmentMade & {
   readonly now: CommitmentNow;
   /** What the territory says of it on its own site. */
   readonly reported?: ReportedCommitment;
+  /** The resolution that voted it. Null if none did, and absent until somebody has said. */
+  readonly resolutionId?: string | null;
 };
 
 /**

@@ -209,6 +209,7 @@ export const commitmentPageWords = {
   },
   kicker: { fr: 'Engagement', en: 'Commitment' },
   events: { fr: 'Historique', en: 'History' },
+  resolution: { fr: 'Voir sa délibération et son suivi', en: 'See its resolution and its progress' },
   whereItStands: { fr: 'État de l’engagement', en: 'Commitment status' },
   noEvents: { fr: 'Aucune mise à jour.', en: 'No updates.' },
   amount_set: { fr: 'Montant fixé', en: 'Amount set' },

@@ -106,6 +106,7 @@ export type EvidenceTables = {
     added_by: string;
   };
   'evidence.commitment_publication': { commitment_id: string; published_at: Date; published_by: string };
+  'evidence.commitment_resolution': { commitment_id: string; resolution_id: string | null };
   'evidence.commitment_event': {
     id: string;
     /** Given by the database: the order of arrival. */
@@ -121,6 +122,7 @@ export type EvidenceTables = {
     mark: Mark;
     added_at: Date;
     added_by: string;
+    resolution_id: string | null;
   };
   'evidence.event': {
     id: string;

@@ -40,6 +40,8 @@ export type Question = {
   | { readonly kind: 'said' }
   /** However they are typed, the action gets YYYY-MM-DD and HH:MM. A `date` may also be a month or a year. */
   | { readonly kind: 'day' | 'date' | 'hour' }
+  /** Carries a value that is not shown, such as the id of a row's record. */
+  | { readonly kind: 'hidden' }
   | { readonly kind: 'files'; readonly multiple?: boolean }
   /** Sends `value`, or `yes`. */
   | { readonly kind: 'tick'; readonly value?: string }
@@ -153,6 +155,8 @@ function Part(props: Props): VNode {
           {each(question.questions)}
         </fieldset>
       );
+    case 'hidden':
+      return <input type="hidden" name={question.name} value={state.values[question.name] ?? ''} />;
     case 'rows':
       return <Rows {...props} question={question} rank={1} lastUsed={lastUsedRow(question, state)} />;
     default:

@@ -8,12 +8,13 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { holdCandidature, holdWithValidity } from '../candidatures/locks.queries.ts';
-import { pastSources } from '../candidatures/queries.ts';
+import { candidatureById, pastSources } from '../candidatures/queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
 import type { Amendment, CommitmentDraft } from './commitment-form.rules.ts';
+import { adoptedVotes } from './resolutions.queries.ts';
 
 export type TakeCommitmentRefusal = 'FILE_CLOSED';
 
@@ -71,7 +72,9 @@ export async function amendCommitment(
   const money = commitment.kind === 'cash' || commitment.kind === 'in_kind';
   if (amendment.kind === 'amount_set' && !money) return refuse('AMOUNT_NOT_FOR_KIND');
   const { sourceId } = amendment;
-  if (sourceId && !(await pastSources(ctx, candidature)).some((one) => one.id === sourceId))
+  const votes = sourceId ? await adoptedVotes(ctx, found(await candidatureById(ctx, candidature.id))) : [];
+  const vote = votes.find((one) => one.id === sourceId);
+  if (sourceId && !vote && !(await pastSources(ctx, candidature)).some((one) => one.id === sourceId))
     return refuse('SOURCE_UNKNOWN');
   const at = ctx.now();
   const event = {
@@ -90,6 +93,7 @@ export async function amendCommitment(
         id: newId(at),
         commitmentId: commitment.id,
         ...amendment,
+        ...(vote && { sourceId: null, resolutionId: vote.id }),
         recordedAt: at,
         addedBy: `person/${signature(viewer, at).person_id}`,
       });

@@ -1,5 +1,6 @@
 // What is asked about a commitment. An amount or a date left blank is unknown, never zero.
 
+import type { CitedDeliberation } from '#council/public.ts';
 import type { Source, Target } from '#evidence/public.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -17,6 +18,7 @@ import {
   dueFromParts,
 } from './commitment-form.rules.ts';
 import { commitmentWords as w } from './messages.ts';
+import { resolutionName } from './resolution.component.tsx';
 import { targetField } from './target.component.ts';
 import { targetWords } from './target.messages.ts';
 
@@ -87,16 +89,20 @@ export function commitmentFields(
     .check((draft) => hasMisplacedAmount(draft) && { field: 'amountCents', code: 'AMOUNT_NOT_FOR_KIND' });
 }
 
-/** The id of one of the territory's sources. */
+/** The id of one of the territory's sources, or of one of `votes`. */
 export function sourceIdField(
   sources: readonly Source[],
   look: { readonly hint?: Label; readonly prompt?: Label } = {},
+  votes: readonly CitedDeliberation[] = [],
 ): FormField<string> {
   const names = sources.map(
     ({ id, publisher, title }) =>
       [id, { fr: `${publisher}, ${title.fr}`, en: `${publisher}, ${title.en}` }] as const,
   );
-  return ask.choice(pastWords.source, Object.fromEntries(names), look);
+  const resolutions = votes.map(
+    (vote) => [vote.id, { fr: resolutionName(vote, 'fr'), en: resolutionName(vote, 'en') }] as const,
+  );
+  return ask.choice(pastWords.source, Object.fromEntries<Label>([...resolutions, ...names]), look);
 }
 
 /** How well a source establishes a fact. */
@@ -106,7 +112,10 @@ export function markField(look: { readonly prompt?: false } = {}): FormField<Sou
 }
 
 /** An amount now known, another date, the fulfilment, or a note. */
-export function amendmentFields(sources: readonly Source[]): FormField<Amendment> {
+export function amendmentFields(
+  sources: readonly Source[],
+  votes: readonly CitedDeliberation[] = [],
+): FormField<Amendment> {
   const names = {
     amount_set: w.amount_set,
     due_changed: w.due_changed,
@@ -124,7 +133,7 @@ export function amendmentFields(sources: readonly Source[]): FormField<Amendment
         words: wordingField('words', ask.long(w.words, { max: 1000 }).codes({ REQUIRED: 'WORDS_REQUIRED' })),
         amountCents: amountField(w.amount).named('amount'),
         due: dateField('due', w.newDue, { optional: true }),
-        sourceId: sourceIdField(sources, { hint: w.sourceHint, prompt: w.noSource })
+        sourceId: sourceIdField(sources, { hint: w.sourceHint, prompt: w.noSource }, votes)
           .codes({ default: 'SOURCE_UNKNOWN' })
           .or(undefined)
           .named('source'),

@@ -5,6 +5,7 @@ import { candidatureFor } from '../core/permissions.ts';
 import { amendCommitment, takeCommitment } from './actions.ts';
 import { amendmentFields, commitmentFields } from './fields.component.ts';
 import { commitmentRefusals, commitmentWords } from './messages.ts';
+import { adoptedVotes } from './resolutions.queries.ts';
 
 export function commitmentsPath(slug: string): string {
   return `/candidatures/${slug}/dossier/engagements`;
@@ -28,9 +29,15 @@ export const newCommitment = fieldForm({
 export const newAmendment = fieldForm({
   load: async ({ ctx, viewer, params: { slug = '', id = '' } }) => {
     await candidatureFor(ctx, viewer, 'commitment.manage', slug);
-    return { slug, id, sources: await pastSources(ctx, found(await findCandidature(ctx, slug))) };
+    const candidature = found(await findCandidature(ctx, slug));
+    return {
+      slug,
+      id,
+      sources: await pastSources(ctx, candidature),
+      votes: await adoptedVotes(ctx, candidature),
+    };
   },
-  fields: (_, { sources }) => amendmentFields(sources),
+  fields: (_, { sources, votes }) => amendmentFields(sources, votes),
   form: ({ lang }, { slug, id }) => ({
     path: `${commitmentsPath(slug)}/${id}`,
     intro: commitmentWords.amendHint[lang],

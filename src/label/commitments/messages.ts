@@ -61,8 +61,8 @@ export const commitmentWords = {
   },
   noSource: { fr: 'Aucune', en: 'None' },
   sourceHint: {
-    fr: 'Choisissez une source de la page « Sources » du territoire.',
-    en: 'Choose a source from the territory’s “Sources” page.',
+    fr: 'Choisissez une délibération du dossier, ou une source de la page « Sources » du territoire.',
+    en: 'Choose one of the application’s resolutions, or a source from the territory’s “Sources” page.',
   },
   add: { fr: 'Ajouter l’engagement', en: 'Add the commitment' },
   open: { fr: 'Voir le suivi', en: 'View progress' },

@@ -1,4 +1,4 @@
-// Keeps a commitment equal to the letter or the dossier file that it comes from.
+// Keeps a commitment equal to the letter, the note or the dossier file that it comes from.
 import { type Commitment, commitmentsOf, findCommitment } from '#evidence/public.ts';
 import { addCommitment, addCorrection } from '#evidence/writes.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -8,7 +8,7 @@ import type { LabelTables } from '../model/tables.ts';
 import type { CommitmentDraft } from './commitment-form.rules.ts';
 import { commitmentStage } from './correction.queries.ts';
 import { commitmentRecordKind, correctedColumns, correctionListOf } from './correction.rules.ts';
-import { draftOf, isSameCommitment } from './revision.rules.ts';
+import { draftOf, isUnchangedBy } from './revision.rules.ts';
 
 interface Revision {
   readonly candidatureId: string;
@@ -49,7 +49,7 @@ export async function reviseCommitment(tx: Tx, revision: Revision): Promise<void
   const correction = { record, reason, formPath, at };
   // Neither is recorded if the commitment is already in that state.
   await addCorrection(tx, { ...correction, action: draft ? 'restored' : 'withdrawn' });
-  if (!draft || isSameCommitment(draftOf(stored), draft)) return;
+  if (!draft || isUnchangedBy(draftOf(stored), draft)) return;
   await addCorrection(tx, {
     ...correction,
     action: 'corrected',

@@ -8,6 +8,6 @@ export function draftOf({ wording, owner, kind, now, target }: Commitment): Comm
 }
 
 /** A revision that says nothing of the target keeps it. */
-export function isSameCommitment(stored: CommitmentDraft, revised: CommitmentDraft): boolean {
+export function isUnchangedBy(stored: CommitmentDraft, revised: CommitmentDraft): boolean {
   return isDeepStrictEqual(stored, { ...stored, ...revised });
 }

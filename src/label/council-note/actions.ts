@@ -1,5 +1,5 @@
-import { sql } from 'kysely';
-import { commitmentsOf } from '#evidence/public.ts';
+import { type RawBuilder, sql } from 'kysely';
+import { citeResolution } from '#evidence/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -10,22 +10,27 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
+import { isSameOrganisation } from '#register/public.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { labelPermissions, supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment } from '../model/support-window.rules.ts';
 import { noteWords } from './messages.ts';
+import { ownerAnswer } from './owners.rules.ts';
+import { dossierPledges, enteredInNote, findNote } from './queries.ts';
 import {
   type CouncilNote,
-  commitmentOf,
-  type NoteContent,
   type Pledge,
-  pledgeKey,
+  rowOf,
   type SentNote,
-  uncountedPledges,
+  type Snapshot,
+  type StoredNote,
+  termsOf,
 } from './rules.ts';
+import { type NoteAnswers, planRequests, planRevisions, type SavingRefusal } from './saving.rules.ts';
 
 const team = those(labelPermissions, 'candidature.manage');
 
@@ -33,31 +38,133 @@ function noteEvent(event: string, candidatureId: string, note: string): JournalE
   return { event, subject: `label/draft/${candidatureId}`, data: { note } };
 }
 
-/** Changed pledges are offered again after the vote. */
-export async function storeNote(tx: Tx, candidatureId: string, id: string, note: NoteContent): Promise<void> {
-  await sql`insert into label.council_note as stored (id, candidature_id, council, project, pledges)
-    values (${id}, ${candidatureId}, ${note.council}, ${note.project}, ${JSON.stringify(note.pledges)}::text::jsonb)
-    on conflict (id) do update set council = excluded.council, project = excluded.project, pledges = excluded.pledges,
-      settled_at = case when stored.pledges = excluded.pledges then stored.settled_at end`.execute(tx);
+function json(value: unknown): RawBuilder<unknown> {
+  return sql`${JSON.stringify(value)}::text::jsonb`;
+}
+
+/** Also keeps what the note now says, to compare it later. Changed pledges are offered again after the vote. */
+export async function storeNote(
+  tx: Tx,
+  candidatureId: string,
+  {
+    id,
+    council,
+    project,
+    requests,
+    owners,
+  }: Pick<StoredNote, 'id' | 'council' | 'project' | 'requests' | 'owners'>,
+  figures: Omit<Snapshot, 'pledges'> = {},
+): Promise<void> {
+  const reader = { db: readOnly(tx) };
+  const before = await findNote(reader, candidatureId, id);
+  await sql`insert into label.council_note (id, candidature_id, council, project, pledges, owners)
+    values (${id}, ${candidatureId}, ${council}, ${project}, ${json(requests)}, ${json(owners)})
+    on conflict (id) do update set council = excluded.council, project = excluded.project,
+      pledges = excluded.pledges, owners = excluded.owners`.execute(tx);
+  const pledges = found(await findNote(reader, candidatureId, id)).pledges.map(rowOf);
+  const earlier = new Set(before?.written.pledges.map(termsOf));
+  const settledAt = before && pledges.every((one) => earlier.has(termsOf(one))) ? before.settledAt : null;
+  await sql`update label.council_note set written = ${json({ ...figures, pledges })}, settled_at = ${settledAt}
+    where id = ${id}`.execute(tx);
+}
+
+interface NoteTarget {
+  readonly candidatureId: string;
+  readonly noteId: string;
+}
+
+function recordPledge(
+  tx: Tx,
+  { candidatureId, noteId }: NoteTarget,
+  { id, recorded: _, ...draft }: Pledge,
+  by: { readonly reason: string; readonly at: Date; readonly addedBy: string },
+): Promise<void> {
+  return reviseCommitment(tx, { ...by, candidatureId, id, key: `note/${noteId}/${id}`, draft });
+}
+
+/** When a note changes council, the team is asked again about the names under which it had pledges. */
+function ownersAfter(stored: CouncilNote | undefined, council: string): StoredNote['owners'] {
+  if (!stored) return [];
+  if (isSameOrganisation(stored.council, council)) return stored.owners;
+  return [...new Set(stored.pledges.map(({ owner }) => owner))].map((name) => ({ name, answer: 'doubtful' }));
+}
+
+interface Saving {
+  readonly candidatureId: string;
+  /** Null for a new note. */
+  readonly noteId: string | null;
+  readonly figures: Omit<Snapshot, 'pledges'>;
 }
 
 /** Answers the note's id. */
 export function saveNote(
   ctx: Ctx,
-  candidatureId: string,
-  stored: CouncilNote | null,
-  { values, key }: Submitted<NoteContent>,
-): Promise<Result<string, 'NOTE_EXISTS' | Repeated>> {
-  const id = stored?.id ?? newId(ctx.now());
-  return runAction<string, 'NOTE_EXISTS'>(ctx, {
+  viewer: Viewer,
+  { candidatureId, noteId, figures }: Saving,
+  { values, key }: Submitted<NoteAnswers>,
+): Promise<Result<string, 'NOTE_EXISTS' | SavingRefusal | Repeated>> {
+  const at = ctx.now();
+  const id = noteId ?? newId(at);
+  const { council, project } = values;
+  const by = { reason: noteWords.editedReason.fr, at, addedBy: `person/${viewer.personId}` };
+  return runAction<string, 'NOTE_EXISTS' | SavingRefusal>(ctx, {
     allowed: team,
     once: key,
     events: noteEvent('council_note.saved', candidatureId, id),
     work: async (tx) => {
-      await storeNote(tx, candidatureId, id, values);
+      const reader = { db: readOnly(tx) };
+      const record = (pledge: Pledge): Promise<void> =>
+        recordPledge(tx, { candidatureId, noteId: id }, pledge, by);
+      const records = mayAddCommitment(await holdCandidature(tx, candidatureId)) && values.recordsPledges;
+      const stored = await findNote(reader, candidatureId, id);
+      const owners = ownersAfter(stored, council);
+      const own = (await dossierPledges(reader, candidatureId)).filter(({ owner }) =>
+        ['same', 'yes'].includes(ownerAnswer({ council, owners }, owner, [])),
+      );
+      const known = { shown: stored?.pledges ?? [], own, newId: () => newId(at) };
+      const plan = records ? planRevisions(values, known) : ok(planRequests(values, known));
+      if (!plan.ok) return plan;
+      for (const pledge of plan.value.revised) await record(pledge);
+      if (records && stored && stored.council !== council)
+        for (const pledge of await namedByNote(reader, candidatureId, stored))
+          await record({ ...pledge, owner: council });
+      const requests = plan.value.requests.map(rowOf);
+      await storeNote(tx, candidatureId, { id, council, project, requests, owners }, figures);
       return ok(id);
     },
     constraints: { council_note_once: 'NOTE_EXISTS' },
+  });
+}
+
+/** The commitments that took their owner from this note. Until the vote is confirmed, they follow a correction of that name. */
+async function namedByNote(
+  reader: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  note: CouncilNote,
+): Promise<Pledge[]> {
+  if (note.settledAt !== null) return [];
+  const entered = await enteredInNote(reader, note.id);
+  const pledges = await dossierPledges(reader, candidatureId);
+  return pledges.filter(({ id, owner }) => entered.includes(id) && owner === note.council);
+}
+
+/** Says which other names are the council's. */
+export function answerOwners(
+  ctx: Ctx,
+  { candidatureId, noteId }: NoteTarget,
+  owners: StoredNote['owners'],
+  once: string,
+): Promise<Result<null, Repeated>> {
+  return runAction<null, never>(ctx, {
+    allowed: team,
+    once,
+    events: noteEvent('council_note.saved', candidatureId, noteId),
+    work: async (tx) => {
+      await holdCandidature(tx, candidatureId);
+      const note = found(await findNote({ db: readOnly(tx) }, candidatureId, noteId));
+      await storeNote(tx, candidatureId, { ...note, owners }, note.written);
+      return ok(null);
+    },
   });
 }
 
@@ -118,44 +225,38 @@ export function sendNote(
   });
 }
 
-/** Makes the voted pledges commitments of the dossier. `voted` has their amounts, by `pledgeKey`. */
+interface Settling {
+  readonly resolutionId: string | null;
+  /** The amounts that were voted, by pledge id. */
+  readonly voted: ReadonlyMap<string, Pledge['amountCents']>;
+  readonly notVoted: readonly string[];
+  readonly once: string;
+}
+
+/** Gives the voted pledges their resolution and their amount. */
 export function settlePledges(
   ctx: Ctx,
   viewer: Viewer,
-  candidatureId: string,
-  {
-    note,
-    voted,
-    once,
-  }: {
-    readonly note: CouncilNote;
-    readonly voted: ReadonlyMap<string, Pledge['amountCents']>;
-    readonly once: string;
-  },
+  target: NoteTarget,
+  { resolutionId, voted, notVoted, once }: Settling,
 ): Promise<Result<null, 'FILE_CLOSED' | Repeated>> {
-  const at = ctx.now();
+  const { candidatureId, noteId } = target;
+  const by = { reason: noteWords.votedReason.fr, at: ctx.now(), addedBy: `person/${viewer.personId}` };
   return runAction<null, 'FILE_CLOSED'>(ctx, {
     allowed: those(supportPermissions, 'commitment.manage'),
     once,
-    events: noteEvent('council_pledges.added', candidatureId, note.id),
+    events: noteEvent('council_pledges.added', candidatureId, noteId),
     work: async (tx) => {
       if (!mayAddCommitment(await holdCandidature(tx, candidatureId))) return refuse('FILE_CLOSED');
-      const commitments = await commitmentsOf({ db: readOnly(tx) }, `label/candidature/${candidatureId}`);
-      for (const { pledge, replaces } of uncountedPledges(note, commitments)) {
-        const amount = voted.get(pledgeKey(pledge));
+      for (const pledge of found(await findNote({ db: readOnly(tx) }, candidatureId, noteId)).pledges) {
+        if (notVoted.includes(pledge.id)) await citeResolution(tx, pledge.id, null);
+        const amount = voted.get(pledge.id);
         if (amount === undefined) continue;
-        const amountCents = pledge.kind === 'result' ? null : amount;
-        const draft = commitmentOf({ ...pledge, amountCents }, replaces?.owner ?? note.council);
-        await reviseCommitment(tx, {
-          candidatureId,
-          id: replaces?.id ?? newId(at),
-          draft: { ...draft, wording: replaces?.wording ?? draft.wording },
-          reason: noteWords.votedReason.fr,
-          at,
-          addedBy: `person/${viewer.personId}`,
-        });
+        const amountCents = rowOf(pledge).kind === 'result' ? null : amount;
+        await recordPledge(tx, target, { ...pledge, amountCents }, by);
+        await citeResolution(tx, pledge.id, resolutionId);
       }
-      await sql`update label.council_note set settled_at = ${at} where id = ${note.id}`.execute(tx);
+      await sql`update label.council_note set settled_at = ${by.at} where id = ${noteId}`.execute(tx);
       return ok(null);
     },
   });

@@ -9,9 +9,11 @@ import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { noteRefusals, noteWords as w } from './messages.ts';
+import { awaitedWords, changeWords } from './pledges.messages.ts';
 import { notePath } from './rules.ts';
 
 const slug = 'digital-grenoble-repetition';
@@ -83,8 +85,17 @@ story(
     await sitting.show(2, { against: 0, abstain: 0, chair: null });
     const team = await world.enter('mandate/territory-editor');
     assert.ok(await hasTask(team, exampleNote));
-    await team.send((await team.get(exampleNote)).form(w.settle), {});
-    assert.deepEqual(await pledged(world, 'Grenoble-Alpes Métropole'), [100_000n, null]);
+    await team.send((await team.get(exampleNote)).shows(changeWords.sinceSent).form(w.settle), {});
+    assert.deepEqual(await pledged(world, 'Grenoble-Alpes Métropole'), [100_000n, 99_900n]);
+    const [voted, changed] = await commitmentsOf(world.ctx, subject);
+    await storedRow(world, 'council.deliberation', { id: String(voted.resolutionId) });
+    assert.equal(changed.resolutionId, null);
+    assert.ok(voted.wording.en, 'its translation stays');
+    (await team.get(`/candidatures/${slug}/dossier`)).shows(
+      filled(awaitedWords.extract, voted.owner),
+      filled(awaitedWords.notVoted, voted.owner),
+      awaitedWords.fromLead,
+    );
     assert.equal(await hasTask(team, exampleNote), false);
   },
 );
@@ -112,7 +123,9 @@ story(
       'pledges-3-wording': 'Financer le lieu',
       'pledges-3-kind': 'cash',
     };
-    const create = async () => team.send((await team.get(notePath(slug))).form(w.create), answers);
+    // As release 0.8 posted it.
+    const create = () =>
+      team.post(notePath(slug), { ...answers, project: 'Projet', once: crypto.randomUUID() });
     const note = await create();
     note.shows('100 000');
     note.lacks(w.send);

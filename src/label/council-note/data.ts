@@ -5,7 +5,7 @@ export const councilNoteData: DataDeclaration = {
   tables: {
     'label.council_note': {
       plain: 'council council_id',
-      text: 'project pledges sent',
+      text: 'project pledges sent owners written',
       page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/notes/' || id",
     },
   },

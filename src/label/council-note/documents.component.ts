@@ -9,10 +9,13 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
 import { asFacts, type PdfBlock, type PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { PrintedFigures } from '../downloads/figures.component.ts';
 import { sourceLine } from '../model/rich-answer-text.rules.ts';
+import { quotedNumbers } from './changes.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
-import { commitmentOf, type NoteContent, type Pledge, type SentNote } from './rules.ts';
+import { isUnanswered } from './owners.rules.ts';
+import { type NoteContent, rowOf, type SentNote, type Snapshot } from './rules.ts';
 import { receivedText, supportText } from './supporters.rules.ts';
 
 const championsMax = 15;
@@ -38,26 +41,26 @@ function callText({ candidature, organiser }: NoteFacts): string {
   return `l’appel ${quoted(candidature.call.name.fr)}${organiser ? ` (${organiser})` : ''}`;
 }
 
-function costText({ kind, amountCents }: Pledge): string | null {
-  const amount = amountCents === null ? null : formatAmount(BigInt(amountCents), 'fr');
+function costText({ kind, amountCents }: CommitmentDraft): string | null {
+  const amount = amountCents === null ? null : formatAmount(amountCents, 'fr');
   if (kind === 'in_kind')
     return amount ? `apport en nature estimé à ${amount}` : 'apport en nature non chiffré';
   return kind === 'cash' ? (amount ?? 'montant à fixer par une délibération ultérieure') : null;
 }
 
-export function pledgeText(pledge: Pledge): string {
+export function pledgeText(pledge: CommitmentDraft): string {
   const due = pledge.due && `échéance\u00a0: ${formatPartialDate(pledge.due, 'fr')}`;
   const terms = [costText(pledge), due].filter(Boolean).join('\u00a0; ');
-  return `${pledge.wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
+  return `${rowOf(pledge).wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
 }
 
-function requestBlocks({ council, pledges }: NoteContent): PdfBlock[] {
+function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {
   const asked = 'Il est proposé à l’assemblée de soutenir cette candidature';
+  // A commitment under another name may be this council's.
+  if (pledges.length === 0 && otherOwners.some(isUnanswered)) return [paragraph(`${asked}.`)];
   if (pledges.length === 0) return [paragraph(`${asked}. Aucun engagement financier ne lui est demandé.`)];
   const cash = pledges.filter(({ kind }) => kind === 'cash');
-  const { known, knownCount, unknownCount } = sumAmounts(
-    cash.map((one) => commitmentOf(one, council).amountCents),
-  );
+  const { known, knownCount, unknownCount } = sumAmounts(cash.map((one) => one.amountCents));
   const total = formatAmount(known, 'fr');
   const rest = unknownCount > 0 ? ', sans les montants qui restent à fixer' : '';
   return [
@@ -167,12 +170,22 @@ function markdownOf(block: PdfBlock): string {
   return 'text' in block ? literal(block.text) : '';
 }
 
+/** The figures that a note with this summary gives today. */
+export function noteFigures(project: string, facts: NoteFacts): Required<Omit<Snapshot, 'pledges'>> {
+  const items = figureBlocks(facts).cards.flatMap((block) => (block.kind === 'figures' ? block.items : []));
+  return {
+    figures: items.map(({ label, value }) => ({ label, value })),
+    quoted: quotedNumbers(project, facts.draft.answers),
+  };
+}
+
 /** Both documents as texts that a clerk can edit. */
 export function sentNote(note: NoteContent, facts: NoteFacts): SentNote {
   return {
     title: itemTitle(facts.candidature),
     note: noteDocument(note, facts).blocks.map(markdownOf).join('\n\n'),
     text: resolutionText(note, facts),
-    pledges: note.pledges,
+    pledges: note.pledges.map(rowOf),
+    ...noteFigures(note.project, facts),
   };
 }

@@ -1,61 +1,45 @@
 import type { VNode } from 'preact';
-import { commitmentsOf } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
-import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listOrganisations } from '#people/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { commitmentsPath } from '../commitments/forms.page.ts';
 import { commitmentRefusals } from '../commitments/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { deleteNote, saveNote } from './actions.ts';
-import { readDraftContent } from './facts.queries.ts';
-import { noteRefusals, pledgeKindNames, noteWords as w } from './messages.ts';
-import { councilNotes, hostedCouncils } from './queries.ts';
-import {
-  type CouncilNote,
-  commitmentsBy,
-  type NoteContent,
-  notePath,
-  type Pledge,
-  pledgeKey,
-  pledgeKinds,
-  pledgeOf,
-} from './rules.ts';
+import { NoteChanges } from './changes.component.tsx';
+import { noteFigures } from './documents.component.ts';
+import { type NoteFacts, readDraftContent, readNoteFacts } from './facts.queries.ts';
+import { noteFields } from './fields.component.tsx';
+import { noteRefusals, noteWords as w } from './messages.ts';
+import { councilNotes, dossierPledges, hostedCouncils } from './queries.ts';
+import { type CouncilNote, type NoteContent, notePath, type Pledge, rowOf } from './rules.ts';
+import type { NoteAnswers } from './saving.rules.ts';
 import { proposedSummary } from './summary.rules.ts';
 
-const pledgeField: FormField<Pledge> = ask
-  .group<Pledge>({
-    wording: ask.text(w.wording, { hint: w.wordingHint, max: 1000 }),
-    kind: ask.choice(w.kind, pledgeKindNames, { among: pledgeKinds }),
-    amountCents: ask.amount(w.amount, { min: 0 }).map<string>(String, BigInt).optional().named('amount'),
-    due: ask.date(w.due).optional(),
-  })
-  .check(
-    ({ kind, amountCents }) =>
-      kind === 'result' && amountCents !== null && { field: 'amountCents', code: 'AMOUNT_NOT_FOR_KIND' },
-  );
-
-const noteFields: FormField<NoteContent> = ask.group<NoteContent>({
-  council: ask.text(w.council, { hint: w.councilHint, max: 200 }),
-  project: ask.markdown(w.project, { hint: w.projectHint, max: 8000, lines: 10 }),
-  pledges: ask
-    .rows(w.pledge, pledgeField, { more: w.morePledges, hint: w.pledgeHint })
-    .check((all) => new Set(all.map(pledgeKey)).size < all.length && 'PLEDGE_TWICE')
-    .or([]),
-});
-
 const handling = {
-  fields: noteFields,
   refusals: { ...commitmentRefusals, ...noteRefusals },
-  faultFields: { NOTE_EXISTS: 'council' },
+  faultFields: { NOTE_EXISTS: 'council', PLEDGE_RESEMBLES: 'areDistinct' },
 };
+
+const hidden = { recordsPledges: 'yes' };
+
+function save(
+  { ctx, viewer }: Visit,
+  facts: NoteFacts,
+  noteId: string | null,
+  sent: Submitted<NoteAnswers>,
+): ReturnType<typeof saveNote> {
+  const figures = noteFigures(sent.values.project, facts);
+  return saveNote(ctx, viewer, { candidatureId: facts.candidature.id, noteId, figures }, sent);
+}
 
 export interface DossierNote {
   readonly candidature: Candidature;
@@ -72,7 +56,8 @@ interface NoteList {
   readonly candidature: Candidature;
   readonly notes: readonly CouncilNote[];
   readonly hasCouncils: boolean;
-  readonly proposed: NoteContent;
+  readonly proposed: Pick<NoteContent, 'council' | 'project'>;
+  readonly recorded: readonly Pledge[];
 }
 
 async function loadList(visit: Visit): Promise<NoteList> {
@@ -82,14 +67,12 @@ async function loadList(visit: Visit): Promise<NoteList> {
   const notes = await councilNotes(ctx, candidature.id);
   const councils = await hostedCouncils(ctx);
   const council = (notes.length === 0 && councils.length === 1 && councils[0]?.name) || '';
-  const commitments = council ? await commitmentsOf(ctx, `label/candidature/${candidature.id}`) : [];
   const proposed = {
     council,
     project: notes[0]?.project ?? proposedSummary((await readDraftContent(ctx, candidature)).answers),
-    pledges: commitmentsBy(council, commitments).map(pledgeOf),
   };
   const hasCouncils = (await listOrganisations(ctx)).some(({ kind }) => kind === 'council');
-  return { candidature, notes, hasCouncils, proposed };
+  return { candidature, notes, hasCouncils, proposed, recorded: await dossierPledges(ctx, candidature.id) };
 }
 
 function NoteLinks({ visit, list }: { readonly visit: Visit; readonly list: NoteList }): VNode {
@@ -108,6 +91,8 @@ function NoteLinks({ visit, list }: { readonly visit: Visit; readonly list: Note
 export const newNoteForm: ActScreens = fieldScreens({
   ...handling,
   load: loadList,
+  fields: ({ lang, request }, { recorded }) =>
+    noteFields(lang, { recorded, asksIfDistinct: request.method === 'POST' && recorded.length > 0 }),
   page: (visit, list) => {
     const words = inLang(w, visit.lang);
     const { candidature, notes, hasCouncils, proposed } = list;
@@ -118,6 +103,7 @@ export const newNoteForm: ActScreens = fieldScreens({
       before: notes.length > 0 && <NoteLinks visit={visit} list={list} />,
       folded: notes.length > 0 ? words.another : undefined,
       values: proposed,
+      hidden,
       button: words.create,
       after: hasCouncils && may(visit.viewer, labelPermissions, 'candidature.lend') && (
         <p>
@@ -126,7 +112,8 @@ export const newNoteForm: ActScreens = fieldScreens({
       ),
     };
   },
-  act: ({ ctx }, { candidature }, sent) => saveNote(ctx, candidature.id, null, sent),
+  act: async (visit, { candidature }, sent) =>
+    save(visit, await readNoteFacts(visit.ctx, candidature), null, sent),
   next: (id, _, { candidature }) => notePath(candidature.slug, id),
 });
 
@@ -146,18 +133,38 @@ const removal = fieldForm({
 /** /candidatures/:slug/dossier/notes/:id/modifier */
 export const editNoteForm: ActScreens = fieldScreens({
   ...handling,
-  load: loadNote,
-  page: (visit, { candidature, note }) => ({
+  load: async (visit) => {
+    const { candidature, note } = await loadNote(visit);
+    return { candidature, note, facts: await readNoteFacts(visit.ctx, candidature) };
+  },
+  fields: ({ lang, request }, { note }) =>
+    noteFields(lang, { rowCount: note.pledges.length, asksIfDistinct: request.method === 'POST' }),
+  page: (visit, { candidature, note, facts }) => ({
     title: w.editTitle[visit.lang],
     crumbs: [
       ...dossierFrame(visit.lang, candidature).crumbs,
       { path: notePath(candidature.slug, note.id), label: w.noteFor[visit.lang](note.council) },
     ],
-    saved: note,
+    before: <NoteChanges lang={visit.lang} note={note} facts={facts} />,
+    // Without an id, a request's row can be cleared.
+    saved: {
+      ...note,
+      pledges: note.pledges.map((one) => rowOf(one.recorded ? one : { ...one, id: undefined })),
+    },
+    hidden,
     button: w.save[visit.lang],
-    after: <removal.Form visit={visit} thing={{ candidature, note }} />,
+    after: (
+      <>
+        {note.pledges.some((one) => one.recorded) && (
+          <p>
+            <a href={visit.href(commitmentsPath(candidature.slug))}>{w.withdrawPledge[visit.lang]}</a>
+          </p>
+        )}
+        <removal.Form visit={visit} thing={{ candidature, note }} />
+      </>
+    ),
   }),
-  act: ({ ctx }, { candidature, note }, sent) => saveNote(ctx, candidature.id, note, sent),
+  act: (visit, { facts, note }, sent) => save(visit, facts, note.id, sent),
 });
 
 export const postRemoval: Screen = removal.postOn(editNoteForm.show);

@@ -22,9 +22,23 @@ export const noteWords = {
   },
   pledge: { fr: 'Engagement demandé', en: 'Requested commitment' },
   pledgeHint: {
-    fr: 'Laissez vide pour un soutien de principe.',
-    en: 'Leave blank to ask for support in principle.',
+    fr: 'Les engagements de cette collectivité sont ceux du dossier : ce que vous saisissez ici y est repris.',
+    en: 'This authority’s commitments are those of the application: what you enter here goes there too.',
   },
+  recorded: { fr: 'Engagements déjà dans le dossier', en: 'Commitments already in the application' },
+  recordedHint: {
+    fr: 'La note reprend les engagements du dossier pris par cette collectivité. Ne les saisissez pas à nouveau.',
+    en: 'The note includes this authority’s commitments from the application. Do not enter them again.',
+  },
+  distinct: {
+    fr: 'Les engagements ajoutés ici sont distincts de ceux du dossier',
+    en: 'The commitments added here are separate from those in the application',
+  },
+  withdrawPledge: {
+    fr: 'Retirer un engagement du dossier',
+    en: 'Withdraw a commitment from the application',
+  },
+  editedReason: { fr: 'Modifié dans la note au conseil', en: 'Edited in the note for the council' },
   morePledges: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   wording: { fr: 'Ce que fera la collectivité', en: 'What the authority will do' },
   wordingHint: {
@@ -100,7 +114,7 @@ export const noteWords = {
     fr: 'Met à jour l’engagement du dossier qui a le même texte.',
     en: 'Updates the application’s commitment that has the same wording.',
   },
-  settle: { fr: 'Ajouter aux engagements du dossier', en: 'Add to the application’s commitments' },
+  settle: { fr: 'Confirmer ces engagements', en: 'Confirm these commitments' },
   votedReason: { fr: 'Vote du conseil', en: 'Council’s vote' },
   toSettle: {
     fr: (council: string) => `Confirmer les engagements votés : ${council}`,
@@ -141,6 +155,18 @@ export const noteRefusals = {
   NOTE_CHANGED: {
     fr: 'La note a changé depuis l’ouverture de cette page. Relisez-la, puis envoyez-la.',
     en: 'The note has changed since you opened this page. Read it again, then send it.',
+  },
+  PLEDGE_GONE: {
+    fr: 'Un de ces engagements a été retiré du dossier ou attribué à une autre organisation. Rouvrez cette page.',
+    en: 'One of these commitments was withdrawn or given to another organisation. Open this page again.',
+  },
+  PLEDGE_RESEMBLES: {
+    fr: 'Le dossier a déjà un engagement de cette collectivité avec le même texte ou le même montant. Si c’est le même, videz sa ligne : la note le reprendra. Sinon, cochez cette case.',
+    en: 'The application already has a commitment from this authority with the same wording or amount. If it is the same one, clear its row: the note will include it. Otherwise, tick this box.',
+  },
+  OWNER_DOUBTFUL: {
+    fr: 'Le dossier a des engagements qui sont peut-être ceux de cette assemblée. Répondez d’abord sous « Engagements enregistrés sous un autre nom ».',
+    en: 'The application has commitments that may be this council’s. First answer under “Commitments recorded under another name”.',
   },
   PLEDGE_TWICE: {
     fr: 'Le même engagement est saisi deux fois.',

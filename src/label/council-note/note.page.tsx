@@ -1,4 +1,4 @@
-import { DeliberationCard, DocumentBlocks } from '#council/parts.tsx';
+import { DocumentBlocks } from '#council/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { download } from '#kit/http/answers.ts';
@@ -8,11 +8,13 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import { page } from '#kit/ui/page.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
+import { NoteChanges } from './changes.component.tsx';
 import { noteDocument, resolutionDocument } from './documents.component.ts';
 import { noteWords } from './messages.ts';
+import { ownersForm } from './owners.page.ts';
 import { notePath } from './rules.ts';
 import { loadSendable, sendingPart } from './sending.page.tsx';
-import { loadVote, settlingForm } from './vote.page.tsx';
+import { AfterVote, loadVote } from './vote.page.tsx';
 
 export const documentNames = ['note', 'deliberation'] as const;
 export const fileFormats = ['pdf', 'docx'] as const;
@@ -26,7 +28,7 @@ export async function showNote(visit: Visit): Promise<Response> {
   const sendable = await loadSendable(visit);
   const { candidature, note, facts } = sendable;
   const voted = await loadVote(visit);
-  const { vote, isOwnVote, uncounted } = voted;
+  const { vote, isOwnVote } = voted;
   const path = notePath(candidature.slug, note.id);
   return page(visit, {
     title: w.noteFor(note.council),
@@ -38,13 +40,9 @@ export async function showNote(visit: Visit): Promise<Response> {
     actions: [{ path: `${path}/modifier`, label: w.edit }],
     body: (
       <>
-        {vote && (isOwnVote || uncounted.length > 0) && (
-          <section class="stack">
-            <h2>{w.afterVote}</h2>
-            <DeliberationCard visit={visit} deliberation={vote} />
-            {uncounted.length > 0 && <settlingForm.Form visit={visit} thing={voted} />}
-          </section>
-        )}
+        <NoteChanges lang={visit.lang} note={note} facts={facts} />
+        {note.otherOwners.length > 0 && <ownersForm.Form visit={visit} thing={sendable} />}
+        <AfterVote visit={visit} voted={voted} />
         {!(isOwnVote && vote?.outcome === 'adopted') && (
           <section class="stack" data-gap="small">
             <h2>{w.sending}</h2>

@@ -3,6 +3,7 @@ import { at, form, hidden } from '#kit/http/route-line.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { editNoteForm, newNoteForm, postRemoval } from './edit.page.tsx';
 import { documentNames, downloadPaper, fileFormats, showNote } from './note.page.tsx';
+import { ownersForm } from './owners.page.ts';
 import { cancellingForm, sendingForm } from './sending.page.tsx';
 import { settlingForm } from './vote.page.tsx';
 
@@ -15,6 +16,7 @@ export const councilNoteRoutes: readonly Route[] = [
   at('GET', note, team, showNote),
   ...form(`${note}/modifier`, team, editNoteForm),
   at('POST', `${note}/suppression`, team, postRemoval),
+  at('POST', `${note}/noms`, team, ownersForm.postOn(showNote)),
   at('POST', `${note}/envoi`, lead, sendingForm.postOn(showNote)),
   at('POST', `${note}/envoi/annulation`, lead, cancellingForm.postOn(showNote)),
   at('POST', `${note}/engagements`, team, settlingForm.postOn(showNote)),

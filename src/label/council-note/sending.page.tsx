@@ -16,6 +16,7 @@ import { sentNote } from './documents.component.ts';
 import { type DossierNote, loadNote } from './edit.page.tsx';
 import { type NoteFacts, readNoteFacts } from './facts.queries.ts';
 import { noteRefusals, noteWords } from './messages.ts';
+import { isUnanswered } from './owners.rules.ts';
 import { type Council, hostedCouncils } from './queries.ts';
 import { notePath, type SentNote } from './rules.ts';
 
@@ -46,6 +47,7 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
       kind: 'radio',
     }),
     seen: ask.hidden(),
+    checksOwners: ask.hidden(),
   }),
   form: (visit, sendable) => {
     const { note, papers, councils } = sendable;
@@ -54,22 +56,22 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
       note.councilId ? id === note.councilId : isSameOrganisation(name, note.council);
     return {
       path: `${back(visit, sendable)}/envoi`,
-      hidden: { seen: sha256(papers.note) },
+      hidden: { seen: sha256(papers.note), checksOwners: 'yes' },
       values: { council: councils.find(isMeant) },
       intro: note.sent ? w.changed : w.sendHint,
       button: note.sent ? w.sendAgain : w.send,
     };
   },
   mails: { to: noteWords.clerks },
-  act: async ({ ctx, site }, { candidature, note, papers }, { values, key }) =>
-    values.seen === sha256(papers.note)
-      ? sendNote(ctx, candidature.id, {
-          id: note.id,
-          to: { councilId: values.council.id, papers },
-          once: key,
-          publicUrl: site.publicUrl,
-        })
-      : refuse('NOTE_CHANGED' as const),
+  act: async ({ ctx, site }, { candidature, note, papers }, { values, key }) => {
+    if (values.seen !== sha256(papers.note)) return refuse('NOTE_CHANGED' as const);
+    const mayLackPledges = note.otherOwners
+      .filter(isUnanswered)
+      .some(({ name, answer }) => answer === 'doubtful' || isSameOrganisation(name, values.council.name));
+    if (values.checksOwners && mayLackPledges) return refuse('OWNER_DOUBTFUL' as const);
+    const to = { councilId: values.council.id, papers };
+    return sendNote(ctx, candidature.id, { id: note.id, to, once: key, publicUrl: site.publicUrl });
+  },
   refusals: noteRefusals,
   back: (visit, sendable) => back(visit, sendable),
 });

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
+import { DeliberationCard } from '#council/parts.tsx';
 import { sha256 } from '#kit/base/ids.ts';
-import { may } from '#kit/context/viewer.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -10,13 +10,14 @@ import { Notice } from '#kit/ui/notice.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { commitmentRefusals } from '../commitments/messages.ts';
-import { supportPermissions } from '../core/permissions.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { settlePledges } from './actions.ts';
 import { pledgeText } from './documents.component.ts';
 import { noteWords as w } from './messages.ts';
-import { type NoteVote, notesWithVotes, unsettledNotes } from './queries.ts';
-import { notePath, pledgeKey } from './rules.ts';
+import { awaitedWords } from './pledges.messages.ts';
+import { isRequest } from './requests.rules.ts';
+import { notePath, type Pledge, rowOf, termsOf } from './rules.ts';
+import { type NoteVote, notesWithVotes } from './vote.queries.ts';
 
 type Voted = NoteVote & { readonly candidature: Candidature };
 
@@ -26,63 +27,79 @@ export async function loadVote(visit: Visit): Promise<Voted> {
   return { ...found(all.find(({ note }) => note.id === visit.params['id'])), candidature };
 }
 
+/** Names a pledge in the form by its terms, so that one that changed since the page was opened is not confirmed. */
+function postedKey(pledge: Pledge, among: readonly Pledge[]): string {
+  const terms = termsOf(rowOf(pledge));
+  const first = among.find((one) => termsOf(rowOf(one)) === terms);
+  return sha256(first === pledge ? terms : terms + pledge.id);
+}
+
 export const settlingForm: DeclaredForm<Voted> = fieldForm({
   load: loadVote,
-  fields: (_, { uncounted, isOwnVote }) => ({
+  fields: ({ lang }, { unconfirmed, isOwnVote }) => ({
     voted: ask
       .several(
         w.voted,
-        uncounted,
-        ({ pledge, replaces }, lang) => ({
-          value: sha256(pledgeKey(pledge)),
+        unconfirmed,
+        (pledge) => ({
+          value: postedKey(pledge, unconfirmed),
           label: pledgeText(pledge),
-          hint: replaces && w.replaces[lang],
+          hint: pledge.recorded && isRequest(pledge) ? w.replaces[lang] : null,
         }),
         { hint: isOwnVote ? w.votedHint : w.otherName },
       )
       .ifBlank([]),
-    amounts: ask.each(uncounted, ({ pledge }) =>
+    amounts: ask.each(unconfirmed, (pledge) =>
       ask
-        .amount({ fr: w.votedAmount.fr(pledge.wording), en: w.votedAmount.en(pledge.wording) }, { min: 0 })
-        .map<string>(String, BigInt)
+        .amount(w.votedAmount[lang](pledge.wording.fr), { min: 0 })
         .optional()
         .ifAbsent(pledge.amountCents)
-        .named(`amount-${sha256(pledgeKey(pledge)).slice(0, 12)}`)
-        .askedIf(pledge.kind !== 'result'),
+        .named(`amount-${postedKey(pledge, unconfirmed).slice(0, 12)}`)
+        .askedIf(rowOf(pledge).kind !== 'result'),
     ),
+    // Release 0.8 did not list the dossier's own commitments, so its posts say nothing about them.
+    listsAll: ask.hidden(),
   }),
-  form: ({ lang }, { candidature, note, uncounted }) => ({
+  form: ({ lang }, { candidature, note, unconfirmed, certain }) => ({
     path: `${notePath(candidature.slug, note.id)}/engagements`,
-    values: {
-      voted: uncounted.filter(({ isCertain }) => isCertain),
-      amounts: uncounted.map(({ pledge }) => pledge.amountCents),
-    },
+    hidden: { listsAll: 'yes' },
+    values: { voted: certain, amounts: unconfirmed.map((pledge) => pledge.amountCents) },
     button: w.settle[lang],
   }),
-  act: ({ ctx, viewer }, { candidature, note, uncounted }, { values, key }) =>
-    settlePledges(ctx, viewer, candidature.id, {
-      note,
-      voted: new Map(
-        values.voted.map((one) => [pledgeKey(one.pledge), values.amounts[uncounted.indexOf(one)] ?? null]),
-      ),
-      once: key,
-    }),
+  act: ({ ctx, viewer }, { candidature, note, vote, isOwnVote, unconfirmed }, { values, key }) => {
+    const voted = new Map(
+      values.voted.map((one) => [one.id, values.amounts[unconfirmed.indexOf(one)] ?? null]),
+    );
+    const unticked = unconfirmed.filter((one) => !isRequest(one) && !voted.has(one.id));
+    const notVoted = values.listsAll && (isOwnVote || voted.size > 0) ? unticked.map(({ id }) => id) : [];
+    const target = { candidatureId: candidature.id, noteId: note.id };
+    return settlePledges(ctx, viewer, target, { resolutionId: vote?.id ?? null, voted, notVoted, once: key });
+  },
   refusals: commitmentRefusals,
   back: (_, { candidature }) => commitmentsPath(candidature.slug),
 });
 
-/** On every page of a dossier, so that it is not filed without what the council pledged. */
-export async function votedNotice(visit: Visit, candidature: Candidature): Promise<VNode | null> {
-  if (!may(visit.viewer, supportPermissions, 'commitment.manage')) return null;
-  const notes = (await unsettledNotes(visit.ctx, candidature)).filter(({ id }) => id !== visit.params['id']);
-  if (notes.length === 0) return null;
+export function AfterVote({ visit, voted }: { readonly visit: Visit; readonly voted: Voted }): VNode | null {
+  const { candidature, vote, isOwnVote, unconfirmed, notVoted } = voted;
+  if (!vote || (!isOwnVote && unconfirmed.length === 0)) return null;
   return (
-    <Notice kind="info">
-      {notes.map(({ id, council }) => (
-        <p key={id}>
-          <a href={visit.href(notePath(candidature.slug, id))}>{w.toSettle[visit.lang](council)}</a>
-        </p>
-      ))}
-    </Notice>
+    <section class="stack">
+      <h2>{w.afterVote[visit.lang]}</h2>
+      <DeliberationCard visit={visit} deliberation={vote} />
+      {notVoted.length > 0 && (
+        <Notice kind="warning" text={awaitedWords.stillCounted[visit.lang]}>
+          <ul lang="fr">
+            {notVoted.map((one) => (
+              <li key={one.id}>
+                <a href={visit.href(`${commitmentsPath(candidature.slug)}/${one.id}/correction`)}>
+                  {pledgeText(one)}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      )}
+      {unconfirmed.length > 0 && <settlingForm.Form visit={visit} thing={voted} />}
+    </section>
   );
 }

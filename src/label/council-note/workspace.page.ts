@@ -4,8 +4,9 @@ import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { noteWords as w } from './messages.ts';
-import { dossiersWithPledges, papersSentTo, unsettledNotes } from './queries.ts';
+import { papersSentTo } from './queries.ts';
 import { notePath } from './rules.ts';
+import { dossiersWithOpenNotes, isUnsettled, notesWithVotes } from './vote.queries.ts';
 
 export const councilNoteWorkspace: WorkspaceSource = {
   dependsOn: ['label', 'council/draft', 'council/deliberation'],
@@ -32,9 +33,10 @@ async function clerkTasks(ctx: Ctx, councilId: string): Promise<Task[]> {
 
 async function teamTasks(ctx: Ctx, organisationId: string): Promise<Task[]> {
   const tasks: Task[] = [];
-  for (const slug of await dossiersWithPledges(ctx, organisationId)) {
+  for (const slug of await dossiersWithOpenNotes(ctx, organisationId)) {
     const candidature = await findCandidature(ctx, slug);
-    for (const { id, council } of candidature ? await unsettledNotes(ctx, candidature) : [])
+    const notes = candidature ? await notesWithVotes(ctx, candidature) : [];
+    for (const { id, council } of notes.filter(isUnsettled).map(({ note }) => note))
       tasks.push({
         path: notePath(slug, id),
         label: { fr: w.toSettle.fr(council), en: w.toSettle.en(council) },

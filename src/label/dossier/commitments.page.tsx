@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { CommitmentCard, CorrectionLink, Corrections, Mark, MarksKey, SourceLine } from '#evidence/parts.tsx';
 import {
   type Commitment,
@@ -25,6 +26,8 @@ import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
+import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
+import { adoptedVotes, citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
 import { pledgesForm } from '../letters/pledge.page.ts';
@@ -33,24 +36,44 @@ import type { SignedLetter } from '../letters/queries.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
 import { lowTargetWarnings } from './low-targets.component.tsx';
 
+interface CardProps {
+  readonly visit: Visit;
+  readonly commitment: Commitment;
+  readonly resolutions: Resolutions | undefined;
+  readonly level?: 2;
+}
+
+function CardWithResolution({ resolutions, ...card }: CardProps): VNode {
+  const { visit, commitment } = card;
+  const resolution = resolutions?.get(commitment.id);
+  const isVoted = resolution?.isConfirmed && commitment.now.state === 'pledged';
+  return (
+    <CommitmentCard {...card} linked={false} badge={isVoted ? <VotedBadge lang={visit.lang} /> : undefined}>
+      <ResolutionLine visit={visit} resolution={resolution} />
+    </CommitmentCard>
+  );
+}
+
 /** The commitments of a candidature, each with what is unknown of it. `path`: where its team follows one; null elsewhere. */
 export function CommitmentList({
   visit,
   commitments,
   path,
   mayCorrect,
+  resolutions,
 }: {
   visit: Visit;
   commitments: readonly Commitment[];
   path: string | null;
   mayCorrect?: (commitment: Commitment) => boolean;
+  resolutions?: Resolutions;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
     <div class="columns">
       {commitments.map((commitment) => (
         <div class="stack" data-gap="small" key={commitment.id}>
-          <CommitmentCard visit={visit} commitment={commitment} linked={false} />
+          <CardWithResolution visit={visit} commitment={commitment} resolutions={resolutions} />
           {path !== null && (
             <p class="row">
               <a href={visit.href(`${path}/${commitment.id}`)}>
@@ -149,7 +172,13 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
           <>
             {await lowTargetWarnings(visit, candidature, commitments)}
             <CommitmentTotals visit={visit} commitments={commitments} />
-            <CommitmentList visit={visit} commitments={commitments} path={path} mayCorrect={mayCorrect} />
+            <CommitmentList
+              visit={visit}
+              commitments={commitments}
+              path={path}
+              mayCorrect={mayCorrect}
+              resolutions={await citedResolutions(ctx, candidature, commitments)}
+            />
             <MarksKey visit={visit} />
           </>
         )}
@@ -197,6 +226,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
   const commitment = found(await findCommitment(ctx, visit.params['id'] ?? ''));
   if (commitment.subject !== `label/candidature/${own.id}`) throw new Stop('NOT_FOUND');
   const candidature = found(await findCandidature(ctx, slug));
+  const resolutions = await citedResolutions(ctx, candidature, [commitment]);
   const list = commitmentsPath(slug);
   return page(visit, {
     title: commitment.wording.fr,
@@ -205,7 +235,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     heading: { kicker: w.title, text: w.followTitle },
     body: (
       <>
-        <CommitmentCard visit={visit} commitment={commitment} level={2} linked={false} />
+        <CardWithResolution visit={visit} commitment={commitment} level={2} resolutions={resolutions} />
         {mayCorrectCommitment(candidature, commitment) && (
           <p>
             <CorrectionLink
@@ -215,14 +245,19 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
             />
           </p>
         )}
-        <History visit={visit} commitment={commitment} />
+        <History resolutions={resolutions} visit={visit} commitment={commitment} />
         <MarksKey visit={visit} />
         {mayAmendCommitment(candidature) && (
           <section aria-labelledby="amend-title">
             <h2 id="amend-title">{w.amendTitle}</h2>
             <newAmendment.Form
               visit={visit}
-              thing={{ slug, id: commitment.id, sources: await pastSources(ctx, candidature) }}
+              thing={{
+                slug,
+                id: commitment.id,
+                sources: await pastSources(ctx, candidature),
+                votes: await adoptedVotes(ctx, candidature),
+              }}
             />
           </section>
         )}
@@ -231,7 +266,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
   });
 }
 
-function History({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
+function History({ visit, commitment, resolutions }: CardProps) {
   const w = inLang(commitmentWords, visit.lang);
   return (
     <section aria-labelledby="history-title">
@@ -243,6 +278,7 @@ function History({ visit, commitment }: { visit: Visit; commitment: Commitment }
           {commitment.events.map((event) => (
             <li key={event.id}>
               <Happened visit={visit} event={event} />
+              <ResolutionLine visit={visit} resolution={resolutions?.get(event.id)} />
             </li>
           ))}
         </ol>

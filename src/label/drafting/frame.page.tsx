@@ -7,7 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { votedNotice } from '../council-note/vote.page.tsx';
+import { votedNotice } from '../council-note/awaited.component.tsx';
 import { draftingWords } from './messages.ts';
 import { DossierTabs, opensPage } from './tabs.component.tsx';
 

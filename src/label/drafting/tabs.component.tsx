@@ -28,6 +28,7 @@ const pages: readonly DossierPage[] = [
   { tab: 'writing', name: 'cover', path: 'dossier/couverture' },
   { tab: 'people', name: 'team', path: 'dossier/equipe' },
   { tab: 'people', name: 'owners', path: 'dossier/responsables' },
+  { tab: 'people', name: 'mission', path: 'suivi', only: 'here' },
   { tab: 'support', name: 'letters', path: 'dossier/lettres' },
   { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
   { tab: 'support', name: 'publicPage', path: 'dossier/annonce' },
@@ -65,6 +66,7 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
   const offered = pages
     .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
     .filter(({ name }) => name !== 'cover' || isOpen)
+    .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
       ({ name }) => !['councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
     )

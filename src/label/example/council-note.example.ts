@@ -1,13 +1,12 @@
 import type { ItemPapers } from '#council/public.ts';
-import { commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { sendNote, storeNote } from '../council-note/actions.ts';
 import { type NoteFacts, readNoteFacts } from '../council-note/facts.queries.ts';
 import { councilNotes, hostedCouncils } from '../council-note/queries.ts';
-import { commitmentsBy, type NoteContent, pledgeOf, type SentNote } from '../council-note/rules.ts';
+import type { NoteContent, SentNote } from '../council-note/rules.ts';
 
 const noteId = exampleId('council-note');
 const slug = 'digital-grenoble-repetition';
@@ -15,11 +14,7 @@ const slug = 'digital-grenoble-repetition';
 /** It asks the council for the commitments that the rehearsal's dossier gives under its name. */
 export async function addRehearsalNote(tx: Tx, note: Omit<NoteContent, 'pledges'>): Promise<void> {
   const id = exampleId(`candidature/${slug}`);
-  const commitments = await commitmentsOf({ db: readOnly(tx) }, `label/candidature/${id}`);
-  await storeNote(tx, id, noteId, {
-    ...note,
-    pledges: commitmentsBy(note.council, commitments).map(pledgeOf),
-  });
+  await storeNote(tx, id, { ...note, id: noteId, requests: [], owners: [] });
 }
 
 /** Answers how to send it. Null for an example that an earlier release loaded, which has no note. */

@@ -12,6 +12,7 @@ import { addEdition } from '../call-editor/publish.actions.ts';
 import type { PublishFault } from '../calls/call-file.queries.ts';
 import { readCallFile } from '../calls/call-file.rules.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { storeLocalTeam } from '../follow-up/mission/actions.ts';
 import type { JuryTables } from '../model/jury.tables.ts';
 import type { PastStep } from '../model/past-step.rules.ts';
 import {
@@ -121,6 +122,7 @@ interface ExampleFile {
   readonly past: Pick<Candidature, 'slug' | 'title' | 'about'> & { readonly steps: readonly PastStep[] };
   readonly rehearsal: Rehearsal;
   readonly councilNote: { readonly council: string; readonly project: string };
+  readonly pastMission: { readonly leaderTitle: string; readonly building: string };
   readonly experts: readonly Profile[];
 }
 
@@ -152,7 +154,8 @@ async function addCallsAndCandidatures(ctx: Ctx, file: ExampleFile): Promise<num
   const organisationId = exampleId(`organisation/${file.organisation}`);
   const territory = await findScope(ctx, 'territory', organisationId);
   const sources = await listSources(territory ? { ...ctx, territory } : ctx);
-  const sourceId = sources.find((one) => one.key === rehearsal.commitmentSource)?.id ?? null;
+  const source = sources.find((one) => one.key === rehearsal.commitmentSource);
+  const sourceId = source?.id ?? null;
   const editionId = exampleId(`edition/${file.call}/1`);
   const owner = { editionId, organisationId, carrier };
   const done = await record<number, PublishFault>(
@@ -172,6 +175,12 @@ async function addCallsAndCandidatures(ctx: Ctx, file: ExampleFile): Promise<num
       rows += await addPastExample(tx, at, { ...past, ...owner, departments: [] }, past.steps);
       rows += await addKnownLabels(tx, editionId, at);
       rows += await addRehearsal(tx, at, rehearsal, { ...owner, sourceId, lead, office });
+      await storeLocalTeam(tx, exampleId(`candidature/${past.slug}`), {
+        ...file.pastMission,
+        leaderName: null,
+        leaderSince: null,
+        source: source ? { name: `${source.publisher}, ${source.title.fr}`, url: source.url } : null,
+      });
       await addRehearsalNote(tx, file.councilNote);
       for (const { slug } of [past, rehearsal])
         await storePastWaiver(

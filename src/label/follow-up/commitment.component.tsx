@@ -1,14 +1,17 @@
+import type { VNode } from 'preact';
 import { CommitmentCard, Mark, meansFirst, ReportedFact, SourceLine, Worded } from '#evidence/parts.tsx';
+import { pledgedAmount } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
-import { followUpWords, standingNames, standingTones } from './messages.ts';
+import { engagementWords, followUpWords, standingNames, standingTones } from './messages.ts';
 import { hasFinding } from './progress.rules.ts';
 import type { Followed } from './queries.ts';
 import { sharingWords } from './sharing.messages.ts';
@@ -21,14 +24,16 @@ interface FollowedCardProps {
   readonly notePath: string | null;
   /** Level of the heading in its page; 3 by default. */
   readonly level?: 2 | 3;
+  /** On a public page, only the team sees this one. */
+  readonly isTeamOnly?: boolean;
 }
 
 /** One commitment of a label: where it stands, how far it slipped from the first promise, what happened and what shows it. */
-export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: FollowedCardProps) {
+export function FollowedCard({ visit, slug, followed, notePath, level = 3, isTeamOnly }: FollowedCardProps) {
   const Heading = `h${level}` as const;
   const { lang } = visit;
   const w = inLang(followUpWords, lang);
-  const { commitment, deliveries, standing, slippage } = followed;
+  const { commitment, deliveries, slippage, resolutions } = followed;
   const facts = commitmentFacts(commitment, deliveries);
   const folder = commitment.publishedAt === null ? `/candidatures/${slug}/dossier` : '';
   return (
@@ -39,41 +44,18 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
         </a>
       </Heading>
       <p class="row">
-        <StandingOf visit={visit} standing={standing} /> {slippage !== null && slipSaid(visit, slippage)}
+        <StandingOf visit={visit} standing={shownStanding(followed)} />{' '}
+        {slippage !== null && slipSaid(visit, slippage)}
+        {isTeamOnly && <span class="badge">{w.unpublished}</span>}
       </p>
-      <dl class="facts">
-        <Fact term={w.by}>{commitment.owner}</Fact>
-        <Fact term={w.firstDue}>
-          <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
-          {commitment.dueMark !== null && <Mark visit={visit} mark={commitment.dueMark} />}
-        </Fact>
-        {commitment.now.due !== commitment.due && (
-          <Fact term={w.nowDue}>
-            <DayOrWords visit={visit} date={commitment.now.due} />
-          </Fact>
-        )}
-        <ReportedFact lang={lang} reported={commitment.reported} recordedCents={commitment.now.amountCents} />
-        {followed.officeFinding && (
-          <Fact term={sharingWords.officeFinding[lang]}>
-            <StandingOf visit={visit} standing={followed.officeFinding} />
-          </Fact>
-        )}
-        {commitment.reported && (
-          <Fact term={sharingWords.finding[lang]}>
-            {hasFinding(commitment, deliveries) ? (
-              <StandingOf visit={visit} standing={standing} />
-            ) : (
-              sharingWords.noFinding[lang]
-            )}
-          </Fact>
-        )}
-      </dl>
+      <CommitmentTerms visit={visit} followed={followed} />
+      <ResolutionLine visit={visit} resolution={resolutions?.get(commitment.id)} />
       {facts.length === 0 ? (
         !commitment.reported && <p class="muted">{w.nothing}</p>
       ) : (
         <ol class="timeline">
           {facts.map((fact) => (
-            <Happened key={fact.id} visit={visit} slug={slug} fact={fact} />
+            <Happened key={fact.id} visit={visit} slug={slug} fact={fact} resolutions={resolutions} />
           ))}
         </ol>
       )}
@@ -89,8 +71,55 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
   );
 }
 
+function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 'followed'>): VNode {
+  const { lang } = visit;
+  const w = inLang(followUpWords, lang);
+  const { commitment, deliveries, standing } = followed;
+  const hasAmount = commitment.kind === 'cash' || commitment.kind === 'in_kind';
+  return (
+    <dl class="facts">
+      <Fact term={w.by}>{commitment.owner}</Fact>
+      {hasAmount && (
+        <Fact term={engagementWords.amount[lang]}>{formatAmount(pledgedAmount(commitment), lang)}</Fact>
+      )}
+      <Fact term={w.firstDue}>
+        <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
+        {commitment.dueMark !== null && <Mark visit={visit} mark={commitment.dueMark} />}
+      </Fact>
+      {commitment.now.due !== commitment.due && (
+        <Fact term={w.nowDue}>
+          <DayOrWords visit={visit} date={commitment.now.due} />
+        </Fact>
+      )}
+      <ReportedFact lang={lang} reported={commitment.reported} recordedCents={commitment.now.amountCents} />
+      {followed.officeFinding && (
+        <Fact term={sharingWords.officeFinding[lang]}>
+          <StandingOf visit={visit} standing={followed.officeFinding} />
+        </Fact>
+      )}
+      {commitment.reported && (
+        <Fact term={sharingWords.finding[lang]}>
+          {hasFinding(commitment, deliveries) ? (
+            <StandingOf visit={visit} standing={standing} />
+          ) : (
+            sharingWords.noFinding[lang]
+          )}
+        </Fact>
+      )}
+    </dl>
+  );
+}
+
+type ShownStanding = CommitmentStanding | 'voted';
+
+/** On a page, a commitment that a resolution confirms is voted rather than announced. Files keep the released standings. */
+export function shownStanding({ commitment, standing, resolutions }: Followed): ShownStanding {
+  return standing === 'announced' && resolutions?.get(commitment.id)?.isConfirmed ? 'voted' : standing;
+}
+
 /** Where a commitment stands, as a badge. */
-export function StandingOf({ visit, standing }: { visit: Visit; standing: CommitmentStanding }) {
+export function StandingOf({ visit, standing }: { visit: Visit; standing: ShownStanding }) {
+  if (standing === 'voted') return <VotedBadge lang={visit.lang} />;
   const name = standingNames[standing][visit.lang];
   return (
     <span class="badge" data-tone={standingTones[standing]}>
@@ -118,7 +147,17 @@ function DayOrWords({
   return words === undefined ? <Day visit={visit} date={date} /> : <span>{words}</span>;
 }
 
-function Happened({ visit, slug, fact }: { visit: Visit; slug: string; fact: CommitmentFact }) {
+function Happened({
+  visit,
+  slug,
+  fact,
+  resolutions,
+}: {
+  visit: Visit;
+  slug: string;
+  fact: CommitmentFact;
+  resolutions: Followed['resolutions'];
+}) {
   const { lang } = visit;
   const w = inLang(followUpWords, lang);
   const { piece = null, address = null } = fact.shownBy ?? {};
@@ -133,6 +172,7 @@ function Happened({ visit, slug, fact }: { visit: Visit; slug: string; fact: Com
         {fact.due !== null && `${formatPartialDate(fact.due, lang)}. `}
         <Worded wording={fact.said} lang={lang} />
       </p>
+      <ResolutionLine visit={visit} resolution={resolutions?.get(fact.id)} />
       {fact.source !== null && (
         <p class="moment-note">
           <SourceLine visit={visit} source={fact.source} />{' '}
@@ -174,14 +214,16 @@ export function PublicCommitments({ visit, published }: PublicCommitmentsProps) 
       <div class="columns">
         {published
           .toSorted((a, b) => meansFirst(a.commitment, b.commitment))
-          .map(({ commitment, standing }) => (
+          .map((one) => (
             <CommitmentCard
-              key={commitment.id}
+              key={one.commitment.id}
               visit={visit}
-              commitment={commitment}
+              commitment={one.commitment}
               brief
-              badge={<StandingOf visit={visit} standing={standing} />}
-            />
+              badge={<StandingOf visit={visit} standing={shownStanding(one)} />}
+            >
+              <ResolutionLine visit={visit} resolution={one.resolutions?.get(one.commitment.id)} />
+            </CommitmentCard>
           ))}
       </div>
     </section>

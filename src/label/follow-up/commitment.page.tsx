@@ -16,7 +16,7 @@ import { followUpFields } from './fields.component.ts';
 import { isFollowed } from './follow-up-form.rules.ts';
 import { followUpPath } from './list.page.tsx';
 import { followUpRefusals, followUpWords } from './messages.ts';
-import { readFollowUp } from './queries.ts';
+import { followUpWithResolutions } from './queries.ts';
 
 const { FILE_TOO_LARGE, FILE_TYPE_NOT_ALLOWED, TOO_MANY_FILES } = pieceWords;
 const refusals: typeof followUpRefusals = {
@@ -31,7 +31,7 @@ export const followCommitmentScreens = fieldScreens({
   load: async (visit) => {
     const candidature = await knownCandidature(visit);
     await followedCandidature(visit.ctx, visit.viewer, candidature.slug);
-    const all = await readFollowUp(visit.ctx, candidature.id, candidature.isExternal);
+    const all = await followUpWithResolutions(visit.ctx, candidature, candidature.isExternal);
     return { candidature, followed: found(all.find((one) => one.commitment.id === visit.params['id'])) };
   },
   files: pieceLimits,

@@ -6,31 +6,38 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { redirect } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { knownCandidature } from '../candidatures/access.page.ts';
+import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
-import type { Candidature } from '../candidatures/queries.ts';
+import { type Candidature, listCandidatures } from '../candidatures/queries.ts';
 import { standingOn, withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
-import { followedCandidature, labelPermissions, mayFollowUp } from '../core/permissions.ts';
+import {
+  followedCandidature,
+  labelPermissions,
+  mayFollowUp,
+  supportPermissions,
+} from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { commitmentStandings } from '../model/commitment-standing.rules.ts';
 import { isMember } from '../model/label-on.rules.ts';
 import { noteMeeting } from './actions.ts';
-import { FollowedCard, StandingOf } from './commitment.component.tsx';
+import { FollowedCard, StandingOf, shownStanding } from './commitment.component.tsx';
 import { newMeetingFields } from './fields.component.ts';
 import { isFollowed, type Meeting, meetingOverdue } from './follow-up-form.rules.ts';
 import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
+import { missionParts } from './mission/sections.component.tsx';
 import { officeFindings } from './own-site.queries.ts';
-import { type Followed, listMeetings, readFollowUp } from './queries.ts';
+import { type Followed, followUpWithResolutions, listMeetings } from './queries.ts';
 import { otherReported } from './reported.component.tsx';
 import { reportedFigures } from './reported-figures.component.tsx';
 import { sharingSection } from './sharing.page.tsx';
@@ -90,7 +97,13 @@ export const newMeeting = fieldForm({
   back: (_, slug) => followUpPath(slug),
 });
 
-/** GET /candidatures/:slug/suivi: what became of each commitment, and the meetings. Anybody reads it. */
+/** GET /sujets/label/candidature/:id/suivi, for the pages of lower modules. */
+export async function redirectToFollowUp(visit: Visit): Promise<Response> {
+  const known = await listCandidatures(visit.ctx, eyesOf(visit.viewer));
+  return redirect(visit, followUpPath(found(known.find(({ id }) => id === visit.params['id'])).slug));
+}
+
+/** GET /candidatures/:slug/suivi: the mission's leader, what became of each commitment, the building and the meetings. Anybody reads it. */
 export async function showFollowUp(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
@@ -98,7 +111,9 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   if (candidature.renews && candidature.label.isGrantedRenewal)
     return redirect(visit, followUpPath(candidature.renews));
   if (candidature.isExternal) return showExternalFollowUp(visit, candidature);
-  const followed = await readFollowUp(ctx, candidature.id);
+  const isTeam = may(visit.viewer, supportPermissions, 'commitment.manage', candidature.organisationId);
+  const followed = await followUpWithResolutions(ctx, candidature, isTeam);
+  const mission = await missionParts(visit, candidature);
   const meetings = await listMeetings(ctx, candidature.id);
   const labelled = (await candidatureHistory(ctx, candidature.id)).flatMap((one) =>
     one.kind === 'known' && one.step.event === 'labelled' && one.step.at ? [civilDay(one.step.at)] : [],
@@ -113,27 +128,29 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   const writes = isFollowed(withValidity(candidature, ctx.now())) && mayEdit;
   return page(visit, {
     title: w.title,
-    description: w.lead,
+    description: w.summary,
     crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
     heading: {
       kicker: candidature.title[lang],
-      lead: w.lead,
+      lead: w.summary,
       details: (
         <p>
           <StateBadge visit={visit} candidature={candidature} />
         </p>
       ),
     },
-    actions: [...teamActions(visit, candidature), ...officeActions(visit, candidature)],
+    actions: [...teamActions(visit, candidature), ...officeActions(visit, candidature), ...mission.actions],
     body: (
       <>
         {await pledgeNotice(visit, candidature)}
         <StandingNotice visit={visit} candidature={candidature} />
+        {mission.leader}
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={writes} />
         </section>
         {await otherReported(visit, candidature.id, followed)}
+        {mission.building}
         {await reportedFigures(visit, candidature.slug)}
         <section aria-labelledby="reunions">
           <h2 id="reunions">{w.meetings}</h2>
@@ -184,22 +201,28 @@ async function showExternalFollowUp(visit: Visit, candidature: Candidature): Pro
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
   const findings = await officeFindings(ctx, candidature.organisationId, civilDay(ctx.now()));
-  const followed = (await readFollowUp(ctx, candidature.id, true)).map((one) => ({
+  const mission = await missionParts(visit, candidature);
+  const followed = (await followUpWithResolutions(ctx, candidature, true)).map((one) => ({
     ...one,
     officeFinding: findings.get(one.commitment.id),
   }));
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
-    heading: { kicker: candidature.title[lang], lead: w.lead },
-    actions: [{ path: `/candidatures/${candidature.slug}/dossier/engagements`, label: w.addCommitment }],
+    heading: { kicker: candidature.title[lang], lead: w.summary },
+    actions: [
+      { path: `/candidatures/${candidature.slug}/dossier/engagements`, label: w.addCommitment },
+      ...mission.actions,
+    ],
     body: (
       <>
         {await pledgeNotice(visit, candidature)}
+        {mission.leader}
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={true} />
         </section>
+        {mission.building}
         {await sharingSection(visit, candidature)}
       </>
     ),
@@ -225,11 +248,16 @@ function Commitments({
         <p>{isExternal ? w.noneExternal : w.noneHint}</p>
       </div>
     );
-  const counts = commitmentStandings
-    .map((standing) => ({ standing, count: followed.filter((one) => one.standing === standing).length }))
+  const isTeamOnly = (one: Followed): boolean => !isExternal && one.commitment.publishedAt === null;
+  const counts = (['voted', ...commitmentStandings] as const)
+    .map((standing) => ({
+      standing,
+      count: followed.filter((one) => shownStanding(one) === standing).length,
+    }))
     .filter(({ count }) => count > 0);
   return (
     <>
+      <p class="muted">{w.lead}</p>
       <ul class="row">
         {counts.map(({ standing, count }) => (
           <li key={standing}>
@@ -244,7 +272,8 @@ function Commitments({
             visit={visit}
             slug={slug}
             followed={one}
-            notePath={writes ? `${followUpPath(slug)}/${one.commitment.id}` : null}
+            isTeamOnly={isTeamOnly(one)}
+            notePath={writes && !isTeamOnly(one) ? `${followUpPath(slug)}/${one.commitment.id}` : null}
           />
         ))}
       </div>

@@ -30,7 +30,12 @@ const months = {
 
 /** What the follow-up of a label says (F1.14, F1.16, F1.17). */
 export const followUpWords = {
-  title: { fr: 'Suivi des engagements', en: 'Progress on commitments' },
+  title: { fr: 'La mission et son totem', en: 'The mission and its building' },
+  summary: {
+    fr: 'Qui dirige la mission, ce qui lui a été promis, ce qui est réalisé et qui occupe son bâtiment.',
+    en: 'Who leads the mission, what was pledged to it, what has been delivered and who occupies its building.',
+  },
+  unpublished: { fr: 'Non publié', en: 'Not published' },
   lead: {
     fr: 'L’état de chaque engagement, avec ses justificatifs. Le retard est calculé à partir de l’échéance initiale, même si elle a été reportée.',
     en: 'The status of each commitment, with supporting evidence. Delays are counted from the original due date, even if that date was later changed.',

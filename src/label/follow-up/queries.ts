@@ -1,7 +1,9 @@
 import { type Commitment, corrected, findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
+import { citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
 import {
   type CommitmentStanding,
   commitmentStanding,
@@ -21,9 +23,10 @@ export interface Followed {
   readonly slippage: Slippage | null;
   /** On a territory's own site, the outcome that its office recorded. */
   readonly officeFinding?: CommitmentStanding | undefined;
+  readonly resolutions?: Resolutions;
 }
 
-/** The published commitments of a candidature and where each stands today. Unpublished ones are only for the team of an external call. */
+/** The published commitments of a candidature and where each stands today. Unpublished ones are only for its team. */
 export async function readFollowUp(
   ctx: Pick<Ctx, 'db' | 'now'>,
   candidatureId: string,
@@ -44,6 +47,25 @@ export async function readFollowUp(
         slippage: slippageOf(followed, today),
       };
     });
+}
+
+/** The same for a page, with the resolutions that they cite. */
+export async function followUpWithResolutions(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  candidature: Candidature,
+  withUnpublished = false,
+): Promise<Followed[]> {
+  // A renewal's unpublished commitments are read in its own dossier.
+  const followed = (await readFollowUp(ctx, candidature.id, withUnpublished)).filter(
+    ({ commitment }) =>
+      commitment.publishedAt !== null || commitment.subject === `label/candidature/${candidature.id}`,
+  );
+  const resolutions = await citedResolutions(
+    ctx,
+    candidature,
+    followed.map((one) => one.commitment),
+  );
+  return followed.map((one) => ({ ...one, resolutions }));
 }
 
 async function readDeliveries(ctx: Pick<Ctx, 'db'>, commitments: readonly Commitment[]): Promise<Delivery[]> {

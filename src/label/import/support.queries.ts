@@ -4,12 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { type OutsideVote, outsideVotes } from '#council/public.ts';
 import { commitmentsOf, findPiece, type Piece } from '#evidence/public.ts';
 import { nameBasedId } from '#kit/base/ids.ts';
-import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isSameOrganisation } from '#register/public.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { homeCommitmentIds, importedKey } from '../commitments/origin.queries.ts';
-import { draftOf, isSameCommitment } from '../commitments/revision.rules.ts';
+import { draftOf, isUnchangedBy } from '../commitments/revision.rules.ts';
+import { comparePledges } from '../commitments/sameness.rules.ts';
 import type { DossierFile, FileLetter } from '../downloads/dossier-file.rules.ts';
 import type { StoredLetter } from '../letters/letter.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
@@ -137,8 +137,7 @@ async function commitmentChanges(
   const unmatched = new Map(inForce.map((one) => [one.id, draftOf(one)]));
   const indicators = new Map(fit.figures.placed.map(({ given, place }) => [given.key, place.key]));
   const changes: CommitmentChange[] = [];
-  const identity = (one: CommitmentDraft): string => `${structureKey(one.owner)}/${one.wording.fr}`;
-  const inFile = new Set<string>();
+  const inFile: CommitmentDraft[] = [];
   for (const { id: homeId, amountCents, target, ...given } of file.commitments) {
     const key = importedKey(candidatureId, homeId);
     const id = localIds.get(homeId) ?? nameBasedId(key);
@@ -149,12 +148,13 @@ async function commitmentChanges(
     };
     const before = unmatched.get(id);
     unmatched.delete(id);
-    inFile.add(identity(draft));
-    if (!before || !isSameCommitment(before, draft)) changes.push({ id, key, draft, before });
+    inFile.push(draft);
+    if (!before || !isUnchangedBy(before, draft)) changes.push({ id, key, draft, before });
   }
   // One that was typed on both sites gives way to the file's, so that it counts once.
   for (const [id, before] of unmatched)
-    if (homeIds.has(id) || inFile.has(identity(before))) changes.push({ id, draft: null, before });
+    if (homeIds.has(id) || inFile.some((one) => comparePledges(one, before) === 'same'))
+      changes.push({ id, draft: null, before });
   return changes;
 }
 

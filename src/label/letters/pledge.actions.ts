@@ -8,12 +8,14 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
+import { draftOf } from '../commitments/revision.rules.ts';
+import { comparePledges } from '../commitments/sameness.rules.ts';
 import { supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment } from '../model/support-window.rules.ts';
 import type { LetterContent, StoredLetter } from './letter.rules.ts';
 import { pledgeWords } from './pledge.messages.ts';
 import { uncountedPledges } from './pledge.queries.ts';
-import { pledgeId, pledgeOf, resembles } from './pledge.rules.ts';
+import { pledgeId, pledgeOf } from './pledge.rules.ts';
 import { letterVersions } from './queries.ts';
 
 /** Called once a version of a letter is stored. A pledge that may be a duplicate is left for the team to add. */
@@ -25,7 +27,8 @@ export async function recordPledge(tx: Tx, letter: LetterContent): Promise<void>
   if (isDeepStrictEqual(draft, previous ? pledgeOf(previous) : null)) return;
   const commitments = await commitmentsOf(reader, `label/candidature/${candidatureId}`);
   const isCounted = commitments.some((one) => one.id === id);
-  if (draft && !isCounted && commitments.some((one) => resembles(draft, one))) return;
+  if (draft && !isCounted && commitments.some((one) => comparePledges(draft, draftOf(one)) !== 'different'))
+    return;
   const reason = pledgeWords[letter.addedBy ? 'added' : 'corrected'][letter.lang];
   const addedBy = letter.addedBy ? `person/${letter.addedBy}` : `link/${invitationId}`;
   await reviseCommitment(tx, { candidatureId, id, draft, reason, at, addedBy });

@@ -1,7 +1,5 @@
 // What a letter of support pledges is one of the dossier's commitments.
-import type { Commitment } from '#evidence/public.ts';
 import { nameBasedId } from '#kit/base/ids.ts';
-import { isSameOrganisation } from '#register/public.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import type { LetterContent } from './letter.rules.ts';
 
@@ -20,12 +18,4 @@ export function pledgeOf(letter: Pick<LetterContent, 'promise' | 'structureName'
     amountCents: kind === 'result' ? null : amountCents,
     due,
   };
-}
-
-/** Whether the team may have entered this pledge already: the same organisation gives the same amount, or uses the same words. */
-export function resembles(pledge: CommitmentDraft, { owner, kind, wording, now }: Commitment): boolean {
-  if (kind !== pledge.kind || !isSameOrganisation(owner, pledge.owner)) return false;
-  return (
-    wording.fr === pledge.wording.fr || (now.amountCents !== null && now.amountCents === pledge.amountCents)
-  );
 }

@@ -63,7 +63,7 @@ import { readDecisions } from '../decisions/queries.ts';
 import { PublicCommitments } from '../follow-up/commitment.component.tsx';
 import { isFollowed } from '../follow-up/follow-up-form.rules.ts';
 import { engagementWords, followUpWords } from '../follow-up/messages.ts';
-import { readFollowUp } from '../follow-up/queries.ts';
+import { followUpWithResolutions } from '../follow-up/queries.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
 import type { CallParameters } from '../model/call-content.rules.ts';
 import type { Step } from '../model/candidature-states.rules.ts';
@@ -301,7 +301,7 @@ async function recordPage(
   const deposits = await listDeposits(ctx, candidature.id);
   const subject = `label/candidature/${candidature.id}`;
   const deliberations = await citedDeliberations(ctx, subject);
-  const commitments = await readFollowUp(ctx, candidature.id);
+  const commitments = await followUpWithResolutions(ctx, candidature);
   const decisions = await readDecisions(ctx, [candidature.id]);
   const isLabelled = (await grantedLabels(ctx, candidature.slug)).length > 0;
   const ours = may(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);

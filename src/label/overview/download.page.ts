@@ -11,6 +11,7 @@ import { actSubject } from '../decisions/decision.rules.ts';
 import { readDecisions } from '../decisions/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { readAssets } from '../dossier/embeds/queries.ts';
+import { readLocalTeam } from '../follow-up/mission/queries.ts';
 import { listMeetings, readFollowUp } from '../follow-up/queries.ts';
 import { filesOf, filesOfAssets } from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
@@ -34,6 +35,7 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
     const followUp = {
       commitments: await readFollowUp(ctx, id, isExternal),
       meetings: await listMeetings(ctx, id),
+      mission: await readLocalTeam(ctx, id),
     };
     yield { path: ['candidatures', slug, 'suivi.json'], content: jsonText(followUp) };
     if (isExternal) {

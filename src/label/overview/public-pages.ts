@@ -63,5 +63,6 @@ export const labelPages: PublicPages = {
     '/candidatures/:slug/soutenir',
     '/candidatures/:slug/suivi/preuves/:id',
     '/sujets/label/candidature/:id',
+    '/sujets/label/candidature/:id/suivi',
   ],
 };

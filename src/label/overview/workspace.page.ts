@@ -10,6 +10,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import {
   type ChangeKind,
   type KeyFigure,
+  rareTab,
   setting,
   shortcut,
   type Task,
@@ -37,10 +38,12 @@ import { signaturesBy } from '../decisions/queries.ts';
 import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
 import { outcomeNames } from '../decisions/team.messages.ts';
 import { externalTasks, externalTools } from '../external/workspace.page.ts';
+import { followUpWords } from '../follow-up/messages.ts';
 import { juryWords } from '../jury/messages.ts';
 import { sessionOfCandidature } from '../jury/sessions.queries.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
+import { labelStates } from '../model/label-on.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
 import { territoriesPath } from '../past/paths.rules.ts';
 import { labelsWithoutTerritory } from '../past/queries.ts';
@@ -178,6 +181,7 @@ export const workspace: WorkspaceSource = {
     if (inTeam && !(await hasCalls())) return externalTools(acting.role);
     if (!hasArea(ctx, 'labels')) return [];
     const files = inTeam ? await filesInProgress(ctx, acting.organisationId) : [];
+    const held = files.find(({ state }) => labelStates.includes(state));
     const external = inTeam ? externalTools(acting.role) : [];
     return [
       ...files
@@ -186,6 +190,7 @@ export const workspace: WorkspaceSource = {
       ...toolPages.filter(([, roles]) => roles.includes(acting.role)).map(([tool]) => tool),
       ...(office.includes(acting.role) ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
       ...external,
+      ...(held ? [rareTab('ownApplications', `/candidatures/${held.slug}/suivi`, followUpWords.title)] : []),
     ];
   },
   figures,

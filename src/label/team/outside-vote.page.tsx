@@ -11,7 +11,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { itemTitle } from '../council-note/documents.component.ts';
-import { notesWithVotes } from '../council-note/queries.ts';
+import { notesWithVotes } from '../council-note/vote.queries.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { pieceLimits } from '../model/completeness.rules.ts';
 import { changeOutsideVote, saveOutsideVote } from './outside-vote.actions.ts';

@@ -14,6 +14,8 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
     '/candidatures/digital-grenoble-repetition/dossier/deliberations',
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
+  '/candidatures/:slug/suivi/mission': '/candidatures/digital-grenoble-repetition/suivi/mission',
+  '/sujets/label/candidature/:id/suivi': `/sujets/label/candidature/${exampleId('candidature/digital-grenoble-2014')}/suivi`,
   '/candidatures/:slug/dossier/notes': '/candidatures/digital-grenoble-repetition/dossier/notes',
   '/candidatures/:slug/dossier/notes/:id': councilNote,
   '/candidatures/:slug/dossier/notes/:id/modifier': `${councilNote}/modifier`,

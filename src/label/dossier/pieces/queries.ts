@@ -64,7 +64,11 @@ export async function filePieces(ctx: Pick<Ctx, 'db'>, candidature: Candidature)
   });
   const inForce = pieces.filter((piece) => piece.withdrawal === null);
   const votes = await deliberationsOf(ctx, `label/candidature/${candidature.id}`);
-  const isVoted = votes.some((one) => one.outcome === 'adopted' && one.standing === 'real');
+  const isVoted = votes.some(
+    (one) =>
+      one.outcome === 'adopted' &&
+      (one.standing === 'real' || (one.standing === 'rehearsal' && candidature.standing === 'rehearsal')),
+  );
   const asked = candidature.call.content.pieces;
   return {
     slots: asked.map((call) => {

@@ -1,0 +1,71 @@
+export const changeWords = {
+  sinceSent: {
+    fr: 'Ce qui a changé depuis l’envoi au conseil',
+    en: 'What has changed since it was sent to the council',
+  },
+  sinceWritten: {
+    fr: 'Ce qui a changé depuis la rédaction de la note',
+    en: 'What has changed since the note was written',
+  },
+  before: { fr: 'Avant :', en: 'Before:' },
+  now: { fr: 'Maintenant :', en: 'Now:' },
+  added: { fr: 'Ajouté :', en: 'Added:' },
+  removed: { fr: 'Retiré :', en: 'Removed:' },
+  review: {
+    fr: 'Les deux documents reprennent ces changements, sauf dans « Le projet en bref ». Relisez ce texte, puis enregistrez la note.',
+    en: 'Both documents include these changes, except in “The project in brief”. Check that text, then save the note.',
+  },
+  outdated: {
+    fr: (numbers: string) =>
+      `« Le projet en bref » cite des chiffres qui ne sont plus dans vos réponses : ${numbers}.`,
+    en: (numbers: string) =>
+      `“The project in brief” gives figures that are no longer in your answers: ${numbers}.`,
+  },
+  differs: {
+    fr: 'Le dossier donne un autre montant ou une autre échéance que la note',
+    en: 'The application gives a different amount or date from the note',
+  },
+} as const;
+
+export const ownerWords = {
+  title: { fr: 'Engagements enregistrés sous un autre nom', en: 'Commitments recorded under another name' },
+  question: {
+    fr: (owner: string, council: string) => `« ${owner} » désigne-t-il « ${council} » ?`,
+    en: (owner: string, council: string) => `Is “${owner}” the same authority as “${council}”?`,
+  },
+  yes: { fr: 'Oui, reprendre ses engagements dans la note', en: 'Yes, include its commitments in the note' },
+  no: { fr: 'Non, c’est une autre organisation', en: 'No, it is another organisation' },
+  others: { fr: 'Noms qui désignent aussi cette collectivité', en: 'Names that also mean this authority' },
+  save: { fr: 'Confirmer les noms', en: 'Confirm the names' },
+} as const;
+
+export const awaitedWords = {
+  title: { fr: 'Après le vote, le dossier attend encore', en: 'After the vote, the application still needs' },
+  fromTeam: { fr: 'De votre équipe :', en: 'From your team:' },
+  fromLead: { fr: 'De la personne responsable du territoire :', en: 'From the territory’s lead:' },
+  extract: {
+    fr: (council: string) => `Du secrétariat (${council}) : la publication de l’extrait de la délibération.`,
+    en: (council: string) => `From the clerk (${council}): the published extract of the resolution.`,
+  },
+  vote: {
+    fr: (council: string) => `D’une autre assemblée (${council}) : son vote.`,
+    en: (council: string) => `From another council (${council}): its vote.`,
+  },
+  notVoted: {
+    fr: (council: string) => `Revoir les engagements qui n’ont pas été votés : ${council}`,
+    en: (council: string) => `Review the commitments that were not voted: ${council}`,
+  },
+  stillCounted: {
+    fr: 'Ces engagements n’ont pas été votés. Le dossier les compte tant que vous ne les retirez pas.',
+    en: 'These commitments were not voted. The application counts them until you withdraw them.',
+  },
+  changed: {
+    fr: (council: string) => `Les engagements ont changé depuis l’envoi de la note : ${council}`,
+    en: (council: string) => `The commitments have changed since the note was sent: ${council}`,
+  },
+  missing: {
+    fr: (count: number) => `Compléter les éléments manquants (${count})`,
+    en: (count: number) => `Fill in the missing items (${count})`,
+  },
+  filing: { fr: 'le dépôt du dossier.', en: 'its submission.' },
+} as const;
