@@ -283,3 +283,19 @@ onPeople('a supporter that is not named is told that its pledge may be published
   assert.ok(text.includes(pledgeWords.willBeFollowed.fr));
   (await visitor.get(link)).shows(listingWords.unlisted, pledgeWords.willBeFollowed);
 });
+
+onPeople(
+  'a letter under review comes back by the reminder’s link, and by no other request’s',
+  async (world) => {
+    const { lead, letters, invite, visitor } = await started(world);
+    const { link } = await invite('Estival');
+    await visitor.send((await visitor.get(link)).form(letterSigningWords.preview), {
+      ...signer,
+      body: 'Mon propre texte.',
+    });
+    await lead.send((await lead.get(letters)).form(requestWords.remindAll));
+    const [reminder] = await deliverLetterMail(world);
+    assert.doesNotMatch((await visitor.get((await invite('Helvane')).link)).body, /Mon propre texte/);
+    (await signPledge(visitor, await visitor.get(reminder.link), {})).shows('Mon propre texte.');
+  },
+);

@@ -9,6 +9,7 @@ import { asTexts } from '#kit/forms/form-spec.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
+import { adoptFormsOfLink } from '#kit/http/unsent/kept-forms.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -261,6 +262,10 @@ export const showLetterLink: Screen = async (visit) => {
   const { invitation, window, letters } = link;
   if (window === 'closed') return closedLinkPage(visit, { door: 'closed' });
   if (invitation.openedAt === null) await openLetter(visit.ctx, invitation);
+  await adoptFormsOfLink(visit, async (token) => {
+    const other = await findLetterLink(visit.ctx, token);
+    return 'invitation' in other && other.invitation.id === invitation.id;
+  });
   if (invitation.isDeclined) return declinedPage(visit, link);
   const [current] = letters;
   const correcting = window === 'may_correct' && visit.url.searchParams.get('corriger') === '1';

@@ -144,6 +144,31 @@ export function resumedForm(visit: Visit): KeptForm | null {
   return keptFormsOf(visit).find((one) => one.id === id) ?? null;
 }
 
+/** On a personal link's page: takes over what this browser typed under another link to the same record, such as before a reminder. */
+export async function adoptFormsOfLink(
+  visit: Visit,
+  isSameRecord: (token: string) => Promise<boolean>,
+): Promise<void> {
+  const { token = '' } = visit.params;
+  const [prefix = ''] = visit.address.split(token);
+  const author = authorOf(visit);
+  for (const one of keptInBrowser(visit)) {
+    const [former = ''] = one.page.startsWith(prefix) ? one.page.slice(prefix.length).split('/') : [];
+    if (former === '' || former === token || !(await isSameRecord(former))) continue;
+    const moved = (path: string): string => path.replace(former, token);
+    const texts = withoutSecrets(one.form);
+    texts.set(typingField, `${author}.${one.id}`);
+    const paths = {
+      address: moved(one.address),
+      page: moved(one.page),
+      start: moved(one.start),
+      back: moved(one.back),
+    };
+    const adopted = { ...one, ...paths, author, form: formOf(texts, one.form.lang) };
+    kept = kept.map((each) => (each === one ? adopted : each));
+  }
+}
+
 export function forgetKeptForm(visit: Visit, id: string): void {
   forget(keptInBrowser(visit).filter((one) => one.id === id));
 }
