@@ -84,6 +84,7 @@ export const pledgeLetter = {
   promise: 'cash',
   promise_wording: 'Doter le fonds d’amorçage',
   promise_amount: '50 000',
+  listed: true,
 };
 
 export async function signPledge(

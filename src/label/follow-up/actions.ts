@@ -144,7 +144,7 @@ export async function noteMeeting(
 export async function publishEngagements(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly once: string },
+  input: { readonly slug: string; readonly once: string; readonly withheld?: readonly string[] },
 ): Promise<Result<{ published: number }, PublicationRefusal | Repeated>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
@@ -156,13 +156,19 @@ export async function publishEngagements(
     events: ({ published }) => ({ event: 'commitments.published', subject, data: { published } }),
     work: async (tx) => {
       const { state, standing, isInForce } = await holdWithValidity(tx, own.id, at);
-      const commitments = await commitmentsWithRenewals({ db: readOnly(tx) }, own.id);
+      const all = await commitmentsWithRenewals({ db: readOnly(tx) }, own.id);
+      const commitments = all.filter(({ id }) => !input.withheld?.includes(id));
       const refusals = publicationRefusals(state, commitments);
       if (refusals.length > 0) return refuse(...refusals);
       if (standing === 'historical' && !isInForce) return refuse({ code: 'NOT_FROM_THIS_STATE' });
       const published = commitments.filter((one) => one.publishedAt === null).length;
-      for (const dossier of new Set(commitments.map((one) => one.subject)))
-        await publishCommitments(tx, { subject: dossier, at, by: `person/${viewer.personId}` });
+      for (const one of commitments)
+        await publishCommitments(tx, {
+          subject: one.subject,
+          only: one.id,
+          at,
+          by: `person/${viewer.personId}`,
+        });
       // A past label's history holds only the steps that the office records from sources.
       if (standing === 'historical') return ok({ published });
       const { fr, en } = engagementWords.basis;

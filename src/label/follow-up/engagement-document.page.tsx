@@ -6,7 +6,10 @@ import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { SectionButton } from '#kit/forms/section-button.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -23,6 +26,8 @@ import { commitmentsWithRenewals } from '../commitments/label-commitments.querie
 import { sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
+import { pledgeWords } from '../letters/pledge.messages.ts';
+import { unnamedPledges } from '../letters/pledge.queries.ts';
 import { publishEngagements } from './actions.ts';
 import { isFollowed } from './follow-up-form.rules.ts';
 import { engagementRefusals, engagementWords } from './messages.ts';
@@ -96,32 +101,80 @@ function Due({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
   );
 }
 
-export const publication = declareForm({
-  load: ({ params }) => params['slug'] ?? '',
-  form: ({ lang }, slug) => ({
+const refusals: typeof engagementRefusals = { ...engagementRefusals, ALL_WITHHELD: pledgeWords.allWithheld };
+
+interface Publication {
+  readonly slug: string;
+  readonly all: readonly Commitment[];
+  /** Those that wait, and that would name a supporter who has not agreed. */
+  readonly unnamed: readonly Commitment[];
+}
+
+async function publicationOf(
+  { ctx, viewer }: Visit,
+  { id, slug, organisationId }: Candidature,
+): Promise<Publication> {
+  const all = await commitmentsWithRenewals(ctx, id);
+  const isLead = may(viewer, labelPermissions, 'candidature.file', organisationId);
+  return {
+    slug,
+    all,
+    unnamed: await unnamedPledges(
+      ctx,
+      all.filter((one) => isLead && one.publishedAt === null),
+    ),
+  };
+}
+
+function withheldField(lang: Visit['lang'], among: readonly Commitment[]): FormField<readonly Commitment[]> {
+  const hint = pledgeWords.unnamed[lang](among.map((one) => one.owner).join(', '));
+  return ask.several(
+    pledgeWords.withheld,
+    among,
+    ({ id, wording, owner }) => ({ value: id, label: `${wording[lang] ?? wording.fr} (${owner})` }),
+    { hint },
+  );
+}
+
+export const publication: DeclaredForm<Publication> = fieldForm({
+  load: async (visit) => publicationOf(visit, await knownCandidature(visit)),
+  fields: ({ lang }: Visit, { all, unnamed }: Publication) => ({
+    withheld: withheldField(lang, all)
+      .askedAs(withheldField(lang, unnamed))
+      .or<readonly Commitment[]>([])
+      .askedIf(unnamed.length > 0),
+  }),
+  form: ({ lang }, { slug, unnamed }) => ({
     path: `/candidatures/${slug}/engagements`,
+    values: { withheld: unnamed },
     button: engagementWords.publish[lang],
   }),
-  act: async ({ ctx, viewer }, slug, { once }) => {
-    const done = await publishEngagements(ctx, viewer, { slug, once });
+  act: async ({ ctx, viewer }, { slug, all }, { values, once }) => {
+    if (values.withheld.length > 0 && all.every((one) => values.withheld.includes(one)))
+      return refuse('ALL_WITHHELD');
+    const done = await publishEngagements(ctx, viewer, {
+      slug,
+      once,
+      withheld: values.withheld.map((one) => one.id),
+    });
     if (done.ok) return done;
     return refuse(
       ...done.refusals.map((one) => ('wording' in one ? { code: one.code, text: one.wording } : one)),
     );
   },
-  refusals: engagementRefusals,
-  back: (_, slug) => `/candidatures/${slug}/engagements`,
+  refusals,
+  back: (_, { slug }) => `/candidatures/${slug}/engagements`,
 });
 
 /** GET /candidatures/:slug/engagements: the « document d'engagement », made from the commitments themselves. */
 export async function showEngagementDocument(visit: Visit): Promise<Response> {
-  const { ctx, lang } = visit;
+  const { lang } = visit;
   const w = inLang(engagementWords, lang);
   const candidature = await knownCandidature(visit);
   if (candidature.renews && candidature.label.isGrantedRenewal)
     return redirect(visit, `/candidatures/${candidature.renews}/engagements`);
-  const all = await commitmentsWithRenewals(ctx, candidature.id);
-  const published = all.filter((one) => one.publishedAt !== null);
+  const proposed = await publicationOf(visit, candidature);
+  const published = proposed.all.filter((one) => one.publishedAt !== null);
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -130,7 +183,7 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
     body: (
       <>
         <StandingNotice visit={visit} candidature={candidature} />
-        <Preview visit={visit} candidature={candidature} all={all} />
+        <Preview visit={visit} candidature={candidature} proposed={proposed} />
         {published.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
@@ -176,14 +229,14 @@ async function daysOf({ ctx, lang }: Visit, candidature: Candidature): Promise<s
 function Preview({
   visit,
   candidature,
-  all,
+  proposed,
 }: {
   visit: Visit;
   candidature: Candidature;
-  all: readonly Commitment[];
+  proposed: Publication;
 }) {
   const w = inLang(engagementWords, visit.lang);
-  const waiting = all.filter((one) => one.publishedAt === null);
+  const waiting = proposed.all.filter((one) => one.publishedAt === null);
   const own = candidature.organisationId;
   if (!may(visit.viewer, labelPermissions, 'candidature.edit', own)) return null;
   const write = (
@@ -204,7 +257,7 @@ function Preview({
       {write}
       {isLead ? (
         <div id="publication">
-          <publication.Form visit={visit} thing={candidature.slug} />
+          <publication.Form visit={visit} thing={proposed} />
         </div>
       ) : (
         <p class="muted">{w.leadOnly}</p>

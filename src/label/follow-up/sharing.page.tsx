@@ -10,12 +10,15 @@ import { ownDossier } from '../candidatures/access.page.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { pledgeWords } from '../letters/pledge.messages.ts';
+import { unnamedPledges } from '../letters/pledge.queries.ts';
 import { shareCommitments } from './sharing.actions.ts';
 import { sharingWords } from './sharing.messages.ts';
 
 interface Sharing {
   readonly candidature: Candidature;
   readonly commitments: readonly Commitment[];
+  readonly unnamed: readonly Commitment[];
   /** Null until the lead has chosen. */
   readonly shared: readonly Commitment[] | null;
 }
@@ -26,7 +29,12 @@ async function sharingOf({ ctx }: Visit, candidature: Candidature): Promise<Shar
   if (!record?.office_record || record.decision !== 'awarded') return null;
   const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
   const ids = record.shared_commitments;
-  return { candidature, commitments, shared: ids && commitments.filter((one) => ids.includes(one.id)) };
+  return {
+    candidature,
+    commitments,
+    unnamed: await unnamedPledges(ctx, commitments),
+    shared: ids && commitments.filter((one) => ids.includes(one.id)),
+  };
 }
 
 export const sharingForm = fieldForm({
@@ -41,10 +49,13 @@ export const sharingForm = fieldForm({
       )
       .ifBlank<readonly Commitment[]>([]),
   }),
-  form: ({ lang }, { candidature, commitments, shared }) => ({
+  form: ({ lang }, { candidature, commitments, shared, unnamed }) => ({
+    intro: unnamed.length > 0 && pledgeWords.unnamed[lang](unnamed.map((one) => one.owner).join(', ')),
     path: `/candidatures/${candidature.slug}/externe`,
     hidden: { act: 'share' },
-    ...(shared ? { saved: { shared } } : { values: { shared: commitments } }),
+    ...(shared
+      ? { saved: { shared } }
+      : { values: { shared: commitments.filter((one) => !unnamed.includes(one)) } }),
     button: { label: sharingWords[shared ? 'save' : 'publish'][lang], kind: 'secondary' },
   }),
   act: ({ ctx }, { candidature }, { values, key }) =>

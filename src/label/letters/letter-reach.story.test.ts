@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { inviteLetter, letters, rehearsal, signLetter } from '../../../test/harness/letter-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
+import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import { story } from '../../../test/harness/world.ts';
+import { engagementWords } from '../follow-up/messages.ts';
 import { listingWords } from './listing.messages.ts';
 
 story(
@@ -195,4 +197,20 @@ story('an invitation names its profile by name, by link or by slug', async (worl
     ['hors-annuaire', 'inovallee', 'kalray'].map((slug) => ({ actor_slug: slug })),
   );
   assert.match((await invite('Nulle Part')).text, /Ce nom est introuvable dans l’annuaire/);
+});
+
+story('commitments published as proposed name no supporter who has not agreed', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const pledge = { promise: 'cash', promise_wording: 'Financer le lieu', promise_amount: '20000' };
+  await uploadLetter(lead, rehearsal, 'Groupe Muet', pledge);
+  await uploadLetter(lead, rehearsal, 'Voilerie', { ...pledge, listed: true });
+  await sqlOn(
+    world,
+    `update label.candidature set state = 'labelled_trial' where slug = 'digital-grenoble-repetition'`,
+  );
+  const path = `${rehearsal}/engagements`;
+  const page = await lead.send((await lead.get(path)).form(engagementWords.publish));
+  (await world.visitor().get(path)).shows('Voilerie').lacks('Groupe Muet');
+  await lead.send(page.form(engagementWords.publish), { withheld: [] });
+  (await world.visitor().get(path)).shows('Groupe Muet');
 });

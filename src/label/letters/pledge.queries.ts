@@ -1,7 +1,10 @@
+import type { Commitment } from '#evidence/public.ts';
 import { commitmentsOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isSameOrganisation } from '#register/public.ts';
 import { pledgeId } from './pledge.rules.ts';
 import { lettersInForce, type SignedLetter } from './queries.ts';
+import { readSupporters } from './supporters/queries.ts';
 
 /** The letters whose pledge is no commitment: it resembled one, the team withdrew it, or an earlier release stored the letter. */
 export async function uncountedPledges(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SignedLetter[]> {
@@ -9,4 +12,23 @@ export async function uncountedPledges(ctx: Pick<Ctx, 'db'>, candidatureId: stri
   const counted = new Set(commitments.map(({ id }) => id));
   const letters = await lettersInForce(ctx, candidatureId);
   return letters.filter((letter) => letter.promise !== null && !counted.has(pledgeId(letter)));
+}
+
+/** Those of these commitments whose publication would name a supporter who pledged by letter, and has not agreed to be named. */
+export async function unnamedPledges(ctx: Ctx, commitments: readonly Commitment[]): Promise<Commitment[]> {
+  const unnamed: Commitment[] = [];
+  for (const [subject, own] of Map.groupBy(commitments, (one) => one.subject)) {
+    const candidatureId = subject.replace('label/candidature/', '');
+    const { named } = await readSupporters(ctx, candidatureId);
+    const names = named.flatMap(({ letters }) => letters.map((one) => one.structureName));
+    const letters = (await lettersInForce(ctx, candidatureId)).filter(
+      (letter) => letter.promise && !names.some((name) => isSameOrganisation(name, letter.structureName)),
+    );
+    unnamed.push(
+      ...own.filter(({ id, owner }) =>
+        letters.some((letter) => pledgeId(letter) === id || isSameOrganisation(owner, letter.structureName)),
+      ),
+    );
+  }
+  return unnamed;
 }

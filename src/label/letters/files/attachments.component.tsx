@@ -17,7 +17,7 @@ import { isOpenQuestion, pairsOf } from '../pairs/rules.ts';
 import { lettersPath } from '../paths.rules.ts';
 import { lettersInForce } from '../queries.ts';
 import { storedRequests } from '../requests/queries.ts';
-import { attachmentWords } from './messages.ts';
+import { attachmentWords, fileWords } from './messages.ts';
 import { letterFile } from './rules.ts';
 
 interface FileState {
@@ -46,7 +46,9 @@ export async function attachmentWarnings(visit: Visit, candidature: Candidature)
   );
   const letters = (await lettersInForce(ctx, candidature.id)).flatMap((letter) => {
     const file = letterFile(letter);
-    return file ? [{ sha256: file.sha256, filename: letter.structureName }] : [];
+    return file
+      ? [{ sha256: file.sha256, filename: `${fileWords.file[lang]}, ${letter.structureName}` }]
+      : [];
   });
   const { pdfs = [], others = [] } = Object.groupBy(pieces, (one) =>
     one.mediaType === mediaTypes.pdf ? 'pdfs' : 'others',

@@ -88,8 +88,8 @@ export const fileRefusals: Readonly<Record<string, Said>> = {
   ...signingRefusals,
   FILE_MISSING: { fr: 'Choisissez le PDF de la lettre.', en: 'Choose the letter’s PDF.' },
   FILE_TOO_LARGE: {
-    fr: 'Ce PDF dépasse 20 Mo. Numérisez la lettre en qualité réduite.',
-    en: 'This PDF is over 20 MB. Scan the letter at a lower quality.',
+    fr: 'Ce fichier dépasse 20 Mo, ou 40 Mo pour une photo. Numérisez la lettre en qualité réduite.',
+    en: 'This file is over 20 MB, or 40 MB for a photo. Scan the letter at a lower quality.',
   },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Choisissez un PDF ou une photo. Pour convertir un document, ouvrez-le, puis choisissez « Imprimer » et « Enregistrer en PDF ».',

@@ -77,8 +77,8 @@ export const offerRefusals: Readonly<Record<string, Said>> = {
   ...fileRefusals,
   FILE_CLOSED: offerWords.closed,
   FILE_TOO_LARGE: {
-    fr: 'Ce PDF dépasse 5 Mo. Numérisez la lettre en qualité réduite.',
-    en: 'This PDF is over 5 MB. Scan the letter at a lower quality.',
+    fr: 'Ce fichier dépasse 5 Mo, ou 40 Mo pour une photo. Numérisez la lettre en qualité réduite.',
+    en: 'This file is over 5 MB, or 40 MB for a photo. Scan the letter at a lower quality.',
   },
   TOO_MANY_TODAY: {
     fr: 'Trop de lettres ont été envoyées aujourd’hui.',
