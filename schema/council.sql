@@ -648,16 +648,19 @@ CREATE TABLE council.group_position (
   source jsonb NOT NULL,
   replaces uuid,
   at timestamptz NOT NULL,
+  group_id uuid,
   PRIMARY KEY (id),
   CONSTRAINT group_position_replaced_once UNIQUE (replaces),
   FOREIGN KEY (deliberation_id) REFERENCES council.deliberation(id),
   FOREIGN KEY (described_group_id) REFERENCES council.described_group(id),
+  FOREIGN KEY (group_id) REFERENCES council.political_group(id),
   FOREIGN KEY (replaces) REFERENCES council.group_position(id),
   CHECK (mark IN ('S', 'P', 'I', '?')),
   CHECK (objection = 'public_money'),
   CHECK ("position" IN ('for', 'against', 'reservations', 'not_mentioned'))
 );
 CREATE INDEX group_position_deliberation ON council.group_position (deliberation_id, rank);
+CREATE UNIQUE INDEX group_position_once ON council.group_position (deliberation_id, group_id) WHERE replaces IS NULL;
 CREATE TRIGGER group_position_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.group_position FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE council.group_time (
@@ -793,6 +796,16 @@ CREATE TABLE council.item_record (
   CHECK (version > 0)
 );
 CREATE TRIGGER item_record_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.item_record FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE council.item_slides (
+  item_id uuid NOT NULL,
+  subject text NOT NULL,
+  deck jsonb NOT NULL,
+  note text NOT NULL,
+  articles text NOT NULL,
+  is_public boolean NOT NULL,
+  PRIMARY KEY (item_id)
+);
 
 CREATE TABLE council.item_text (
   item_id uuid NOT NULL,
@@ -1262,6 +1275,16 @@ CREATE TABLE council.semester_reading (
   CHECK (reading IN ('half_year', 'rolling'))
 );
 CREATE TRIGGER semester_reading_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.semester_reading FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE council.shared_text (
+  item_id uuid NOT NULL,
+  version integer NOT NULL,
+  with_notice boolean NOT NULL,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (item_id, version),
+  FOREIGN KEY (item_id, version) REFERENCES council.item_text(item_id, version)
+);
+CREATE TRIGGER shared_text_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.shared_text FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE council.sitting (
   id uuid NOT NULL,

@@ -19,7 +19,9 @@ import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { agendaProposals, type PapersSource } from './papers/page.tsx';
 import { papersRoutes } from './papers/routes.ts';
+import type { PublicNames } from './papers/slides.page.tsx';
 import { pastVoteRoutes } from './past-votes/routes.ts';
+import { positionRoutes } from './positions/routes.ts';
 import { issueCorrectedExtracts } from './publication/publish.page.tsx';
 import { publicationRoutes } from './publication/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
@@ -30,6 +32,7 @@ import { videoRoutes } from './video/routes.ts';
 interface Dependencies {
   readonly dossiers: Dossiers;
   readonly papers: PapersSource;
+  readonly publicNames: PublicNames;
   readonly withheldNames: WithheldNames;
   readonly mayOpenSubject: MayOpenSubject;
   readonly recount: Recount;
@@ -38,6 +41,7 @@ interface Dependencies {
 export function councilRoutes({
   dossiers,
   papers,
+  publicNames,
   withheldNames,
   mayOpenSubject,
   recount,
@@ -45,13 +49,13 @@ export function councilRoutes({
   const { proposals, take } = agendaProposals(papers);
   return [
     ...agendaRoutes(dossiers, proposals),
-    ...papersRoutes(take),
+    ...papersRoutes(take, publicNames),
     ...assemblyRoutes,
     ...convocationRoutes,
     ...sendingRoutes(withheldNames),
     ...correctionRoutes,
     ...deliberationRoutes(issueCorrectedExtracts),
-    ...deskRoutes(recount),
+    ...deskRoutes(recount, publicNames),
     ...exportRoutes,
     ...memberRoutes,
     ...memberImportRoutes,
@@ -60,6 +64,7 @@ export function councilRoutes({
     ...minutesRoutes,
     ...overviewRoutes(mayOpenSubject),
     ...pastVoteRoutes(dossiers),
+    ...positionRoutes,
     ...publicationRoutes,
     ...rehearsalRoutes(dossiers),
     ...replayRoutes,

@@ -17,6 +17,7 @@ export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { isWriterPage } from './candidatures/writer-pages.rules.ts';
 export { examinerPermissions } from './core/permissions.ts';
 export { papersSentTo, withheldSupporters } from './council-note/queries.ts';
+export { publicSupporters } from './council-note/slides/queries.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';

@@ -149,6 +149,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'deliberations',
     'past-votes',
     'minutes',
+    'positions',
     'publication',
     'papers',
     'corrections',

@@ -7,7 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { announceRehearsal } from '#label/example/announcement.example.ts';
 import { prepareRehearsalNote } from '#label/example/council-note.example.ts';
 import { illustrateRehearsal } from '#label/example/dossier.example.ts';
-import { sentNote } from '#label/parts.tsx';
+import { noteSlides, sentNote } from '#label/parts.tsx';
 import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -72,7 +72,10 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
     announceRehearsal(joined, lead),
   );
   added += await loadPrepared(ctx, 'register/example-year/council-note', async () => {
-    const send = await prepareRehearsalNote(ctx, sentNote);
+    const send = await prepareRehearsalNote(ctx, async (note, facts) => ({
+      ...sentNote(note, facts),
+      deck: await noteSlides(ctx, note, facts, null),
+    }));
     return async (joined) => (send ? addRehearsalPapers(joined, await send(joined)) : 0);
   });
   added += await addPaymentOrder(loader);

@@ -21,6 +21,8 @@ import type { CouncilTables } from '../model/sitting.tables.ts';
 import { readNominations } from '../sittings/votes.queries.ts';
 import { storePlan } from './agenda.writes.ts';
 import { type DraftFault, draftConstraints, type PlanTyped, planFaults } from './form.rules.ts';
+import { findSlides } from './papers.queries.ts';
+import { storeSlides } from './papers.writes.ts';
 import { pieceSubject } from './queries.ts';
 import { lockOwnDraft } from './sitting.actions.ts';
 
@@ -115,13 +117,15 @@ export async function storeCarried(
       .execute();
     if (note !== null)
       await db.insertInto('council.item_note').values({ item_id: id, version: 1, text: note, at }).execute();
+    // It keeps its date, which tells whether it was written when drafts stayed private.
     await sql`insert into council.item_text
-      select ${id}, 1, report, visas, recitals, articles, ${at} from council.item_text
+      select ${id}, 1, report, visas, recitals, articles, at from council.item_text
       where item_id = ${item.id} order by version desc limit 1`.execute(tx);
     await sql`insert into council.minutes_submission
       select ${id}, sitting_id, version, sha256 from council.minutes_submission where item_id = ${item.id}`.execute(
       tx,
     );
+    await storeSlides(tx, id, await findSlides(tx, item.id));
     await carryKnownInterests(tx, { from: item.id, to: id }, at);
     for (const piece of pieces) {
       const { slot, filename, mediaType, bytes, sha256, addedBy } = piece;

@@ -10,6 +10,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
+import { DraftResolution, PaperLinks } from '../agenda/papers.component.tsx';
+import { itemPapersWords } from '../agenda/papers.messages.ts';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
@@ -31,14 +33,16 @@ interface ConvenedItemMoreProps {
   readonly slug: string;
   readonly convocation: Convocation;
   readonly item: Pick<ItemNow, 'id' | 'rank' | 'object' | 'carriedFrom'>;
+  readonly personalLink?: string | undefined;
 }
 
-/** What was sent with an item: its object, the quorum it needs in a second sitting, its note, its pieces. */
-export function ConvenedItemMore({ visit, slug, convocation, item }: ConvenedItemMoreProps) {
+/** What was sent with an item: its object, the quorum it needs in a second sitting, its note, its draft, its pieces. */
+export function ConvenedItemMore({ visit, slug, convocation, item, personalLink }: ConvenedItemMoreProps) {
   const { lang } = visit;
   const w = inLang(convocationWords, lang);
   const sent = convocation.items.get(item.id);
   if (!sent) return null;
+  const draft = sent.texts.at(-1);
   const rule = quorumRequired(convocation, item, profiles[convocation.profile].rules);
   return (
     <div class="stack" data-gap="small">
@@ -62,6 +66,24 @@ export function ConvenedItemMore({ visit, slug, convocation, item }: ConvenedIte
           </summary>
           <NoteText text={sent.note} topHeading={4} />
         </details>
+      )}
+      {draft && (
+        <details>
+          <summary>
+            {itemPapersWords.draft[lang]}
+            <span class="visually-hidden"> {item.rank}</span>
+          </summary>
+          <DraftResolution lang={lang} text={draft} topHeading={4} />
+        </details>
+      )}
+      {(sent.note !== null || draft) && (
+        <PaperLinks
+          visit={visit}
+          slug={slug}
+          rank={item.rank}
+          hasSlides={sent.hasSlides}
+          personalLink={personalLink}
+        />
       )}
       {sent.pieces.length > 0 && (
         <ul class="pieces">

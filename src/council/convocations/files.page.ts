@@ -26,6 +26,6 @@ export const downloadConvenedPiece: Screen = async (visit) => {
   return found(await pieceStream(visit.ctx, found(await findPiece(visit.ctx, found(frozen).id))));
 };
 
-function isKeptFromReader(visit: Visit, sitting: SittingNow, item: ItemNow): boolean {
+export function isKeptFromReader(visit: Visit, sitting: SittingNow, item: ItemNow): boolean {
   return isKeptFrom(sitting, item, seatOf(sitting, visit.viewer.personId)?.id ?? null);
 }

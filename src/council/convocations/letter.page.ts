@@ -5,6 +5,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { issuedDownload } from '#people/documents/actions.ts';
 import { letterheadAt } from '#people/public.ts';
+import { draftBlocks } from '../agenda/papers.component.tsx';
 import { draftOf } from '../agenda/request.page.ts';
 import { citation } from '../core/wording.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
@@ -44,11 +45,13 @@ function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
   const convened = [...convocation.items.values()];
   const notes = sent.items.flatMap((item, index): PdfBlock[] => {
     const note = convened[index]?.note ?? item.note;
-    if (note === null && item.pieces.length === 0) return [];
+    const draft = convened[index]?.texts.find((text) => text.withNotice);
+    if (note === null && !draft && item.pieces.length === 0) return [];
     const names = item.pieces.map((piece) => piece.name).join(', ');
     return [
       { kind: 'heading', level: 1, text: `${w.item} ${item.rank}. ${titleOf(item)}` },
       ...(note === null ? [] : [{ kind: 'markdown', text: note } as const]),
+      ...draftBlocks(draft, lang, 2),
       ...(names === '' ? [] : [{ kind: 'facts', rows: [{ label: w.attachments, value: names }] } as const]),
     ];
   });

@@ -182,7 +182,7 @@ export const postReading: Screen = readingForm.postOn(draw);
 export const postReply: Screen = replyForm.postOn(draw);
 
 /** Which door: the secret in the address, or the account. What has not the shape of a secret never reaches the database. */
-function keyOf(visit: Visit): SendingKey {
+export function keyOf(visit: Visit): SendingKey {
   const { token, slug } = visit.params;
   if (token !== undefined) {
     if (!isLinkSecret(token)) throw new Stop('NOT_FOUND');
@@ -225,7 +225,13 @@ async function draw(from: Visit): Promise<Response> {
                 {item.rank}. {item.title[visit.lang]}
               </h3>
               {!isKeptFrom(sitting, item, sending.seatId) && (
-                <ConvenedItemMore visit={visit} slug={sitting.slug} convocation={convocation} item={item} />
+                <ConvenedItemMore
+                  visit={visit}
+                  slug={sitting.slug}
+                  convocation={convocation}
+                  item={item}
+                  personalLink={own.key.by === 'link' ? visit.path : undefined}
+                />
               )}
             </section>
           ))}

@@ -4,6 +4,8 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
+import { readSharedPapers } from '../agenda/papers.queries.ts';
+import type { SharedPapers } from '../agenda/papers.rules.ts';
 import { fictitiousAssemblies } from '../assemblies/queries.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import { copiesRule } from '../law/dated-law.rules.ts';
@@ -13,7 +15,7 @@ import type { SittingState } from '../model/sitting-state.rules.ts';
 import type { CalendarSitting } from './calendar.rules.ts';
 
 /** An item as it was sent, with what everybody may read of it. */
-export interface ConvenedItem {
+export interface ConvenedItem extends SharedPapers {
   readonly itemId: string;
   /** Null where none was owed and none written. */
   readonly note: string | null;
@@ -153,11 +155,16 @@ async function convenedItems(
     .where('item.sitting_id', '=', sittingId)
     .orderBy('piece.rank')
     .execute();
+  const papersOf = await readSharedPapers(
+    ctx.db,
+    rows.map((row) => row.id),
+  );
   const byItem = Map.groupBy(pieces, (piece) => piece.item_id);
   return new Map(
     rows.map((row) => [
       row.id,
       {
+        ...papersOf(row.id),
         itemId: row.id,
         note: row.note && asMarkdown(row.note, row.plain?.['text']),
         carriedFrom: row.slug !== null && row.rank !== null ? { slug: row.slug, rank: row.rank } : null,

@@ -10,6 +10,8 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage, newLink } from '#people/writes.ts';
+import type { Enclosure } from '../agenda/papers.rules.ts';
+import { setSlidesPublic, shareText } from '../agenda/papers.writes.ts';
 import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import {
   type ConvenedMember,
@@ -285,6 +287,7 @@ export function sendConvocation(
   given: {
     readonly slug: string;
     readonly seen: string;
+    readonly enclosures?: readonly Enclosure[];
     readonly once: string;
     readonly linkTo: (secret: string) => string;
     readonly pageOf: (slug: string) => string;
@@ -307,6 +310,10 @@ export function sendConvocation(
       if (!step.ok || lacks.length + changed.length > 0) return refuse(...lacks, ...changed);
       const members = await readMembers(tx, sitting.seats);
       await storeAgenda(tx, draft, sitting.seats, at);
+      for (const { kind, itemId } of given.enclosures ?? [])
+        await (kind === 'text'
+          ? shareText(tx, itemId, 'with_notice', at)
+          : setSlidesPublic(tx, itemId, true));
       await declareKnownInterests(tx, draft, at);
       await storeSittingStep(tx, sitting, step.value, at);
       const convocation = await storeConvocation(tx, { draft, notice: ready.notice, agenda, ...days }, at);

@@ -1,13 +1,17 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
+import { EnclosureLinks, enclosuresField, offeredEnclosures } from '../agenda/enclosures.component.tsx';
+import type { Enclosure } from '../agenda/papers.rules.ts';
 import { draftCrumbs, draftOf, preparationPath } from '../agenda/request.page.ts';
 import { membersInOffice } from '../assemblies/queries.ts';
 import { Panel } from '../core/panel.component.tsx';
@@ -98,19 +102,24 @@ function LawfulWays({ visit, draft, notice }: Props) {
   );
 }
 
-const sendForm = declareForm({
-  load: draftOf,
-  form: ({ lang }, draft) => ({
+const sendForm = fieldForm({
+  load: async (visit) => {
+    const draft = await draftOf(visit);
+    return { draft, offered: await offeredEnclosures(visit.ctx, draft) };
+  },
+  fields: ({ lang }, { offered }) => ({ seen: ask.hidden(), enclosures: enclosuresField(offered, lang) }),
+  form: ({ lang }, { draft, offered }) => ({
+    values: { enclosures: offered.filter((one) => !one.needsReview) },
     path: addressOf(draft, '/convocation'),
     hidden: { seen: frozenAgenda(draft).sha256 },
     button: convocationWords.send[lang],
   }),
-  act: async ({ ctx, viewer, lang, site: { publicUrl } }, { slug }, { form, once }) =>
+  act: async ({ ctx, viewer, lang, site: { publicUrl } }, { draft: { slug } }, { values, once }) =>
     withSentences(
       lang,
       await sendConvocation(ctx, viewer, {
         slug,
-        seen: form.text('seen'),
+        ...values,
         once,
         // A convocation is written in French: its links lead to the French pages.
         linkTo: (secret) => `${publicUrl}/convocations/${secret}`,
@@ -118,7 +127,7 @@ const sendForm = declareForm({
       }),
     ),
   refusals: {},
-  back: (_visit, draft) => addressOf(draft, '/convocation'),
+  back: (_visit, { draft }) => addressOf(draft, '/convocation'),
 });
 
 /** Before the sending, what it takes; after it, what became of it. A refused sending shows the same page with every reason. */
@@ -137,7 +146,7 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
   const withAddress = members.filter((member) => member.email !== null).length;
   const days = { sent: civilDay(now), sitting: civilDay(draft.plannedAt) };
   const ready = convocationLacks(draft, { ...days, members: members.length });
-  const agenda = frozenAgenda(draft);
+  const offered = await offeredEnclosures(visit.ctx, draft);
   const { live } = await readBroadcast(visit.ctx.db, draft.id);
   return page(visit, {
     title: w.title,
@@ -174,20 +183,10 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
           </ul>
           <CopyReminder visit={visit} draft={draft} />
         </Panel>
-        <Panel id="frozen" title={w.agenda}>
-          <ol>
-            {draft.items.map((item) => (
-              <li key={item.id}>{item.titleFr}</li>
-            ))}
-          </ol>
-          <p>
-            {w.fingerprint} <code class="hash">sha256:{agenda.sha256}</code>
-          </p>
-          <p class="muted">{w.fingerprintHint}</p>
-        </Panel>
+        <AgendaToSend visit={visit} draft={draft} offered={offered} />
         <sendForm.Form
           visit={visit}
-          thing={draft}
+          thing={{ draft, offered }}
           mails={{ to: withAddress }}
           intro={ready.lacks.length === 0 && w.sendHint}
           button={{ label: w.send, blocked: ready.lacks.length > 0 ? w.sendBlocked : undefined }}
@@ -196,6 +195,38 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
       </>
     ),
   });
+}
+
+function AgendaToSend({
+  visit,
+  draft,
+  offered,
+}: {
+  visit: Visit;
+  draft: Draft;
+  offered: readonly Enclosure[];
+}): VNode {
+  const w = inLang(convocationWords, visit.lang);
+  return (
+    <Panel id="frozen" title={w.agenda}>
+      <ol>
+        {draft.items.map((item) => (
+          <li key={item.id}>
+            {item.titleFr}
+            <EnclosureLinks
+              visit={visit}
+              slug={draft.slug}
+              enclosures={offered.filter((one) => one.itemId === item.id)}
+            />
+          </li>
+        ))}
+      </ol>
+      <p>
+        {w.fingerprint} <code class="hash">sha256:{frozenAgenda(draft).sha256}</code>
+      </p>
+      <p class="muted">{w.fingerprintHint}</p>
+    </Panel>
+  );
 }
 
 function CopyReminder({ visit, draft }: { visit: Visit; draft: Draft }) {

@@ -6,9 +6,9 @@ import { actsNumber } from '../deliberations/identifiers.rules.ts';
 import { storeTypedNumber } from '../deliberations/numbering.actions.ts';
 import { isPublished } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
-import { textParts } from '../minutes/resolution-text.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { wasInClosedSession } from '../model/public-debate.rules.ts';
+import { textParts } from '../model/resolution-text.rules.ts';
 import {
   type CorrectionLine,
   deliberationSlugOf,

@@ -5,7 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import { deliberationFormWords } from '../deliberations/messages.ts';
 import { isPublished } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
-import { textParts } from '../minutes/resolution-text.rules.ts';
+import { textParts } from '../model/resolution-text.rules.ts';
 import { deliberationSlugOf, itemAt } from '../model/sitting.rules.ts';
 import { readText } from '../publication/extract.queries.ts';
 import { textQuestions } from '../publication/text.page.tsx';

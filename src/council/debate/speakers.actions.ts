@@ -35,7 +35,7 @@ import {
 import { speechEffects } from './speech-effects.rules.ts';
 
 export interface NewIntervention {
-  readonly kind: 'group' | 'point_of_order';
+  readonly kind: InterventionNow['kind'];
   /** Seconds; null: no quota. */
   readonly quotaS: number | null;
   readonly askedBy: 'desk' | 'member';
@@ -67,7 +67,7 @@ export async function storeIntervention(
       item_id: item.id,
       rank,
       kind: asked.kind,
-      group_id: seat.groupId,
+      group_id: asked.kind === 'presentation' ? null : seat.groupId,
       speaker: `Siège ${seat.number}`,
       quota_s: asked.quotaS,
       seat_id: seat.id,
@@ -82,13 +82,13 @@ export interface AskedIntervention {
   readonly slug: string;
   readonly rank: number;
   readonly seatNumber: number;
-  readonly kind: 'group' | 'point_of_order';
+  readonly kind: InterventionNow['kind'];
   /** Whole minutes; null: no quota. */
   readonly minutes: number | null;
   readonly once: string;
 }
 
-/** Puts a member on the list of speakers of an item, charged to their group unless it is a point of order. */
+/** Puts a member on the list of speakers of an item, charged to their group unless it is the presentation or a point of order. */
 export function addIntervention(ctx: Ctx, viewer: Viewer, asked: AskedIntervention): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, asked, {
     find: (sitting) => found(sitting.items.find((one) => one.rank === asked.rank)),

@@ -258,6 +258,10 @@ function AddSpeaker({ visit, sitting, item }: ItemProps) {
           <input id="speaker-minutes" name="minutes" type="text" inputmode="numeric" autocomplete="off" />
         </div>
         <div class="choice">
+          <input type="checkbox" id="speaker-presentation" name="presentation" value="yes" />
+          <label for="speaker-presentation">{w.presents}</label>
+        </div>
+        <div class="choice">
           <input type="checkbox" id="speaker-order" name="order" value="yes" />
           <label for="speaker-order">{w.ofOrder}</label>
         </div>

@@ -319,6 +319,7 @@ const tones = {
 export function GroupPositions({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const { positions } = deliberation;
+  const isPast = deliberation.standing === 'historical';
   const asOf = positions.find((one) => one.described?.asOf)?.described?.asOf ?? null;
   const seats = asOf === null ? w.seats : w.seatsAsOf(formatPartialDate(asOf, visit.lang));
   return (
@@ -335,7 +336,7 @@ export function GroupPositions({ visit, deliberation }: Props) {
             hideCaption
             rows={positions}
             columns={[
-              { head: w.group, cell: (one) => one.group },
+              { head: isPast ? w.group : w.ownGroup, cell: (one) => one.group },
               {
                 head: w.position,
                 cell: (one) => (
@@ -353,7 +354,7 @@ export function GroupPositions({ visit, deliberation }: Props) {
                   </>
                 ),
               },
-              {
+              isPast && {
                 head: w.takenToBe,
                 cell: (one) =>
                   one.described === null ? (
@@ -364,7 +365,7 @@ export function GroupPositions({ visit, deliberation }: Props) {
                     </>
                   ),
               },
-              {
+              isPast && {
                 head: seats,
                 cell: (one) => one.described?.seats ?? <span class="unknown">{w.unknown}</span>,
               },

@@ -316,17 +316,20 @@ async function readPositions(
     .leftJoin('council.described_group as g', 'g.id', 'p.described_group_id')
     .leftJoin('council.group_description as d', 'd.id', 'g.description_id')
     .leftJoin('council.group_position as later', 'later.replaces', 'p.id')
+    .leftJoin('council.political_group as own', 'own.id', 'p.group_id')
     .select(['p.id', 'p.deliberation_id', 'p.group_name', 'p.position', 'p.objection', 'p.mark', 'p.source'])
-    .select(['g.name as described_name', 'g.seats as described_seats', 'd.as_of'])
+    .select(['g.name as described_name', 'g.seats as described_seats', 'd.as_of', 'own.name as own_name'])
     .where('p.deliberation_id', 'in', ids)
     .where('later.id', 'is', null)
+    // That is how the clerk's removal of a position is stored.
+    .where((where) => where('p.group_id', 'is', null).or('p.position', '<>', 'not_mentioned'))
     .orderBy('p.rank')
     .execute();
   return rows.map((row) => ({
     deliberationId: row.deliberation_id,
     position: {
       id: row.id,
-      group: row.group_name,
+      group: row.own_name ?? row.group_name,
       position: row.position,
       objection: row.objection,
       mark: row.mark,

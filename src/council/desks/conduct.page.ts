@@ -186,7 +186,12 @@ export const postIntervention: Screen = async (visit) => {
     rank: rankOf(visit),
     // A text that is no number names no seat: the act says so.
     seatNumber: /^\d{1,4}$/.test(seat) ? Number(seat) : 0,
-    kind: form.text('order') === 'yes' ? ('point_of_order' as const) : ('group' as const),
+    kind:
+      form.text('order') === 'yes'
+        ? ('point_of_order' as const)
+        : form.text('presentation') === 'yes'
+          ? ('presentation' as const)
+          : ('group' as const),
     minutes: minutesRead,
   };
   return answerAct(visit, await addIntervention(visit.ctx, visit.viewer, asked));

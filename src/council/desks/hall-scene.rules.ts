@@ -1,5 +1,7 @@
 import { fillsPost } from '../model/nomination-round.rules.ts';
+import { isBeforeVote } from '../model/rapporteur.rules.ts';
 import {
+  closedSessionNow,
   currentItem,
   type InterventionNow,
   type ItemNow,
@@ -49,6 +51,12 @@ export function hallScene(sitting: SittingNow): HallScene {
   return last.state === 'voted' && vote?.count
     ? { kind: 'proclaimed', item: last, vote, count: vote.count }
     : { kind: 'settled', item: last };
+}
+
+/** A screen that was left on a slide goes back to the meeting for a vote, a suspension or a closed session, and once its item is over. */
+export function showsSlides(sitting: SittingNow, item: ItemNow): boolean {
+  if (closedSessionNow(sitting) || sitting.state === 'suspended') return false;
+  return sitting.state !== 'opened' || (isBeforeVote(item) && currentItem(sitting)?.state !== 'voting');
 }
 
 function itemScene(sitting: SittingNow, item: ItemNow): HallScene {

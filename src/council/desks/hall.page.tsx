@@ -1,6 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { itemPapersWords } from '../agenda/papers.messages.ts';
+import { sharedPapersOf } from '../agenda/papers.queries.ts';
+import { itemPapersPath } from '../agenda/papers.rules.ts';
 import { findPresenceCode } from '../attendance/queries.ts';
 import { QuorumFoundLine, quorumSaid } from '../attendance/quorum.component.tsx';
 import { cancellationWords } from '../convocations/messages.ts';
@@ -346,6 +349,11 @@ export const showHall: Screen = async (visit) => {
             {sitting.standing === 'rehearsal' &&
               `, ${w.rehearsal.charAt(0).toLowerCase()}${w.rehearsal.slice(1)}`}
           </p>
+          {item?.state === 'under_discussion' && (await sharedPapersOf(visit.ctx.db, item.id)).hasSlides && (
+            <a href={visit.href(itemPapersPath(sitting.slug, item.rank, 'diapositives/1'))}>
+              {itemPapersWords.project[visit.lang]}
+            </a>
+          )}
           {sitting.state !== 'cancelled' && (
             <p class="hall-quorum">
               {quorumSaid(w, quorum)} {w.presentOf(present)} {w.outOf(sitting.seats.length)}

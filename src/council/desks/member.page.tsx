@@ -5,6 +5,7 @@ import type { Result } from '#kit/base/result.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { ReadPapersLink } from '../agenda/papers.component.tsx';
 import { declareInterest, interestIn } from '../attendance/interests.actions.ts';
 import { OtherSits, OwnPresence } from '../attendance/own-presence.component.tsx';
 import { notePresence } from '../attendance/presence.actions.ts';
@@ -96,6 +97,7 @@ export function OwnItem(props: OwnItemProps) {
       ) : (
         <p>{w.waiting}</p>
       )}
+      <ReadPapersLink visit={visit} slug={sitting.slug} rank={item.amends?.parentRank ?? item.rank} />
     </>
   );
 }

@@ -3,6 +3,7 @@ import type { Method, Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { councilPermissions, debatePermissions } from '../core/permissions.ts';
+import type { PublicNames } from '../papers/slides.page.tsx';
 import { forChair } from '../sittings/request.page.ts';
 import type { Recount } from './conduct.page.ts';
 import {
@@ -66,6 +67,7 @@ import {
   postSecrecy,
   showNominations,
 } from './nominations.page.tsx';
+import { showSlide } from './slides.page.tsx';
 import {
   postCount,
   postInterest,
@@ -95,8 +97,9 @@ function chaired(method: Method, path: string, screen: Screen): Route {
   return at(method, base + path, those(councilPermissions, 'sitting.chair'), forChair(screen));
 }
 
-export const deskRoutes = (recount: Recount): readonly Route[] => [
+export const deskRoutes = (recount: Recount, publicNames: PublicNames): readonly Route[] => [
   at('GET', `${base}/ecran`, everybody(), showHall, live),
+  at('GET', `${base}/points/:rank/diapositives/:number`, everybody(), showSlide(publicNames), live),
   at('GET', `${base}/bureau`, those(councilPermissions, 'chair_desk.open'), forChair(showChairDesk)),
   at('GET', `${base}/secretariat`, those(councilPermissions, 'presence.note'), showSecretariat),
   at('POST', `${base}/presences`, those(councilPermissions, 'presence.note'), postPresences),

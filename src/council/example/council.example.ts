@@ -3,6 +3,7 @@ import { type JournalEvent, record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { assert, ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { setSlidesPublic, shareText, storeSlides } from '../agenda/papers.writes.ts';
 import { storeAssembly } from '../assemblies/assembly.writes.ts';
 import type { NewAssembly } from '../assemblies/new-assembly.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
@@ -110,10 +111,17 @@ export async function loadDeliberationExample(ctx: Ctx): Promise<number> {
 }
 
 /** A rehearsal has no meeting notice, so the note is the report of the item about the example's candidature. */
-export async function addRehearsalPapers(ctx: Ctx, { note, text }: ItemPapers): Promise<number> {
+export async function addRehearsalPapers(
+  ctx: Ctx,
+  { note, text, deck, subject }: ItemPapers & { readonly subject: string },
+): Promise<number> {
   const rank = readCouncilExample().rehearsal.items.findIndex((item) => item.subject !== null) + 1;
   await record(ctx, { event: 'example.loaded', subject: 'council/example' }, async (tx) => {
-    await storeText(tx, exampleId(`council-item/repetition/${rank}`), { ...text, report: note }, ctx.now());
+    const id = exampleId(`council-item/repetition/${rank}`);
+    await storeText(tx, id, { ...text, report: note }, ctx.now());
+    await shareText(tx, id, 'with_notice', ctx.now());
+    await storeSlides(tx, id, deck && { deck, subject, note, articles: text.articles });
+    await setSlidesPublic(tx, id, true);
     return ok(null);
   });
   return 1;

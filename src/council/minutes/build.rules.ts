@@ -8,7 +8,7 @@ import { publicSpeeches, wasInClosedSession } from '../model/public-debate.rules
 import { quorumRequiredNow } from '../model/quorum-required.rules.ts';
 import { deliberationSlugOf, type ItemNow, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import { electedProse } from '../nominations/proclamation.rules.ts';
-import { speechOf } from '../sittings/clock.rules.ts';
+import { elapsedAt, speechOf } from '../sittings/clock.rules.ts';
 import { presentAt, sitsAt } from '../sittings/history.rules.ts';
 import { requestsNow } from '../votes/callable-modes.rules.ts';
 import { countOf } from './count.rules.ts';
@@ -53,7 +53,7 @@ export function minutesItem(record: FullRecord, item: ItemNow, member: Named): M
     annexes: record.annexes.get(item.id) ?? [],
     amendments: item.amendments.flatMap((one) => amendmentOf(record, one, member)),
     count: decisionCount(record, item, member),
-    speeches: speechesOf(record, item),
+    speeches: speechesOf(record.sitting, item, member),
     closedSession: wasInClosedSession(record.sitting, item),
     summary: filled(written?.summary),
     recusals: record.sitting.seats.flatMap((seat) => {
@@ -77,13 +77,19 @@ function filled(text: string | undefined): string | null {
   return trimmed === '' ? null : trimmed;
 }
 
-function speechesOf({ sitting }: SittingRecord, item: ItemNow): MinutesSpeech[] {
+/** The speeches that the public heard, each under the name of whoever sat in the seat when it began. */
+export function speechesOf(sitting: SittingNow, item: ItemNow, member: Named): MinutesSpeech[] {
   return publicSpeeches(sitting, item)
     .flatMap((one): MinutesSpeech[] => {
       const speech = speechOf(one.events);
       if (speech === null) return [];
+      const at = new Date(speech.begin);
+      const speaker = (one.seatId && member(one.seatId, at).name) || one.speaker;
       const group = sitting.groups.find((each) => each.id === one.groupId)?.name ?? null;
-      return [{ at: new Date(speech.begin), speaker: one.speaker, group, kind: one.kind }];
+      const seconds = Math.round(
+        elapsedAt(speech, speech.end ?? item.changedAt?.getTime() ?? speech.begin) / 1000,
+      );
+      return [{ at, speaker, group, kind: one.kind, seconds }];
     })
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 }

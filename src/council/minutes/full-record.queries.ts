@@ -1,11 +1,11 @@
 import type { ReadDb } from '#kit/db/database.ts';
+import { readTexts } from '../agenda/papers.queries.ts';
 import { readDraft } from '../agenda/queries.ts';
 import { readCommunes } from '../members/communes.queries.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { noteOf } from '../model/draft.rules.ts';
 import type { FullRecord, SittingRecord } from './minutes.rules.ts';
-import type { SavedText } from './resolution-text.rules.ts';
 
 /** Adds what only the documents need. Deadlines and signatures do without it. */
 export async function readFullRecord(db: ReadDb, record: SittingRecord): Promise<FullRecord> {
@@ -29,24 +29,6 @@ export async function readFullRecord(db: ReadDb, record: SittingRecord): Promise
     areExcusesFinal: await areExcusesFinal(db, sitting.id),
     annexes: new Map(annexes),
   };
-}
-
-/** The last version of each item's text. */
-export async function readTexts(
-  db: ReadDb,
-  itemIds: readonly string[],
-): Promise<ReadonlyMap<string, SavedText>> {
-  if (itemIds.length === 0) return new Map();
-  const rows = await db
-    .withTables<RecordTables>()
-    .selectFrom('council.item_text')
-    .selectAll()
-    .distinctOn('item_id')
-    .where('item_id', 'in', itemIds)
-    .orderBy('item_id')
-    .orderBy('version', 'desc')
-    .execute();
-  return new Map(rows.map(({ item_id, ...text }) => [item_id, text]));
 }
 
 /** Seats whose last reply to the convocation announced an absence, unless the clerk says otherwise. */

@@ -7,6 +7,7 @@ import { deliberationSentence } from '../deliberations/figures.rules.ts';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
 import { memberList, memberName } from '../model/member-list.rules.ts';
+import { groundsOf, markdownBlocks, numberedArticles } from '../model/resolution-text.rules.ts';
 import {
   attendanceFact,
   type NamesShown,
@@ -23,7 +24,6 @@ import {
   standingVote,
 } from './minutes.rules.ts';
 import { minutesPhrases, recusalPhrases, requestPhrase, speechKinds } from './phrases.rules.ts';
-import { groundsOf, markdownBlocks, numberedArticles } from './resolution-text.rules.ts';
 
 export function paragraph(text: string): PdfBlock {
   return { kind: 'paragraph', text };

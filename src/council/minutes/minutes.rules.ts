@@ -9,9 +9,9 @@ import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RoundCounts } from '../model/election.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
+import type { SavedText } from '../model/resolution-text.rules.ts';
 import type { Correction, NominationOutcome, SittingNow } from '../model/sitting.rules.ts';
 import type { PresenceStep } from '../sittings/history.rules.ts';
-import type { SavedText } from './resolution-text.rules.ts';
 
 // The minutes of a sitting as data: the twelve fields that L2121-15 CGCT wants. Null is what nobody recorded.
 
@@ -158,6 +158,8 @@ export interface MinutesAmendment extends Pick<MinutesItem, 'state' | 'votes'> {
 export interface MinutesSpeech {
   readonly at: Date;
   readonly speaker: string;
+  /** Without its pauses. */
+  readonly seconds: number;
   readonly group: string | null;
   readonly kind: 'presentation' | 'group' | 'point_of_order';
 }

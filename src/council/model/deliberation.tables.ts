@@ -95,6 +95,8 @@ export type DeliberationTables = Omit<CouncilTables, 'council.assembly' | 'counc
     mark: Mark;
     source: Jsonb<NamedSource>;
     replaces: string | null;
+    /** For a meeting held here. */
+    group_id: string | null;
     at: Date;
   };
 };

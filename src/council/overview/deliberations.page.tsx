@@ -39,6 +39,7 @@ import { SourceTitle } from '../model/source.component.tsx';
 import { withdrawalWords } from '../past-votes/messages.ts';
 import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';
 import { withdrawnDeliberations } from '../past-votes/withdrawal.queries.ts';
+import { PositionsLink, timedSpeeches } from '../positions/speeches.component.tsx';
 import { deadlineWords } from '../publication/messages.ts';
 import type { ActPublicity } from '../publication/publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from '../publication/queries.ts';
@@ -160,7 +161,9 @@ export const showDeliberation =
           <Pledges {...shared} promises={promises} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
           {hasPositions && <GroupPositions {...shared} />}
+          {held && <PositionsLink visit={visit} {...held} slug={deliberation.slug} />}
           <DeliberationDebate {...shared} />
+          {held && (await timedSpeeches(visit, held.sitting, held.item))}
           {held && <Annexes visit={visit} {...held} />}
           <Publicity {...shared} publicity={publicity} file={file} />
           <Fold title={overviewWords.procedure[visit.lang]} open={Boolean(visit.site.menu)}>
@@ -257,7 +260,10 @@ function Publicity({
 
 function Unknowns({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
-  const unknown = unknownOf(deliberation);
+  // An item of a meeting held here may have had no presentation.
+  const unknown = unknownOf(deliberation).filter(
+    (code) => code !== 'PRESENTATION' || deliberation.sitting === null,
+  );
   const note = deliberation.note?.[visit.lang].split('\n') ?? [];
   if (unknown.length === 0 && note.length === 0) return null;
   return (

@@ -1,9 +1,13 @@
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import type { DraftFault } from '../agenda/form.rules.ts';
+import { setSlidesPublic, storeSlides } from '../agenda/papers.writes.ts';
 import { changeDraft } from '../agenda/sitting.actions.ts';
+import { convocationPermissions } from '../core/permissions.ts';
 import { lockRegister } from '../deliberations/numbering.queries.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { noteOf } from '../model/draft.rules.ts';
@@ -16,7 +20,7 @@ export function takePapers(
   viewer: Viewer,
   given: { readonly slug: string; readonly papers: SentPapers; readonly once: string },
 ): Promise<Result<string, DraftFault>> {
-  const { subject, title, note, text } = given.papers;
+  const { subject, title, note, text, deck } = given.papers;
   const change = { ...given, event: 'papers.taken', data: (item: string) => ({ item }) };
   return changeDraft<string>(ctx, viewer, change, async (tx, draft, at) => {
     const db = tx.withTables<ConvocationTables>();
@@ -42,6 +46,31 @@ export function takePapers(
     await db.insertInto('council.item_note').values({ item_id: id, version, text: note, at }).execute();
     await lockRegister(tx, draft.assembly.id);
     await storeText(tx, id, text, at);
+    await storeSlides(tx, id, deck && { deck, subject, note, articles: text.articles });
     return ok(id);
+  });
+}
+
+export function changeSlidesVisibility(
+  ctx: Ctx,
+  given: {
+    readonly assemblyId: string;
+    readonly itemId: string;
+    readonly isPublic: boolean;
+    readonly once: string;
+  },
+): Promise<Result<null, Repeated>> {
+  return runAction<null, never>(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.once,
+    work: async (tx) => {
+      await setSlidesPublic(tx, given.itemId, given.isPublic);
+      return ok(null);
+    },
+    events: {
+      event: given.isPublic ? 'slides.shown' : 'slides.hidden',
+      subject: `council/assembly/${given.assemblyId}`,
+      data: { item: given.itemId },
+    },
   });
 }

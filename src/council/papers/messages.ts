@@ -6,6 +6,10 @@ export const papersWords = {
   },
   readNote: { fr: 'Lire la note', en: 'Read the note' },
   readText: { fr: 'Lire le projet de délibération', en: 'Read the draft resolution' },
+  withSlides: {
+    fr: 'Des diapositives les accompagnent. Vous pourrez les relire avant de convoquer.',
+    en: 'Slides come with them. You can read them before you send the notice.',
+  },
   add: { fr: 'Inscrire à l’ordre du jour', en: 'Add to the agenda' },
   addHint: {
     fr: 'Vous pourrez ensuite modifier les deux textes.',

@@ -93,6 +93,7 @@ export function agendaProposals(source: PapersSource): {
               />
             </div>
           </details>
+          {papers.deck && <p>{w.withSlides}</p>}
           <taking.Form visit={visit} thing={{ draft, papers }} />
         </Notice>
       ));

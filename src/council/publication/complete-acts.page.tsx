@@ -8,7 +8,7 @@ import { deliberationFormWords } from '../deliberations/messages.ts';
 import { actsMatters } from '../law/acts-matter.rules.ts';
 import { changedExcuses, excuseFields } from '../minutes/excuses.component.ts';
 import { recordRefusals } from '../minutes/messages.ts';
-import { textParts } from '../minutes/resolution-text.rules.ts';
+import { textParts } from '../model/resolution-text.rules.ts';
 import { actesRefusals, actesWords } from './actes.messages.ts';
 import { actField, isUsualAnnex, suggestedMatter } from './actes.rules.ts';
 import { completeActs } from './complete-acts.actions.ts';

@@ -2,12 +2,13 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { readFullRecord, readTexts } from '../minutes/full-record.queries.ts';
+import { readTexts } from '../agenda/papers.queries.ts';
+import { readFullRecord } from '../minutes/full-record.queries.ts';
 import type { FullRecord } from '../minutes/minutes.rules.ts';
 import { readRecord } from '../minutes/queries.ts';
-import type { SavedText } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { SavedText } from '../model/resolution-text.rules.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { type ExtractContent, type ExtractDetails, extractDetails } from './extract.rules.ts';
 

@@ -1,10 +1,10 @@
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { memberBy, minutesItem, momentsOf } from '../minutes/build.rules.ts';
 import { type FullRecord, isTextOutdated, type MinutesItem } from '../minutes/minutes.rules.ts';
-import type { SavedText } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { recusalOf } from '../model/item-voices.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
+import type { SavedText } from '../model/resolution-text.rules.ts';
 import type { ItemNow } from '../model/sitting.rules.ts';
 
 /** What an extract takes from the sitting. */

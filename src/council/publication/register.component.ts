@@ -30,14 +30,14 @@ import {
   paragraph,
   resultBlocks,
 } from '../minutes/item-text.rules.ts';
+import { type Deliberation, hasSides } from '../model/deliberation.rules.ts';
+import { memberList, memberName } from '../model/member-list.rules.ts';
 import {
   type DeliberationText,
   groundsOf,
   markdownBlocks,
   numberedArticles,
-} from '../minutes/resolution-text.rules.ts';
-import { type Deliberation, hasSides } from '../model/deliberation.rules.ts';
-import { memberList, memberName } from '../model/member-list.rules.ts';
+} from '../model/resolution-text.rules.ts';
 import { modeOf, stampOf } from './extract.component.ts';
 import type { ExtractContent, ExtractDetails } from './extract.rules.ts';
 import { extractNotes, extractTitles, extractWords } from './messages.ts';

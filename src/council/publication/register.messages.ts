@@ -55,8 +55,8 @@ export const registerWords = {
 export const preparingWords = {
   text: { fr: 'Texte de la délibération', en: 'Text of the resolution' },
   textLead: {
-    fr: 'Rédigez-le en français, avant ou après la séance. Il devient public à la publication, puis ne change plus.',
-    en: 'Write it in French, before or after the meeting. It becomes public on publication and cannot be changed after that.',
+    fr: 'Rédigez-le en français, avant ou après la séance. Vous pouvez le joindre à la convocation. Sinon, il devient public à la publication. Une fois publié, il ne change plus.',
+    en: 'Write it in French, before or after the meeting. You can send it with the notice. Otherwise it becomes public on publication. Once published, it cannot be changed.',
   },
   report: { fr: 'Rapport', en: 'Report' },
   reportHint: {
@@ -156,6 +156,10 @@ export const preparingWords = {
 } as const;
 
 export const preparingRefusals = {
+  TEXT_NOT_SHARED: {
+    fr: 'Un projet se diffuse entre la convocation et l’ouverture du vote, hors huis clos. Enregistrez de nouveau pour garder ce texte sans le diffuser.',
+    en: 'A draft can be shared between the notice and the opening of the vote, outside a closed session. Save again to keep this text without sharing it.',
+  },
   TEXT_PUBLISHED: {
     fr: 'Cette délibération est publiée : son texte se corrige par un rectificatif, depuis la page de la délibération.',
     en: 'This resolution is published: to change its text, add a correction from the resolution’s page.',

@@ -6,18 +6,23 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
+import { shareText } from '../agenda/papers.writes.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { lockRegister } from '../deliberations/numbering.queries.ts';
-import type { DeliberationText } from '../minutes/resolution-text.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { DeliberationText } from '../model/resolution-text.rules.ts';
 import { isItemPublished, readText } from './extract.queries.ts';
 
 type Refusal = Objection<'TEXT_PUBLISHED' | 'ALREADY_DONE' | FieldRefusal>;
 
-/** Saves a new version of an item's text, until its deliberation is published. */
+/** Saves a new version of an item's text, until its deliberation is published. `shares` makes that version public. */
 export async function saveText(
   ctx: Ctx,
-  { assemblyId, itemId }: { readonly assemblyId: string; readonly itemId: string },
+  {
+    assemblyId,
+    itemId,
+    shares,
+  }: { readonly assemblyId: string; readonly itemId: string; readonly shares?: boolean },
   sent: Sent,
 ): Promise<Result<null, Refusal>> {
   const read = new FormReader(sent.form);
@@ -37,6 +42,7 @@ export async function saveText(
       await lockRegister(tx, assemblyId);
       if (await isItemPublished(tx, itemId)) return refuse({ field: null, code: 'TEXT_PUBLISHED' });
       await storeText(tx, itemId, text.value, ctx.now());
+      if (shares) await shareText(tx, itemId, 'later', ctx.now());
       return ok(null);
     },
     events: { event: 'item_text.saved', subject: `council/assembly/${assemblyId}` },

@@ -101,6 +101,10 @@ export const deskWords = {
   choose: { fr: 'Choisissez…', en: 'Choose…' },
   minutes: { fr: 'Durée en minutes', en: 'Time in minutes' },
   optional: { fr: '(facultatif)', en: '(optional)' },
+  presents: {
+    fr: 'Présente le rapport, hors du temps de son groupe',
+    en: 'Presents the report, outside their group’s time',
+  },
   ofOrder: {
     fr: 'Rappel au règlement (non décompté du temps des groupes)',
     en: 'Point of order (not counted in group time)',

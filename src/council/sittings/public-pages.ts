@@ -58,5 +58,10 @@ export const sittingPages: PublicPages = {
     '/conseil/seances/:slug/proces-verbal',
     '/conseil/seances/:slug/rectificatifs',
   ],
-  notIndexed: ['/conseil/seances/:slug/ecran', '/conseil/seances/:slug/rejeu'],
+  notIndexed: [
+    '/conseil/seances/:slug/ecran',
+    '/conseil/seances/:slug/rejeu',
+    '/conseil/seances/:slug/points/:rank/textes',
+    '/conseil/seances/:slug/points/:rank/diapositives/:number',
+  ],
 };

@@ -115,6 +115,12 @@ export const kinds: Phrases = {
     'a proposé une candidature au vote du conseil',
     'proposed an application for the council’s vote',
   ],
+  'slides.shown': ['a rendu publiques les diapositives d’un point', 'made an item’s slides public'],
+  'slides.hidden': ['a retiré les diapositives d’un point', 'withdrew an item’s slides'],
+  'deliberation.positions_saved': [
+    'a enregistré les positions des groupes',
+    'recorded the groups’ positions',
+  ],
   'papers.taken': ['a inscrit à l’ordre du jour les textes d’une équipe', 'put a team’s texts on the agenda'],
   'draft.taken_back': ['a retiré un accès à un brouillon', 'withdrew access to a draft'],
   'edition.read': ['a importé le répertoire Sirene', 'imported the Sirene register'],

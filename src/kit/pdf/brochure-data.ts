@@ -1,6 +1,8 @@
 // What `brochure.typ` reads of a brochure's own blocks.
+
 import type { BrochureBlock, Picture, Profile, Story } from './brochure.ts';
 import { barLengths, type PdfBar } from './pdf-document.ts';
+import type { Slide, SlidePictures } from './slides.ts';
 
 type SetText = (text: string, limit?: number) => string;
 
@@ -39,7 +41,7 @@ function storyData({ picture, ...texts }: Story, set: SetText): object {
   return { ...(withTextsSet(texts, set) as object), picture: picture && pictureData(picture, set) };
 }
 
-function profileData({ logo, ...texts }: Profile, set: SetText): object {
+function profileData({ logo, ...texts }: Pick<Profile, 'logo'>, set: SetText): object {
   const svg = logo && asSvg(logo, 'png', logo.readUInt32BE(16), logo.readUInt32BE(20));
   return { ...(withTextsSet(texts, set) as object), logo: svg };
 }
@@ -65,5 +67,28 @@ export function brochureData(block: Exclude<BrochureBlock, { kind: 'foreword' }>
       return { ...settled({ ...block, svg: '', places: withLengths(block.places) }), svg: block.svg };
     default:
       return settled(block);
+  }
+}
+
+/** What `slides.typ` reads. */
+export function slideData(slide: Slide, pictures: SlidePictures, set: SetText): object {
+  const settled = (value: object): object => withTextsSet(value, set) as object;
+  switch (slide.kind) {
+    case 'cover': {
+      const { picture } = slide;
+      const jpeg = picture && pictures.get(picture.sha256);
+      return { ...settled(slide), picture: jpeg ? pictureData({ ...picture, jpeg, credit: '' }, set) : null };
+    }
+    case 'bars':
+      return { ...settled({ ...slide, map: null, bars: withLengths(slide.bars) }), map: slide.map };
+    case 'profiles': {
+      const items = slide.items.map((one) => ({
+        ...one,
+        logo: pictures.get(one.logo?.sha256 ?? '') ?? null,
+      }));
+      return { ...settled(slide), items: items.map((one) => profileData(one, set)) };
+    }
+    default:
+      return settled(slide);
   }
 }

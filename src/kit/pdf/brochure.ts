@@ -1,6 +1,8 @@
 // A document made to be handed out, such as an annual report: a full cover, large figures, logos and a map.
+
 import type { Lang } from '../base/i18n.ts';
 import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
+import type { Slide, SlidePictures } from './slides.ts';
 
 /** A label with the number of its note, which a `notes` block must hold. */
 export interface Noted {
@@ -143,6 +145,8 @@ export interface Brochure extends Omit<PdfDocument, 'blocks'> {
   readonly coverPicture?: Picture | null;
   /** An address, as a QR code beside `meta` on the cover of a PDF. */
   readonly coverLink?: string;
+  /** Landscape pages, which a PDF draws in place of the cover and the blocks. */
+  readonly slides?: { readonly items: readonly Slide[]; readonly pictures: SlidePictures };
   readonly blocks: readonly (SharedBlock | BrochureBlock)[];
 }
 

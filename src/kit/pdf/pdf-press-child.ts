@@ -9,7 +9,7 @@ import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
 export interface PrintJob {
-  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos';
+  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos' | 'slides';
   readonly data: string;
   /** By name, the pictures that `data` refers to. */
   readonly files?: ReadonlyMap<string, Buffer>;
@@ -31,6 +31,7 @@ const layouts = {
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
   brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
   dossier: brochureParts + readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8'),
+  slides: brochureParts + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),
 };
 const compilers = new Map<PrintJob['layout'], NodeCompiler>();
 
@@ -59,7 +60,7 @@ function mapFolder(compiler: NodeCompiler, folder: string): void {
 }
 
 function print(job: PrintJob): Printed {
-  const compiler = compilerFor(job.layout === 'dossier' ? 'brochure' : job.layout);
+  const compiler = compilerFor(job.layout === 'dossier' || job.layout === 'slides' ? 'brochure' : job.layout);
   try {
     for (const [name, bytes] of job.files ?? []) compiler.mapShadow(join(import.meta.dirname, name), bytes);
     if (job.onDisk) mapFolder(compiler, job.onDisk.folder);

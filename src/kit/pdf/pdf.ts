@@ -2,7 +2,7 @@ import { renderSVG } from 'uqr';
 import type { Said } from '../base/i18n.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
-import { brochureData, pictureData } from './brochure-data.ts';
+import { brochureData, pictureData, slideData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
 import { contentBlock, linkedPicture, writtenTableData } from './dossier-data.ts';
@@ -34,6 +34,7 @@ export function pageData(
   const { at } = document;
   const set: SetText = (text, limit = 60) => breakable(settle(text), limit);
   const coverPicture = 'layout' in document ? document.coverPicture : undefined;
+  const slides = isBrochure(document) ? document.slides : undefined;
   const title = set(document.title, 30).trim() || (/\p{S}/u.test(document.title) ? '…' : '');
   if (title === '') throw new Error('a PDF needs a title');
   return {
@@ -61,6 +62,7 @@ export function pageData(
       set,
     ),
     ...(isDossier(document) && dossierData(document, set)),
+    slides: slides?.items.map((slide) => slideData(slide, slides.pictures, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
     footer: set(document.footer.slice(0, 300)),
     at: [
@@ -301,7 +303,7 @@ export async function printPdf(
     try {
       const at = Math.floor(document.at.getTime() / 1000);
       const printed = await press({
-        layout,
+        layout: 'slides' in document ? 'slides' : layout,
         data,
         files,
         standard: document.standard,

@@ -6,6 +6,13 @@ export const councilNoteData: DataDeclaration = {
     'label.council_note': {
       plain: 'council council_id',
       text: 'project pledges sent owners written',
+      files: {
+        hashes: [`jsonb_path_query(sent, 'strict $.**.sha256') #>> '{}'`],
+        name: {
+          fr: ['image envoyée à un conseil', 'images envoyées à un conseil'],
+          en: ['picture sent to a council', 'pictures sent to a council'],
+        },
+      },
       page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/notes/' || id",
     },
   },

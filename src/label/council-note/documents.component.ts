@@ -54,7 +54,7 @@ export function pledgeText(pledge: CommitmentDraft): string {
   return `${rowOf(pledge).wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
 }
 
-function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {
+export function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {
   const asked = 'Il est proposé à l’assemblée de soutenir cette candidature';
   // A commitment under another name may be this council's.
   if (pledges.length === 0 && otherOwners.some(isUnanswered)) return [paragraph(`${asked}.`)];

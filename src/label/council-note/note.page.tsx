@@ -14,6 +14,7 @@ import { noteWords } from './messages.ts';
 import { ownersForm } from './owners.page.ts';
 import { notePath } from './rules.ts';
 import { loadSendable, sendingPart } from './sending.page.tsx';
+import { slideWords } from './slides/messages.ts';
 import { AfterVote, loadVote } from './vote.page.tsx';
 
 export const documentNames = ['note', 'deliberation'] as const;
@@ -57,6 +58,16 @@ export async function showNote(visit: Visit): Promise<Response> {
             )}
           </section>
         )}
+        <p>
+          <a
+            class="button"
+            data-kind="secondary"
+            data-turbo="false"
+            href={visit.href(`${path}/diapositives.pdf`)}
+          >
+            {slideWords.download[visit.lang]}
+          </a>
+        </p>
         <div class="council-papers">
           {documentNames.map((name) => (
             <section key={name} class="stack" data-gap="small">

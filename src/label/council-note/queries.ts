@@ -99,7 +99,15 @@ export async function papersSentTo(ctx: Ctx, councilId: string): Promise<SentPap
   const papers: SentPapers[] = [];
   for (const { sent, id, sender, at } of rows) {
     const note = withoutWithheldNames(sent.note, await readSupporters(ctx, id));
-    papers.push({ title: sent.title, note, text: sent.text, subject: `label/candidature/${id}`, sender, at });
+    papers.push({
+      title: sent.title,
+      note,
+      text: sent.text,
+      deck: sent.deck,
+      subject: `label/candidature/${id}`,
+      sender,
+      at,
+    });
   }
   return papers;
 }

@@ -5,6 +5,7 @@ import { editNoteForm, newNoteForm, postRemoval } from './edit.page.tsx';
 import { documentNames, downloadPaper, fileFormats, showNote } from './note.page.tsx';
 import { ownersForm } from './owners.page.ts';
 import { cancellingForm, sendingForm } from './sending.page.tsx';
+import { downloadNoteSlides } from './slides/page.ts';
 import { settlingForm } from './vote.page.tsx';
 
 const team = hidden(labelPermissions, 'candidature.manage');
@@ -20,6 +21,7 @@ export const councilNoteRoutes: readonly Route[] = [
   at('POST', `${note}/envoi`, lead, sendingForm.postOn(showNote)),
   at('POST', `${note}/envoi/annulation`, lead, cancellingForm.postOn(showNote)),
   at('POST', `${note}/engagements`, team, settlingForm.postOn(showNote)),
+  at('GET', `${note}/diapositives.pdf`, team, downloadNoteSlides),
   ...documentNames.flatMap((name) =>
     fileFormats.map((format) => at('GET', `${note}/${name}.${format}`, team, downloadPaper(name, format))),
   ),

@@ -9,6 +9,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import type { SlideDeck } from '#kit/pdf/slides.ts';
 import { isSameOrganisation } from '#register/public.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { sendNote } from './actions.ts';
@@ -19,21 +20,32 @@ import { noteRefusals, noteWords } from './messages.ts';
 import { isUnanswered } from './owners.rules.ts';
 import { type Council, hostedCouncils } from './queries.ts';
 import { notePath, type SentNote } from './rules.ts';
+import { noteSlides } from './slides/deck.component.ts';
+import { slideWords } from './slides/messages.ts';
+import { deckHash } from './slides/rules.ts';
 
 interface Sendable extends DossierNote {
   readonly facts: NoteFacts;
   readonly papers: SentNote;
+  readonly deck: SlideDeck;
   readonly councils: readonly Council[];
 }
 
 export async function loadSendable(visit: Visit): Promise<Sendable> {
   const { candidature, note } = await loadNote(visit);
   const facts = await readNoteFacts(visit.ctx, candidature);
+  const { territoryId, colour = null } = visit.site.identity;
   return {
     candidature,
     note,
     facts,
     papers: sentNote(note, facts),
+    deck: await noteSlides(
+      visit.ctx,
+      note,
+      facts,
+      territoryId === candidature.organisationId ? colour : null,
+    ),
     councils: await hostedCouncils(visit.ctx),
   };
 }
@@ -46,7 +58,9 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
     council: ask.one(noteWords.recipient, councils, ({ id, name }) => ({ value: id, label: name }), {
       kind: 'radio',
     }),
+    slides: ask.tick(slideWords.send, { hint: slideWords.sendHint }),
     seen: ask.hidden(),
+    seenSlides: ask.hidden(),
     checksOwners: ask.hidden(),
   }),
   form: (visit, sendable) => {
@@ -56,20 +70,21 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
       note.councilId ? id === note.councilId : isSameOrganisation(name, note.council);
     return {
       path: `${back(visit, sendable)}/envoi`,
-      hidden: { seen: sha256(papers.note), checksOwners: 'yes' },
-      values: { council: councils.find(isMeant) },
+      hidden: { seen: sha256(papers.note), seenSlides: deckHash(sendable.deck), checksOwners: 'yes' },
+      values: { council: councils.find(isMeant), slides: !note.sent || note.sent.deck !== undefined },
       intro: note.sent ? w.changed : w.sendHint,
       button: note.sent ? w.sendAgain : w.send,
     };
   },
   mails: { to: noteWords.clerks },
-  act: async ({ ctx, site }, { candidature, note, papers }, { values, key }) => {
+  act: async ({ ctx, site }, { candidature, note, papers, deck }, { values, key }) => {
     if (values.seen !== sha256(papers.note)) return refuse('NOTE_CHANGED' as const);
+    if (values.slides && values.seenSlides !== deckHash(deck)) return refuse('NOTE_CHANGED' as const);
     const mayLackPledges = note.otherOwners
       .filter(isUnanswered)
       .some(({ name, answer }) => answer === 'doubtful' || isSameOrganisation(name, values.council.name));
     if (values.checksOwners && mayLackPledges) return refuse('OWNER_DOUBTFUL' as const);
-    const to = { councilId: values.council.id, papers };
+    const to = { councilId: values.council.id, papers: values.slides ? { ...papers, deck } : papers };
     return sendNote(ctx, candidature.id, { id: note.id, to, once: key, publicUrl: site.publicUrl });
   },
   refusals: noteRefusals,
@@ -106,11 +121,15 @@ export async function sendingPart(visit: Visit, sendable: Sendable): Promise<VNo
   if (convened?.plannedAt) return <p>{w.convened(formatDay(convened.plannedAt, lang))}</p>;
   const isLead = may(viewer, labelPermissions, 'candidature.lend');
   const isCurrent = note.sent !== null && withoutSources(note.sent) === withoutSources(papers);
+  const hasSlides = note.sent?.deck !== undefined && deckHash(note.sent.deck) === deckHash(sendable.deck);
   const recipient = councils.find(({ id }) => id === note.councilId)?.name ?? note.council;
   return (
     <>
       {note.sentAt && <p>{w.sent(recipient, formatDay(note.sentAt, lang))}</p>}
       {!isCurrent && (isLead ? <sendingForm.Form visit={visit} thing={sendable} /> : <p>{w.leadSends}</p>)}
+      {isCurrent && !hasSlides && isLead && (
+        <sendingForm.Form visit={visit} thing={sendable} intro={slideWords.notSent[lang]} />
+      )}
       {note.sent && isLead && <cancellingForm.Form visit={visit} thing={sendable} />}
     </>
   );

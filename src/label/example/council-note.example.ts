@@ -20,19 +20,19 @@ export async function addRehearsalNote(tx: Tx, note: Omit<NoteContent, 'pledges'
 /** Answers how to send it. Null for an example that an earlier release loaded, which has no note. */
 export async function prepareRehearsalNote(
   ctx: Ctx,
-  write: (note: NoteContent, facts: NoteFacts) => SentNote,
-): Promise<((joined: Ctx) => Promise<ItemPapers>) | null> {
+  write: (note: NoteContent, facts: NoteFacts) => Promise<SentNote>,
+): Promise<((joined: Ctx) => Promise<ItemPapers & { subject: string }>) | null> {
   const candidature = await findCandidature(ctx, slug);
   const note = candidature && (await councilNotes(ctx, candidature.id)).find(({ id }) => id === noteId);
   const [council] = await hostedCouncils(ctx);
   if (!candidature || !note || !council) return null;
-  const papers = write(note, await readNoteFacts(ctx, candidature));
+  const papers = await write(note, await readNoteFacts(ctx, candidature));
   return async (joined) => {
     await sendNote(joined, candidature.id, {
       id: noteId,
       to: { councilId: council.id, papers },
       once: noteId,
     });
-    return papers;
+    return { ...papers, subject: `label/candidature/${candidature.id}` };
   };
 }

@@ -19,6 +19,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/notes': '/candidatures/digital-grenoble-repetition/dossier/notes',
   '/candidatures/:slug/dossier/notes/:id': councilNote,
   '/candidatures/:slug/dossier/notes/:id/modifier': `${councilNote}/modifier`,
+  '/candidatures/:slug/dossier/notes/:id/diapositives.pdf': null,
   '/candidatures/:slug/dossier/notes/:id/note.pdf': null,
   '/candidatures/:slug/dossier/notes/:id/note.docx': null,
   '/candidatures/:slug/dossier/notes/:id/deliberation.pdf': null,

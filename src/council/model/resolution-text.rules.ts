@@ -50,3 +50,8 @@ export function groundsOf({ visas, recitals }: DeliberationText): string {
 export function markdownBlocks(text: string | null | undefined, under?: 2): PdfBlock[] {
   return text ? [{ kind: 'markdown', text, ...(under && { under }) }] : [];
 }
+
+/** What is put to the vote, in Markdown. The report is left out, since a closed session keeps it private. */
+export function proposedText(text: DeliberationText): string {
+  return [groundsOf(text), numberedArticles(text.articles)].filter(Boolean).join('\n\n');
+}

@@ -1,0 +1,21 @@
+import type { FileStore } from '../files/file-store.ts';
+import type { Brochure } from './brochure.ts';
+import { renderHandout } from './handout.ts';
+import { readSlidePictures, type SlideDeck } from './slides.ts';
+
+/** A deck in French, one page for each slide. */
+export async function renderSlides(deck: SlideDeck, store: FileStore, at: Date): Promise<Uint8Array> {
+  const brochure: Brochure = {
+    layout: 'brochure',
+    standard: 'ua-1',
+    lang: 'fr',
+    title: deck.title,
+    colour: deck.colour ?? undefined,
+    meta: [],
+    blocks: [],
+    slides: { items: deck.slides, pictures: await readSlidePictures(store, deck.slides) },
+    footer: deck.footer,
+    at,
+  };
+  return renderHandout(brochure, { name: '', logo: null, above: '', address: '', contact: '', footer: '' });
+}

@@ -1,0 +1,56 @@
+// Shares a text out between slides.
+import type { MarkdownNode } from '../formats/markdown-tree.ts';
+
+/** About how many characters a line of a slide holds. */
+const lineLength = 68;
+const slideLines = 10;
+const pointMax = 6 * lineLength;
+/** The space between two points, in lines. */
+const gap = 0.7;
+
+/** Its paragraphs and list items, without their marks. */
+export function plainTexts(node: MarkdownNode): string[] {
+  if (node.kind === 'list') return node.items.flat().flatMap(plainTexts);
+  const text = node.runs.map((run) => run.text).join('');
+  return [text.replaceAll('\n', ' ').trim()].filter(Boolean);
+}
+
+function inParts(text: string): string[] {
+  if (text.length <= pointMax) return [text];
+  const parts = text.match(new RegExp(`.{1,${pointMax}}(?: |$)|.{${pointMax}}`, 'gsu')) ?? [];
+  return parts.map(
+    (part, rank) => `${rank > 0 ? '… ' : ''}${part.trim()}${rank < parts.length - 1 ? '…' : ''}`,
+  );
+}
+
+function heightOf(points: readonly string[]): number {
+  const lines = points.flatMap((point) => point.split('\n'));
+  return lines.reduce((sum, line) => sum + Math.ceil(line.length / lineLength), gap * (points.length - 1));
+}
+
+/** Adds a list to these points. A short one becomes the last lines of the point that introduces it. */
+export function withList(points: readonly string[], items: readonly string[]): string[] {
+  const last = points.at(-1);
+  const joined = [last, ...items].join('\n– ');
+  const joins = last?.endsWith(':') && joined.length <= pointMax && heightOf([joined]) <= slideLines;
+  return joins ? [...points.slice(0, -1), joined] : [...points, ...items];
+}
+
+function filled(points: readonly string[], lines: number): string[][] {
+  const slides: string[][] = [];
+  for (const point of points) {
+    const last = slides.at(-1);
+    if (last && heightOf([...last, point]) <= lines) last.push(point);
+    else slides.push([point]);
+  }
+  return slides;
+}
+
+/** The points of each slide: as few slides of that many lines as hold them all, filled evenly. */
+export function pointsBySlide(texts: readonly string[], lines = slideLines): string[][] {
+  const points = texts.flatMap(inParts);
+  const count = filled(points, lines).length;
+  let height = lines;
+  while (height > 1 && filled(points, height - 1).length === count) height -= 1;
+  return filled(points, height);
+}

@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { itemPapersWords as w } from '#council/agenda/papers.messages.ts';
+import { papersWords } from '#council/papers/messages.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { convene, draftSitting } from '../../../../test/harness/convocation-steps.ts';
+import { accepted, laterOn } from '../../../../test/harness/own-council.ts';
+import { pdfText } from '../../../../test/harness/pdf-text.ts';
+import { lawful, sevenMembers } from '../../../../test/harness/seven-members.ts';
+import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
+import { uploadLetter } from '../../../../test/harness/support-steps.ts';
+import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
+import { story, type World } from '../../../../test/harness/world.ts';
+import { noteWords } from '../messages.ts';
+
+const dossier = '/candidatures/digital-grenoble-repetition';
+const note = `${dossier}/dossier/notes/${exampleId('council-note')}`;
+
+async function write(lead: Visitor, project: string): Promise<SeenPage> {
+  return lead.send((await lead.get(`${note}/modifier`)).form(noteWords.save), { project });
+}
+
+async function taken(
+  world: World,
+  lead: Visitor,
+  slides: boolean,
+): Promise<{ clerk: Visitor; base: string }> {
+  const clerk = await sevenMembers(world);
+  const base = await draftSitting(clerk, { day: lawful });
+  await lead.send((await write(lead, 'Ouvrir une halle.')).form(noteWords.send), { slides });
+  await clerk.send((await clerk.get(`${base}/preparation`)).form(papersWords.add), {});
+  return { clerk, base };
+}
+
+story(
+  'the hall shows the slides that were sent, and leaves them for a closed session or a vote',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const { clerk, base } = await taken(world, lead, true);
+    await write(lead, 'Jamais envoyé.');
+    await convene(clerk, base);
+    const hall = world.visitor();
+    const second = `${base}/points/1/diapositives/2`;
+    const hidden = await clerk.send((await clerk.get(`${base}/points/1/textes`)).form(w.hideSlides), {});
+    for (const path of [second, `${base}/points/1/diapositives.pdf`])
+      assert.equal((await hall.raw(path)).status, 404);
+    await clerk.send(hidden.form(w.showSlides), {});
+
+    await laterOn(world, '2026-11-29T17:30:00Z');
+    for (const seat of '1234') await accepted(clerk, `${base}/presences`, { arrived: seat });
+    await accepted(clerk, `${base}/ouverture`);
+    await accepted(clerk, `${base}/points/1/ouverture`);
+    assert.ok((await hall.get(`${base}/ecran`)).root.querySelector('a[href$="/diapositives/1"]'));
+    (await hall.get(second)).shows('Ouvrir une halle').lacks('Jamais envoyé');
+    assert.equal((await hall.get(`${base}/points/1/diapositives/99`)).status, 404);
+    await accepted(clerk, `${base}/huis-clos`, { by: 'president', for: '4', against: '0', abstain: '0' });
+    (await hall.get(second)).lacks('Ouvrir une halle');
+    await accepted(clerk, `${base}/huis-clos/fin`);
+    (await hall.get(second)).shows('Ouvrir une halle');
+    await accepted(clerk, `${base}/points/1/scrutin`, { mode: 'ordinary' });
+    (await hall.get(second)).lacks('Ouvrir une halle');
+    assert.match(pdfText(await lead.download(`${note}/diapositives.pdf`)), /Jamais envoyé/);
+  },
+);
+
+story('slides follow the clerk’s articles, and drop a supporter who hides', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const name of ['Abeille Fidèle', 'Atelier Discret'])
+    await uploadLetter(lead, dossier, name, { listed: true });
+  const { clerk, base } = await taken(world, lead, true);
+  const text = `${base}/textes/${(await storedRow(world, 'council.item_slides'))['item_id']}`;
+  await accepted(clerk, text, { articles: 'Verser la moitié' });
+  await convene(clerk, base);
+  const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Atelier Discret' });
+  await accepted(lead, `${dossier}/dossier/lettres/${id}/affichage`, { listed: 'no' });
+  const slides = pdfText(await world.visitor().download(`${base}/points/1/diapositives.pdf`));
+  assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié/);
+  assert.doesNotMatch(slides, /Discret|Ce qui est demandé/);
+  assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
+});
+
+story(
+  'slides reach the clerk only if the lead includes them, and are not ticked once the note is edited',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const { clerk, base } = await taken(world, lead, false);
+    assert.deepEqual(await storedRows(world, 'council.item_slides'), []);
+    world.at('2026-11-23T17:10:00Z');
+    (await lead.send((await lead.get(note)).form(noteWords.sendAgain), { slides: true })).lacks(
+      noteWords.sendAgain,
+    );
+    await clerk.send((await clerk.get(`${base}/preparation`)).form(papersWords.replace), {});
+    const { item_id } = await storedRow(world, 'council.item_slides');
+    await clerk.submit(await clerk.get(`${base}/preparation/points/${item_id}`), 'Enregistrer la note', {
+      'Texte de la note': 'Sans la halle.',
+    });
+    (await convene(clerk, base)).withStatus(200);
+    assert.equal((await storedRow(world, 'council.item_slides'))['is_public'], false);
+  },
+);
