@@ -206,6 +206,7 @@ const ofTheTeam: readonly string[] = [
   `insert into label.letter_invitation select ID(revoked), c.id, M, null, null, 'fr', AT, BY from FOREIGN`,
   `insert into label.letter_revocation select ID(revoked), AT, BY from FOREIGN`,
   `insert into label.letter_structure select ID(letter), c.id, M from FOREIGN`,
+  `insert into label.letter_pair select least(ID(letter), ID(revoked)), greatest(ID(letter), ID(revoked)), true from FOREIGN`,
   `insert into label.contact select ID(contact), c.id, ${person('programme-office')}, AT, BY, null from FILED`,
   `insert into label.request_turn select ID(turn), ID(request), 1, 'asked', M, null, null, AT, BY from FILED`,
   `insert into label.site_visit select ID(visit), c.id, 1, 'sent', AT, BY from FILED`,

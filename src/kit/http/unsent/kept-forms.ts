@@ -65,7 +65,12 @@ export function keepForm(
 ): { back: string; cookie: string } {
   const id = typingIdOf(form);
   const browser = browserOf(visit);
-  const earlier = keptFormsOf(visit, author).find((one) => one.id === id);
+  const address = visit.address + visit.url.search;
+  // Only a form that carries its id goes on at another address.
+  const mayMove = parseTyping(form.typing).id !== '';
+  const earlier = keptFormsOf(visit, author).find(
+    (one) => one.id === id && (mayMove || one.address === address),
+  );
   const page = earlier ? new URL(earlier.start, visit.url) : pageOf(route, visit);
   const start = page.pathname + page.search;
   page.searchParams.set(resumeParameter, id);
@@ -76,7 +81,7 @@ export function keepForm(
     browser,
     author,
     awaits: earlier?.awaits === 'review' && awaits === 'answer' ? 'review' : awaits,
-    address: visit.address + visit.url.search,
+    address,
     page: page.pathname,
     start,
     back: page.pathname + page.search,
