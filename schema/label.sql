@@ -511,6 +511,7 @@ CREATE TABLE label.decision_text (
   mandate_id uuid NOT NULL,
   until date,
   letter jsonb,
+  label jsonb,
   CONSTRAINT decision_text_version PRIMARY KEY (decision_id, version),
   FOREIGN KEY (decision_id) REFERENCES label.decision(id),
   CHECK (version > 0)

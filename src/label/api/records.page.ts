@@ -7,10 +7,12 @@ import { listOrganisations } from '#people/public.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { listCalls } from '../calls/queries.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
+import { labelRequests } from '../candidatures/label-request.queries.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
 import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { candidatureStates } from '../model/candidature-states.rules.ts';
 import { standingShape } from '../model/label-on.rules.ts';
+import { labelChoices } from '../model/label-request.rules.ts';
 import { callIds } from './queries.ts';
 
 const partialDate = z.string().nullable().describe('A year, a month or a day');
@@ -52,6 +54,8 @@ export async function labelCalls({
   });
 }
 
+const namedLabel = z.object({ key: z.string(), name: saidShape }).nullable();
+
 export const labelApplicationRecord = z.object({
   id: z.uuid(),
   kind: z.literal('label'),
@@ -65,6 +69,12 @@ export const labelApplicationRecord = z.object({
   renews: z.string().nullable().describe('For a renewal request, the slug of its label'),
   standing: z.enum(['historical', 'rehearsal', 'real']),
   url: z.string(),
+  labelAsked: namedLabel.describe(
+    'In its last filed version, or else in its draft. Null unless its call has several labels',
+  ),
+  labelGranted: namedLabel.describe(
+    'The last one granted, which may have ended. Null unless its call has several labels',
+  ),
 });
 
 export async function labelApplications(
@@ -74,6 +84,11 @@ export async function labelApplications(
   const [known, ids] = [await listCandidatures(ctx, eyesOf(viewer)), await callIds(ctx)];
   const territories = new Map(
     (await listOrganisations(ctx)).filter((one) => one.kind === 'territory').map((one) => [one.id, one.slug]),
+  );
+  const withChoice = known.filter((one) => labelChoices(one.call.content).length > 0);
+  const requests = await labelRequests(
+    ctx,
+    withChoice.map((one) => one.id),
   );
   return known
     .filter((one) => !one.isExternal)
@@ -90,5 +105,7 @@ export async function labelApplications(
       renews: one.renews,
       standing: one.standing,
       url: `${publicUrl}/candidatures/${one.slug}`,
+      labelAsked: requests.get(one.id)?.chosen ?? null,
+      labelGranted: one.grantedLabel,
     }));
 }

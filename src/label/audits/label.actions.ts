@@ -1,4 +1,5 @@
 import { runAction } from '#journal/action.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -12,6 +13,7 @@ import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { lifePermissions } from '../core/permissions.ts';
 import { nextActNumber } from '../decisions/act-number.queries.ts';
 import { lastAppealDay } from '../decisions/appeal-clock.rules.ts';
@@ -22,6 +24,7 @@ import type { KeepAct } from '../decisions/signing.actions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { renewalEnd } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import { type ActFacts, type ActRefusal, actRefusals, type LabelAct } from './label-act.rules.ts';
 import { openDeadlineOf } from './queries.ts';
 import { actBases } from './renewal.messages.ts';
@@ -34,6 +37,8 @@ interface Input {
   readonly reasons: string;
   /** The last day that the act gives, YYYY-MM-DD; null to leave it to the edition. */
   readonly until: string | null;
+  /** For a renewal: one of the labels of the request's call. Without it, the label held is renewed. */
+  readonly granted?: NamedLabel | null;
   readonly place: MailPlace;
 }
 
@@ -58,7 +63,7 @@ export async function actOnLabel(
   const renewal = await drawRenewalAct(
     ctx,
     viewer,
-    { label, request, until, reasons: input.reasons.trim() },
+    { label, request, until, reasons: input.reasons.trim(), granted: input.granted ?? null },
     keep,
   );
   const done = await recordAct(ctx, viewer, { label, input, renewal });
@@ -112,9 +117,16 @@ function recordAct(
       if (!judged.ok) return judged;
       if (renewal && renewal.requestId !== judged.value.request?.id) return refuse({ code: 'NOT_NOW' });
       const said = reasons.trim() === '' ? '' : ` ${reasons.trim()}`;
-      const basis = { fr: `${actBases[act].fr}${said}`, en: `${actBases[act].en}${said}` };
+      const granted = renewal?.drafted.label;
+      const named = (lang: Lang): string =>
+        granted ? ` ${labelRequestWords.grantedIs[lang](granted.name[lang])}` : '';
+      const basis = {
+        fr: `${actBases[act].fr}${named('fr')}${said}`,
+        en: `${actBases[act].en}${named('en')}${said}`,
+      };
       const end = renewal?.drafted.until ?? until;
-      const step = { candidatureId: id, event: act, basis, details: end === null ? {} : { until: end } };
+      const details = { ...(end !== null && { until: end }), ...(granted && { label: granted }) };
+      const step = { candidatureId: id, event: act, basis, details };
       const at = renewal?.drafted.at ?? ctx.now();
       assert((await takeStep(tx, at, viewer, step)).ok, 'the table let this step through');
       if (renewal) await storeRenewalAct(tx, viewer, renewal);

@@ -5,6 +5,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -13,6 +16,8 @@ import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
+import { grantedLabelField } from '../candidatures/label-field.component.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toLeads, toTeam } from '../candidatures/mailed.component.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
@@ -26,9 +31,11 @@ import { readNotices } from '../decisions/audit.queries.ts';
 import { keepAct } from '../decisions/document.page.ts';
 import { hintWithTerm } from '../decisions/next-term.messages.ts';
 import { type NextTerm, nextTerm } from '../decisions/next-term.rules.ts';
+import { RulesTable } from '../dossier/governance/label-request.component.tsx';
 import { deskTabs } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
 import { renewalEnd } from '../model/label-deadlines.rules.ts';
+import type { LabelRequest, NamedLabel } from '../model/label-request.rules.ts';
 import { actOnLabel } from './label.actions.ts';
 import { decidedActs, firstRenewalDay, labelActs } from './label-act.rules.ts';
 import { announceNonRenewal } from './notices.actions.ts';
@@ -45,14 +52,22 @@ const teamPages = { put_back_in_play: '/renouvellement', renewed: '/decision', n
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
+interface RenewalTerm extends NextTerm {
+  readonly request: LabelRequest;
+  readonly labelField: FormField<{ label: NamedLabel | null }>;
+}
+
 /** By the call that the submitted request answers; null without one. */
-async function renewalTerm(ctx: Ctx, label: Candidature): Promise<NextTerm | null> {
+async function renewalTerm(ctx: Ctx, label: Candidature): Promise<RenewalTerm | null> {
   const asked = (await renewalsOf(ctx, label.id)).find((one) => one.filed === 'yes' && !one.spent);
   const request = asked ? await findCandidature(ctx, asked.slug) : null;
   if (!request) return null;
-  return nextTerm(label.label, civilDay(ctx.now()), (day) =>
+  const term = nextTerm(label.label, civilDay(ctx.now()), (day) =>
     renewalEnd(request.call.content.parameters, day),
   );
+  const filed = await findLabelRequest(ctx, request.id);
+  const labelField = ask.group({ label: grantedLabelField(request.call.content, filed.chosen) });
+  return { ...term, request: filed, labelField };
 }
 
 export const decision = declareForm({
@@ -75,22 +90,32 @@ export const decision = declareForm({
     const hint = act === 'put_back_in_play' ? w.untilPlay : renewalHint;
     const proposed = act === 'renewed' ? (term?.proposed ?? null) : null;
     const end = act === 'put_back_in_play' ? lastLabelDay(candidature, civilDay(ctx.now())) : null;
+    const labels = act === 'renewed' && term ? term.labelField.parts.questions('', lang) : [];
     return {
       path: actPath(candidature.slug),
-      values: { until: end ? addMonths(lastDay(end), usualRenewalMonths) : proposed },
+      values: {
+        until: end ? addMonths(lastDay(end), usualRenewalMonths) : proposed,
+        label: term?.request.chosen?.key,
+      },
       hidden: { act },
       questions:
-        act === 'not_renewed' ? [reasons] : [reasons, { kind: 'day', name: 'until', label: w.until, hint }],
+        act === 'not_renewed'
+          ? [reasons]
+          : [...labels, reasons, { kind: 'day', name: 'until', label: w.until, hint }],
       button: { label: actNames[act][lang], kind: act === 'not_renewed' ? 'secondary' : undefined },
     };
   },
   mails: toTeam,
-  act: async (visit, { act, candidature: { slug, title } }, { form }) => {
+  act: async (visit, { act, candidature: { slug, title }, term }, { form }) => {
+    const posted = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
+    const chosen = term && (await readValues(term.labelField, posted));
+    if (chosen && !chosen.ok) return chosen;
+    const granted = chosen?.value.label;
     const { publicUrl } = visit.site;
     const path = `/candidatures/${slug}${teamPages[act]}`;
     const link = { fr: `${publicUrl}${path}`, en: `${publicUrl}/en${path}` };
     const until = form.text('until') || null;
-    const input = { slug, act, reasons: form.text('reasons'), until, place: { title, link } };
+    const input = { slug, act, reasons: form.text('reasons'), until, granted, place: { title, link } };
     const author = act === 'put_back_in_play' ? visit : asAuthority(visit);
     const done = await actOnLabel(author.ctx, author.viewer, input, keepAct(author));
     return done.ok
@@ -173,6 +198,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
         {acts.map((act) => (
           <section key={act} class="panel" aria-labelledby={`acte-${act}`}>
             <h2 id={`acte-${act}`}>{actNames[act][lang]}</h2>
+            {act === 'renewed' && term && <RulesTable lang={lang} request={term.request} />}
             <decision.Form visit={visit} thing={{ act, candidature, term }} />
           </section>
         ))}

@@ -73,7 +73,8 @@ export async function addRenewal(
   const slug = `${label.slug}-${edition.slug}-${year}${round === 0 ? '' : `-${round + 1}`}`;
   const title = { fr: `${label.title.fr}, renouvellement ${year}`, en: `${label.title.en}, renewal ${year}` };
   const aim = await findAim({ db: readOnly(tx) }, label.id);
-  const variant = edition.content.variants.some((one) => one.key === aim.variant) ? aim.variant : null;
+  const held = label.grantedLabel?.key ?? aim.variant;
+  const variant = edition.content.variants.some((one) => one.key === held) ? held : null;
   const db = tx.withTables<LabelTables & LifeTables & CandidatureTables>();
   await db
     .insertInto('label.candidature')

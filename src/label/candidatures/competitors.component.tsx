@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { placeSaid } from '../model/territory.rules.ts';
 import type { OnTheMap } from './competitors.queries.ts';
 import { openingWords } from './messages.ts';
@@ -18,7 +19,8 @@ export function WhereItApplies({ visit, map }: { readonly visit: Visit; readonly
       <p>
         {w.applies} {places.join(', ')}.
       </p>
-      {map.variant && (
+      {map.granted && <p>{labelRequestWords.grantedIs[lang](map.granted[lang])}</p>}
+      {map.variant && !map.granted && (
         <p>
           {w.asksFor} {map.variant[lang]}.
         </p>

@@ -26,6 +26,7 @@ export interface OnTheMap {
   readonly abroad: PlaceAbroad | null;
   /** What it asks to become; null when nobody said it. */
   readonly variant: Said | null;
+  readonly granted: Said | null;
   readonly competing: readonly Competing[];
 }
 
@@ -51,7 +52,7 @@ interface Row {
  */
 export async function onTheMap(
   ctx: Pick<Ctx, 'db' | 'now'>,
-  { id, call, standing }: Candidature,
+  { id, call, standing, grantedLabel }: Candidature,
   eyes: Eyes,
 ): Promise<OnTheMap> {
   const { rows } = await sql<Row>`
@@ -76,6 +77,7 @@ export async function onTheMap(
     territories: own.flatMap((code) => findTerritory(code) ?? []),
     abroad,
     variant: call.content.variants.find((one) => one.key === variant)?.name ?? null,
+    granted: grantedLabel?.name ?? null,
     competing: rows
       .filter((row) => row.label_id !== labelId && (abroad === null || isSameCity(abroad, row.abroad)))
       .map(({ title_fr: fr, title_en: en, codes, slug, carrier, state, facts, parameters }) => ({

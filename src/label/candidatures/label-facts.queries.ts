@@ -1,5 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
+import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { type DatedStep, labelStates, type TermParameters } from '../model/label-on.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { LabelFacts } from './shown-state.rules.ts';
 
 /** Null for an application that is neither a label nor a closed renewal request. */
@@ -41,4 +43,20 @@ export function labelFactsOf(
     parameters: { validityYears, confirmationYears, validUntil },
     isGrantedRenewal: stored?.isGrantedRenewal ?? false,
   };
+}
+
+/** The label that a decision last granted to the row `alias`. Null if none names one: it is then the label asked for. */
+export function selectGrantedLabel(alias: string): RawBuilder<NamedLabel | null> {
+  return sql<NamedLabel | null>`(select granting.details -> 'label' from label.candidature_transition as granting
+    where granting.candidature_id = ${sql.ref(`${alias}.id`)} and granting.details -> 'label' is not null
+    order by granting.number desc limit 1)`;
+}
+
+/** `decided` comes from `selectGrantedLabel`. A decision from before release 0.9 granted what was asked. */
+export function grantedLabelOf(
+  state: CandidatureState,
+  decided: NamedLabel | null,
+  asked: NamedLabel | null,
+): NamedLabel | null {
+  return decided ?? (labelStates.includes(state) ? asked : null);
 }

@@ -6,8 +6,9 @@ import { findScope } from '#people/public.ts';
 import type { Call } from '../calls/queries.ts';
 import { wholeContent } from '../model/call-content.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
+import { chosenLabel, type NamedLabel } from '../model/label-request.rules.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
-import { labelFactsOf, selectLabelFacts } from './label-facts.queries.ts';
+import { grantedLabelOf, labelFactsOf, selectGrantedLabel, selectLabelFacts } from './label-facts.queries.ts';
 import type { LabelFacts } from './shown-state.rules.ts';
 
 /** Historical: a fact of the past with its sources. Rehearsal: invented to try the tool, and marked so. Real: yours. */
@@ -24,6 +25,10 @@ export interface Candidature {
   readonly state: CandidatureState;
   /** Pages show `shownState`, which reads this, and not the stored state. */
   readonly label: LabelFacts;
+  /** The key of the label that its draft asks for. `labelRequests` gives the filed one. */
+  readonly variant: string | null;
+  /** The label that it was last granted, where its call has several. It may have ended since. */
+  readonly grantedLabel: NamedLabel | null;
   /** Grows at each change of the draft. */
   readonly version: number;
   readonly addedAt: Date;
@@ -69,6 +74,8 @@ export function selectCandidatures(
       'edition.numerus_clausus',
       content.as('content'),
       selectLabelFacts('candidature').as('label_facts'),
+      sql<string | null>`candidature.variant`.as('variant'),
+      selectGrantedLabel('candidature').as('granted_label'),
       sql<boolean>`candidature.known_from = 'never'`.as('is_external'),
       sql<
         string | null
@@ -82,6 +89,7 @@ export function selectCandidatures(
 type Row = Awaited<ReturnType<ReturnType<typeof selectCandidatures>['execute']>>[number];
 
 export function candidatureOf(row: Row): Candidature {
+  const content = wholeContent(row.content);
   return {
     id: row.id,
     slug: row.slug,
@@ -92,6 +100,8 @@ export function candidatureOf(row: Row): Candidature {
     standing: row.standing,
     state: row.state,
     label: labelFactsOf(row.label_facts, row.content.parameters),
+    variant: row.variant,
+    grantedLabel: grantedLabelOf(row.state, row.granted_label, chosenLabel(content, row.variant)),
     version: row.version,
     addedAt: row.added_at,
     renews: row.renews,
@@ -105,7 +115,7 @@ export function candidatureOf(row: Row): Candidature {
       opens: row.opens,
       closes: row.closes,
       numerusClausus: row.numerus_clausus,
-      content: wholeContent(row.content),
+      content,
     },
   };
 }

@@ -43,7 +43,7 @@ export const decisionsData: DataDeclaration = {
     },
     'label.decision_text': {
       plain: 'outcome',
-      text: 'considerations reasons recommendations letter',
+      text: 'considerations reasons recommendations letter label',
       authors: { label: 'person_id mandate_id' },
     },
     'label.reply': {

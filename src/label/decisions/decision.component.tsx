@@ -14,12 +14,13 @@ import type { CriterionReason } from '../model/advice.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { appealClock } from './appeal-clock.rules.ts';
-import { type DecisionText, periodOf, wayAfter } from './decision.rules.ts';
+import { type DecisionText, overallKey, periodOf, wayAfter } from './decision.rules.ts';
 import { labelCredentialPath } from './grants.rules.ts';
 import { decisionLetterWords } from './letter.messages.ts';
 import { decisionWords } from './messages.ts';
+import { decisionName, reasonWords } from './names.messages.ts';
 import { type Appeal, type Decision, type DecisionAct, presentText } from './queries.ts';
-import { noticeWords, outcomeNames, teamDecisionWords } from './team.messages.ts';
+import { noticeWords, teamDecisionWords } from './team.messages.ts';
 
 interface AppealListProps {
   readonly visit: Visit;
@@ -136,7 +137,14 @@ function Reasons({ visit, call, title, reasons }: ReasonsProps) {
       <h3>{title}</h3>
       <dl class="facts">
         {reasons.map((one) => (
-          <Fact key={one.criterion} term={w.criterion(one.criterion, nameOf(one.criterion))}>
+          <Fact
+            key={one.criterion}
+            term={
+              one.criterion === overallKey
+                ? reasonWords.overall[visit.lang]
+                : w.criterion(one.criterion, nameOf(one.criterion))
+            }
+          >
             <TypedText text={one.text} />
           </Fact>
         ))}
@@ -162,7 +170,7 @@ export function DecisionNotified({ visit, candidature, decision }: DecisionNotif
     'an act has its text',
   );
   const outcome = present(text.outcome, 'a decision has an outcome');
-  const name = outcomeNames[outcome][lang];
+  const name = decisionName(outcome, text.label, lang);
   const today = civilDay(visit.ctx.now());
   const end = periodOf(outcome) === null ? null : lastLabelDay(candidature, today);
   const valid = act.until !== null && lastDay(act.until) < today ? said.untilPast : said.until;

@@ -11,6 +11,7 @@ import {
 } from '../model/advice.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { candidatureSteps, eventsFor } from '../model/candidature-steps.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 
 /** A decision that the candidate must have been able to answer first (JRY-25). */
 export function isAdverse(outcome: DecisionOutcome): boolean {
@@ -62,19 +63,62 @@ export function wayAfter(state: CandidatureState): 'decideAnew' | 'goesOn' | 'no
 }
 
 /** A reason that a first draft starts from; `weighs` is null where whoever writes has to say it. */
-export interface FirstReason extends Omit<CriterionReason, 'weighs'> {
+interface FirstReason extends Omit<CriterionReason, 'weighs'> {
   readonly weighs: CriterionReason['weighs'] | null;
 }
 
+/** In place of a criterion's key, for a reason that is about the whole application. */
+export const overallKey = '_overall';
+
+/** In place of an outcome, in the form of a selection: each application gets its own. */
+export const ownOutcome = 'own';
+
+export interface FirstDraft extends Omit<DecisionText, 'reasons'> {
+  readonly reasons: readonly FirstReason[];
+}
+
+/** Only the opinion of a formal sitting has reasons for each criterion. */
+interface Opinion {
+  readonly outcome: AdviceOutcome;
+  readonly synthesis: string;
+  readonly points?: readonly AdvicePoint[];
+}
+
+const advisedOutcomes: Readonly<Record<AdviceOutcome, DecisionOutcome>> = {
+  favourable: 'labelled',
+  favourable_with_reservations: 'labelled',
+  back_to_co_construction: 'sent_back',
+  unfavourable: 'refused',
+};
+
+export function overallReason(outcome: DecisionOutcome, text: string): CriterionReason {
+  return { criterion: overallKey, weighs: periodOf(outcome) === null ? 'against' : 'for', text };
+}
+
 /**
- * What a first draft starts from: the reasons of the committee, criterion by criterion. A favourable advice has them all weigh for the
- * candidature; any other does not say on which side each of them weighs.
+ * The draft that follows the committee's opinion. A favourable one has all its criteria weigh for the candidature; any other does
+ * not say on which side each of them weighs.
  */
-export function firstReasons(
-  advice: { readonly outcome: AdviceOutcome; readonly points: readonly AdvicePoint[] } | null,
-): readonly FirstReason[] {
-  const weighs = advice?.outcome === 'favourable' ? 'for' : null;
-  return (advice?.points ?? []).map(({ criterion, reason }) => ({ criterion, weighs, text: reason }));
+export function firstDraft(opinion: Opinion, possible: readonly DecisionOutcome[]): FirstDraft {
+  const { synthesis, points = [] } = opinion;
+  const outcome = advisedOutcomes[opinion.outcome];
+  const weighs = opinion.outcome === 'favourable' ? 'for' : null;
+  return {
+    outcome: possible.includes(outcome) ? outcome : null,
+    reasons: [
+      overallReason(outcome, synthesis),
+      ...points.map(({ criterion, reason }): FirstReason => ({ criterion, weighs, text: reason })),
+    ],
+    recommendations: outcome === 'sent_back' ? recommendationsIn(synthesis) : [],
+    considerations: '',
+    until: null,
+  };
+}
+
+/** One a line, without bullets or repeats. */
+export function recommendationsIn(typed: string): string[] {
+  const lines = typed.split('\n').map((line) => line.replace(/^\s*[-•]\s*/, '').trim());
+  return [...new Set(lines)].filter((line) => line !== '');
 }
 
 /** What a draft decision says. `outcome` is null while it is not chosen. */
@@ -88,6 +132,8 @@ export interface DecisionText {
   readonly until: string | null;
   /** The template that notifies it, as it was when the draft was saved. Without one, the standard mail does. */
   readonly letter?: LetterTemplate | null;
+  /** The label that it grants, refuses or withdraws, where the call has several. */
+  readonly label?: NamedLabel | null;
 }
 
 export type TextFault =
@@ -140,7 +186,7 @@ export function readDecisionForm(
   criteria: readonly { readonly key: string }[],
 ): { readonly text: DecisionText; readonly faults: readonly DecisionFormFault[] } {
   const faults: DecisionFormFault[] = [];
-  const reasons = criteria.flatMap(({ key }): CriterionReason[] => {
+  const reasons = [{ key: overallKey }, ...criteria].flatMap(({ key }): CriterionReason[] => {
     const text = form.text(`reason-${key}`);
     const side = form.text(`side-${key}`);
     const weighs = side === 'for' || side === 'against' ? side : null;
@@ -155,12 +201,10 @@ export function readDecisionForm(
   const until = form.text('until');
   if (until !== '' && !(until.length === 10 && isPartialDate(until)))
     faults.push({ field: 'until', code: 'UNTIL_INVALID' });
-  const lines = form.text('recommendations').split('\n');
-  const recommendations = [...new Set(lines.map((line) => line.replace(/^\s*[-•]\s*/, '').trim()))];
   return {
     text: {
       ...{ outcome, considerations, reasons },
-      recommendations: recommendations.filter((line) => line !== ''),
+      recommendations: recommendationsIn(form.text('recommendations')),
       // A decision that gives no label gives it no last day.
       until: until === '' || outcome === null || periodOf(outcome) === null ? null : until,
     },
@@ -189,6 +233,9 @@ export interface DraftedAct {
   readonly capacity: Said;
   readonly appealUntil: string;
   readonly files: readonly KeptAct[];
+  readonly label: NamedLabel | null;
+  /** The label that was asked for, if the act grants another. */
+  readonly insteadOf: NamedLabel | null;
   /** The signer's name and capacity. */
   readonly signatory: Said;
   /** Null unless the decision has a template. `text` is also the mail's. */

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -13,11 +13,13 @@ import { StandingBadge, StandingNotice, StateBadge } from '../candidatures/statu
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { adviceWords, outcomeNames } from '../committee/advice.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
+import { LabelAndRules, RulesTable } from '../dossier/governance/label-request.component.tsx';
 import { DeskRooms } from '../examination/desk.component.tsx';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
 import { labelStates } from '../model/label-on.rules.ts';
+import { labelRequestOf } from '../model/label-request.rules.ts';
 import { type DossierScore, dossierScore } from '../scoring/results.queries.ts';
 import type { Notice } from './audit.queries.ts';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
@@ -28,7 +30,7 @@ import { limitsOf } from './label-limit.page.tsx';
 import { letterPreview } from './letter.page.tsx';
 import { decisionWords } from './messages.ts';
 import { DecisionNextStep } from './next-step.page.tsx';
-import { chainFor, type Decision, presentText, writtenChains } from './queries.ts';
+import { chainFor, type Decision, type DecisionFile, presentText, writtenChains } from './queries.ts';
 import { type DecisionRecord, decisionRecord, listDecisionFiles } from './record.queries.ts';
 import { ScoreFact } from './scores.component.tsx';
 
@@ -203,6 +205,28 @@ export function LabelSuspension({ visit, state }: { visit: Visit; state: Candida
   );
 }
 
+interface DecisionRulesProps {
+  readonly lang: Lang;
+  readonly file: DecisionFile;
+  readonly record: DecisionRecord;
+}
+
+/** The rules of the label asked for, then those of the label that the draft grants, if it is another. */
+function DecisionRules({ lang, file: { candidature, draft }, record }: DecisionRulesProps): VNode {
+  const { label, governance } = record.deposit?.content ?? {};
+  const call = candidature.call.content;
+  const asked = label?.key ?? candidature.variant;
+  const proposed = draft && presentText(draft).label?.key;
+  return (
+    <>
+      <LabelAndRules lang={lang} request={labelRequestOf(call, asked, governance)} />
+      {proposed && proposed !== asked && (
+        <RulesTable lang={lang} request={labelRequestOf(call, proposed, governance)} />
+      )}
+    </>
+  );
+}
+
 function draftLetter(
   visit: Visit,
   candidature: Candidature,
@@ -231,6 +255,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
     () => !draft || presentText(draft).outcome === 'labelled',
   );
   const [line] = await listDecisionFiles(ctx, slug);
+  const record = await decisionRecord(ctx, candidature);
   const deciding = draft !== null || outcomesFrom(state).length > 0;
   return page(visit, {
     title: title[lang],
@@ -252,11 +277,12 @@ export async function showDecision(visit: Visit): Promise<Response> {
         <DecisionFacts
           visit={visit}
           slug={slug}
-          record={await decisionRecord(ctx, candidature)}
+          record={record}
           score={await dossierScore(ctx, candidature.id)}
           report={file.reports.at(-1) ?? null}
           isLabel={labelStates.includes(state)}
         />
+        <DecisionRules lang={lang} file={file} record={record} />
         {deciding && (
           <DecisionDraft
             visit={visit}

@@ -4,11 +4,13 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { outcomeNames as adviceNames } from '../committee/advice.messages.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 import type { Notice } from './audit.queries.ts';
-import { type DecisionText, periodOf } from './decision.rules.ts';
+import { type DecisionText, followsAdvice, periodOf } from './decision.rules.ts';
 import { labelCredentialPath } from './grants.rules.ts';
-import { appealLines } from './mail.messages.ts';
+import { type ActLabels, appealLines } from './mail.messages.ts';
+import { reasonHeading } from './names.messages.ts';
 import type { ReplyNotice } from './queries.ts';
 import type { CallAtSubmission, DecisionRecord } from './record.queries.ts';
 import { noticeWords } from './team.messages.ts';
@@ -80,6 +82,14 @@ export const actWords = {
     fr: (rank: number, text: string) => `Article ${rank === 1 ? '1er' : rank}. ${text}`,
     en: (rank: number, text: string) => `Article ${rank}. ${text}`,
   },
+  namedLabel: {
+    fr: (name: string) => `label «\u00a0${name}\u00a0»`,
+    en: (name: string) => `“${name}” label`,
+  },
+  notGranted: {
+    fr: (name: string) => `Le label demandé, «\u00a0${name}\u00a0», n’est pas accordé.`,
+    en: (name: string) => `The label applied for, “${name}”, is not granted.`,
+  },
   recommended: { fr: 'Il est recommandé de :', en: 'The applicant is advised to:' },
   recommendedBefore: {
     fr: 'Avant une nouvelle présentation au comité, il est recommandé de :',
@@ -100,39 +110,42 @@ export const actWords = {
 } as const;
 
 /** The first article of each decision, for the candidature that it names. */
-export const firstArticles: Readonly<Record<DecisionOutcome, Said<(title: string) => string>>> = {
+export const firstArticles: Readonly<
+  Record<DecisionOutcome, Said<(title: string, label: string) => string>>
+> = {
   labelled: {
-    fr: (title) => `Le label est accordé à la candidature « ${title} ».`,
-    en: (title) => `The label is granted to the application “${title}”.`,
+    fr: (title, label) => `Le ${label} est accordé à la candidature « ${title} ».`,
+    en: (title, label) => `The ${label} is granted to the application “${title}”.`,
   },
   sent_back: {
     fr: (title) => `La candidature « ${title} » est renvoyée à son équipe pour être retravaillée.`,
     en: (title) => `The application “${title}” is sent back for further work.`,
   },
   refused: {
-    fr: (title) => `Le label est refusé à la candidature « ${title} ».`,
-    en: (title) => `The label is refused for the application “${title}”.`,
+    fr: (title, label) => `Le ${label} est refusé à la candidature « ${title} ».`,
+    en: (title, label) => `The ${label} is refused for the application “${title}”.`,
   },
   confirmed: {
-    fr: (title) => `Le label de la candidature « ${title} » est confirmé.`,
-    en: (title) => `The label granted to the application “${title}” is confirmed.`,
+    fr: (title, label) => `Le ${label} de la candidature « ${title} » est confirmé.`,
+    en: (title, label) => `The ${label} granted to the application “${title}” is confirmed.`,
   },
   renewed: {
-    fr: (title) => `Le label de la candidature « ${title} » est renouvelé.`,
-    en: (title) => `The label granted to the application “${title}” is renewed.`,
+    fr: (title, label) => `Le ${label} de la candidature « ${title} » est renouvelé.`,
+    en: (title, label) => `The ${label} granted to the application “${title}” is renewed.`,
   },
   revoked: {
-    fr: (title) => `Le label de la candidature « ${title} » est retiré à compter de ce jour.`,
-    en: (title) => `The label granted to the application “${title}” is withdrawn with effect from today.`,
+    fr: (title, label) => `Le ${label} de la candidature « ${title} » est retiré à compter de ce jour.`,
+    en: (title, label) =>
+      `The ${label} granted to the application “${title}” is withdrawn with effect from today.`,
   },
   not_confirmed: {
-    fr: (title) => `Le label de la candidature « ${title} » est retiré.`,
-    en: (title) => `The label granted to the application “${title}” is withdrawn.`,
+    fr: (title, label) => `Le ${label} de la candidature « ${title} » est retiré.`,
+    en: (title, label) => `The ${label} granted to the application “${title}” is withdrawn.`,
   },
 };
 
 /** Everything that the act of a decision is made of, as it stands at its last signature. */
-export interface ActFacts {
+export interface ActFacts extends ActLabels {
   readonly candidature: Candidature;
   readonly number: number;
   readonly text: DecisionText & { readonly outcome: DecisionOutcome };
@@ -156,6 +169,8 @@ export interface ActFacts {
 export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
   const w = inLang(actWords, lang);
   const { candidature, at } = facts;
+  const granted = periodOf(facts.text.outcome) && facts.label;
+  const asked = facts.insteadOf ?? (followsAdvice(facts.text.outcome) ? facts.label : null);
   const reasons = reasonBlocks(lang, facts);
   const heading = (text: string): PdfBlock => ({ kind: 'heading', level: 1, text });
   return {
@@ -168,6 +183,8 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
       { label: w.date, value: formatDay(at, lang) },
       { label: w.author, value: `${facts.author}, ${facts.capacity[lang]}` },
       { label: w.carrier, value: candidature.carrier },
+      ...(asked ? [{ label: labelRequestWords.asked[lang], value: asked.name[lang] }] : []),
+      ...(granted ? [{ label: labelRequestWords.granted[lang], value: granted.name[lang] }] : []),
     ],
     blocks: [
       ...(candidature.standing === 'rehearsal' ? [{ kind: 'note', text: w.rehearsal } as const] : []),
@@ -235,10 +252,8 @@ function regards(lang: Lang, { candidature, record, atSubmission, notice, report
 
 function reasonBlocks(lang: Lang, { candidature, text }: ActFacts): PdfBlock[] {
   const w = inLang(actWords, lang);
-  const nameOf = (key: string) =>
-    candidature.call.content.criteria.find((one) => one.key === key)?.name[lang] ?? '';
   const rows = text.reasons.map((one) => [
-    `${one.criterion}, ${nameOf(one.criterion)}`,
+    reasonHeading(candidature.call.content, one.criterion, lang),
     w[one.weighs],
     one.text,
   ]);
@@ -254,14 +269,18 @@ function reasonBlocks(lang: Lang, { candidature, text }: ActFacts): PdfBlock[] {
   ];
 }
 
-function articles(lang: Lang, { candidature, text, until }: ActFacts): PdfBlock[] {
+function articles(lang: Lang, { candidature, text, until, label, insteadOf }: ActFacts): PdfBlock[] {
   const w = inLang(actWords, lang);
   const said = inLang(noticeWords, lang);
   const holds = until === null ? said.untilUnknown : said.until(formatPartialDate(until, lang));
   const recommended = text.outcome === 'sent_back' ? w.recommendedBefore : w.recommended;
   const sentences = [
-    firstArticles[text.outcome][lang](candidature.title[lang]),
+    firstArticles[text.outcome][lang](
+      candidature.title[lang],
+      label ? w.namedLabel(label.name[lang]) : 'label',
+    ),
     ...(periodOf(text.outcome) === null ? [] : [holds]),
+    ...(insteadOf ? [w.notGranted(insteadOf.name[lang])] : []),
     ...(text.recommendations.length === 0 ? [] : [recommended]),
     w.notified,
   ];

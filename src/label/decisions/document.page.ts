@@ -11,7 +11,6 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
-import { findAim } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { nextActNumber } from './act-number.queries.ts';
@@ -19,7 +18,7 @@ import { actFilename, actSlot, actSubject, type KeptAct, letterSlot } from './de
 import { type ActFacts, decisionDocument } from './document.component.ts';
 import { givesLabel } from './grants.rules.ts';
 import { actDates, letterDocument, letterText } from './letter.page.tsx';
-import { presentText, readDecisions } from './queries.ts';
+import { actLabels, presentText, readDecisions } from './queries.ts';
 import { callAtSubmission, decisionRecord } from './record.queries.ts';
 import type { KeepAct } from './signing.actions.ts';
 
@@ -53,15 +52,17 @@ export function keepAct(visit: Visit): KeepAct {
     const capacity = (lang: 'fr' | 'en') =>
       `${own ?? roleNames[acting.role][lang]}, ${acting.organisationName}`;
     const dates = actDates(candidature, { ...text, outcome }, at);
+    const labels = await actLabels(ctx, candidature, text, application);
     const hasCredential =
       candidature.standing !== 'rehearsal' &&
       outcome !== 'refused' &&
       outcome !== 'sent_back' &&
-      givesLabel(candidature.call.content.variants, (await findAim(ctx, candidature.id)).variant);
+      givesLabel(candidature.call.content.variants, labels.label?.key ?? candidature.variant);
     const number = await nextActNumber(ctx);
     const facts: ActFacts = {
       candidature: { ...candidature, call: application.call },
       ...{ number, text: { ...text, outcome }, ...dates },
+      ...labels,
       record: await decisionRecord(ctx, application),
       atSubmission: await callAtSubmission(ctx, application),
       notice: decision.notices.at(-1) ?? null,
@@ -88,7 +89,15 @@ export function keepAct(visit: Visit): KeepAct {
       hasCredential && outcome === 'labelled'
         ? await site.labelResults?.baselineWriter(visit, candidature)
         : undefined;
-    const drafted = { ...dates, number, capacity: facts.capacity, signatory, files, freezeBaseline };
+    const drafted = {
+      ...dates,
+      ...labels,
+      number,
+      capacity: facts.capacity,
+      signatory,
+      files,
+      freezeBaseline,
+    };
     if (!text.letter) return { ...drafted, letter: null };
     const { lang } = text.letter;
     const merged = await letterText(ctx, text.letter, {

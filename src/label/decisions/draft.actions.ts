@@ -15,7 +15,14 @@ import type { DecisionTables } from '../model/decision.tables.ts';
 import { type DecisionText, outcomesFrom } from './decision.rules.ts';
 import { lockLabelLimit } from './label-limit.queries.ts';
 import { droppedMail, type MailPlace } from './mail.messages.ts';
-import { chainFor, findDecisionFile, presentText, stepsToWrite, writtenChains } from './queries.ts';
+import {
+  chainFor,
+  defaultLabel,
+  findDecisionFile,
+  presentText,
+  stepsToWrite,
+  writtenChains,
+} from './queries.ts';
 
 export interface DecisionInput {
   readonly slug: string;
@@ -67,6 +74,8 @@ export async function writeDecision(
       if (draft?.state === 'in_approval') refusals.push('IN_APPROVAL');
       else if (seen !== (draft ? presentText(draft).version : 0)) refusals.push('TEXT_CHANGED');
       if (refusals.length > 0) return refuse(...refusals);
+      const chosen = text.label ?? (draft && presentText(draft).label);
+      const label = (text.outcome === 'labelled' && chosen) || (await defaultLabel(held, candidature));
       const id = draft?.id ?? newDraft;
       const number = decisions.length + 1;
       if (!draft)
@@ -89,6 +98,7 @@ export async function writeDecision(
             considerations: text.considerations,
           },
           until: text.until,
+          label: label && JSON.stringify(label),
           letter: text.letter ? JSON.stringify(text.letter) : null,
           reasons: JSON.stringify(text.reasons),
           recommendations: JSON.stringify(text.recommendations),

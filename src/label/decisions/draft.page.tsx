@@ -9,6 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { type ChainStep, mandateFor, stepWaited } from '../model/approval-chain.rules.ts';
 import { periodEnd } from '../model/label-deadlines.rules.ts';
@@ -19,6 +20,7 @@ import { type DraftStanding, isLast, isProposed, signFaults } from './decision-s
 import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
 import { isExceeded, LabelLimits, type ShownLimit } from './label-limit.page.tsx';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
+import { decisionName } from './names.messages.ts';
 import { nextTermWords } from './next-term.messages.ts';
 import { nextTerm } from './next-term.rules.ts';
 import {
@@ -30,7 +32,7 @@ import {
   signaturesBy,
   standingOf,
 } from './queries.ts';
-import { noticeWords, outcomeNames } from './team.messages.ts';
+import { noticeWords } from './team.messages.ts';
 
 /** Who answers at a step: « Directrice de la Mission, Mission French Tech ». */
 export function chainStepName({ role, capacity, organisation }: ChainStep, lang: Lang): string {
@@ -193,6 +195,7 @@ export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }
     own.length > 0 ? ['SIGNED_ALREADY'] : signFaults(standing, mandate, approval, ctx.now());
   const last = isLast(standing);
   if (last && exceedsLimit) blocked.push('LABEL_LIMIT');
+  const choosesLabel = standing.text.outcome === 'labelled' && Boolean(standing.text.label);
   const label = last ? w.decide : w.approve;
   const buttons: Button[] = blocked.length === 0 ? [{ label, name: 'answer', value: 'approved' }] : [];
   if (step.answers.includes('requires_modification'))
@@ -200,6 +203,9 @@ export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }
   return (
     <section class="stack" aria-labelledby="sign">
       <h3 id="sign">{w.sign}</h3>
+      {choosesLabel && step.answers.includes('requires_modification') && (
+        <p>{labelRequestWords.howToChange[lang]}</p>
+      )}
       <draftAnswer.Form
         visit={visit}
         thing={version}
@@ -286,7 +292,9 @@ export function DecisionDraft({ visit, path, file, steps, names, limits, letter 
         <p>
           {w.outcome}
           {lang === 'fr' ? '\u00a0: ' : ': '}
-          <strong>{text.outcome === null ? w.outcomeNone : outcomeNames[text.outcome][lang]}</strong>
+          <strong>
+            {text.outcome === null ? w.outcomeNone : decisionName(text.outcome, text.label, lang)}
+          </strong>
         </p>
       )}
       {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}

@@ -3,6 +3,7 @@ import { isWithdrawn, piecesOf } from '#evidence/public.ts';
 import { languages, type Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { selectGrantedLabel } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -32,7 +33,8 @@ interface Row extends Omit<GrantedLabel, 'grants'>, Pick<CallContent, 'parameter
 export async function grantedLabels(ctx: Pick<Ctx, 'db'>, slug?: string): Promise<GrantedLabel[]> {
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries})
-    select c.id, c.slug, c.carrier, c.variant, c.state = 'suspended' as suspended, t.steps,
+    select c.id, c.slug, c.carrier, c.state = 'suspended' as suspended, t.steps,
+      coalesce(${selectGrantedLabel('c')} ->> 'key', c.variant) as variant,
       (select count(*)::int from evidence.correction where c.standing = 'historical'
         and kind in ('label/candidature', 'label/step') and split_part(record_id, '/', 1) = c.id::text) as corrections,
       jsonb_build_object('fr', c.title_fr, 'en', c.title_en) as title,

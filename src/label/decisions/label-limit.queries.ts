@@ -3,6 +3,7 @@ import { isWithdrawn } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { lastEdition } from '../calls/queries.ts';
+import { selectGrantedLabel } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -34,12 +35,15 @@ export async function callLimit(ctx: Pick<Ctx, 'db'>, candidature: Candidature):
   if (maximum === null) return null;
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries} where slug = ${candidature.call.slug})
-    select c.slug, c.variant, coalesce(e.variants, '[]') as variants,
+    select c.slug, coalesce(e.variants, '[]') as variants,
+      coalesce(${selectGrantedLabel('c')} ->> 'key', draft.label ->> 'key', c.variant) as variant,
       coalesce((select bool_or(event = 'labelled') and not bool_or(event in ('revoked', 'not_confirmed', 'not_renewed'))
         from label.corrected_transition where candidature_id = c.id), false) as holds,
-      exists (select from label.decision as d where d.candidature_id = c.id and d.state in ('writing', 'in_approval')
-        and (select outcome from label.decision_text where decision_id = d.id order by version desc limit 1) = 'labelled') as drafted
+      coalesce(draft.outcome = 'labelled', false) as drafted
     from label.candidature as c join e on e.id = c.edition_id
+    left join lateral (
+      select t.outcome, t.label from label.decision as d join label.decision_text as t on t.decision_id = d.id
+      where d.candidature_id = c.id and d.state in ('writing', 'in_approval') order by t.version desc limit 1) as draft on true
     where (c.standing = 'rehearsal') = ${candidature.standing === 'rehearsal'}
       and not ${isWithdrawn('label/candidature', 'c.id')}
       and not exists (select from label.renewal where candidature_id = c.id)`.execute(ctx.db);

@@ -27,19 +27,20 @@ import { type DecisionOutcome, decisionOutcomes } from '../model/advice.rules.ts
 import { periodEnd } from '../model/label-deadlines.rules.ts';
 import { dossierScore } from '../scoring/results.queries.ts';
 import { lastAppealDay } from './appeal-clock.rules.ts';
-import { type DecisionText, letterKindOf, periodOf } from './decision.rules.ts';
+import { type DecisionText, letterKindOf, ownOutcome, periodOf } from './decision.rules.ts';
 import { type ActFacts, actWords } from './document.component.ts';
 import { decisionLetterWords } from './letter.messages.ts';
-import { type ActDates, appealLines, outcomeLines, reasonLines } from './mail.messages.ts';
+import { type ActDates, type ActLabels, appealLines, outcomeLines, reasonLines } from './mail.messages.ts';
+import { actLabels } from './queries.ts';
 
 /** Among the templates of the acting mandate's organisation. Only the kind that suits the outcome is shown and read. */
 async function choicesField(visit: Visit): Promise<FormField<TemplateChoices>> {
   const templates = await offeredTemplates(visit.ctx, visit);
   const field = (kind: LetterKind): FormField<LetterTemplate | null> =>
-    templateField(templates, kind).when(
-      'outcome',
-      decisionOutcomes.filter((one) => letterKindOf(one) === kind),
-    );
+    templateField(templates, kind).when('outcome', [
+      ...decisionOutcomes.filter((one) => letterKindOf(one) === kind),
+      ownOutcome,
+    ]);
   return ask.group<TemplateChoices>({ awardTemplate: field('award'), refusalTemplate: field('refusal') });
 }
 
@@ -59,12 +60,14 @@ export async function letterQuestions(visit: Visit): Promise<Question[]> {
 export async function readLetter(
   visit: Visit,
   form: Form,
+  outcome: DecisionOutcome | null,
 ): Promise<Result<LetterTemplate | null, Objection>> {
   const posted = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
   const read = await readValues(await choicesField(visit), posted);
   if (!read.ok) return read;
   const faults = templateFaults(read.value);
-  return faults.length > 0 ? refuse(...faults) : ok(read.value.awardTemplate ?? read.value.refusalTemplate);
+  if (faults.length > 0) return refuse(...faults);
+  return ok(outcome && read.value[`${letterKindOf(outcome)}Template`]);
 }
 
 type Decided = DecisionText & { readonly outcome: DecisionOutcome };
@@ -76,7 +79,7 @@ export function actDates({ call }: Candidature, text: Decided, at: Date): ActDat
   return { at, until, appealUntil: lastAppealDay(at) };
 }
 
-interface Signing extends ActDates {
+interface Signing extends ActDates, ActLabels {
   readonly candidature: Candidature;
   readonly text: Decided;
   readonly signatory: Said;
@@ -135,7 +138,7 @@ export async function letterPreview(
   const text = { ...draft, outcome };
   const issuer = viewer.acting?.organisationName ?? '';
   const signing = { ...actDates(candidature, text, ctx.now()), candidature, text, signatory, issuer };
-  const merged = await letterText(ctx, letter, signing);
+  const merged = await letterText(ctx, letter, { ...signing, ...(await actLabels(ctx, candidature, text)) });
   return (
     <TextPreview title={w.preview(letter.title)} lead={w.previewLead} text={merged} lang={letter.lang} />
   );

@@ -5,11 +5,13 @@ import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import type { AppealClock } from './appeal-clock.rules.ts';
-import type { DecisionText } from './decision.rules.ts';
-import { noticeWords, outcomeNames } from './team.messages.ts';
+import type { DecisionText, DraftedAct } from './decision.rules.ts';
+import { decisionName, reasonHeading } from './names.messages.ts';
+import { noticeWords } from './team.messages.ts';
 
 /** Lines that are null are left out. */
 function mailOf(subject: Said, lines: readonly (Said | null)[], link: Said): TranslatedMail {
@@ -129,7 +131,7 @@ export function intendedMail(
   text: Told,
   lastDay: string,
 ): Message {
-  const outcome = outcomeNames[text.outcome];
+  const outcome = said((lang) => decisionName(text.outcome, text.label, lang));
   const first = said((lang) => mails.intended.body[lang](outcome[lang], formatPartialDate(lastDay, lang)));
   return mail(place, mails.intended.subject, [first, ...reasonLines(call, text)]);
 }
@@ -140,10 +142,16 @@ export interface ActDates {
   readonly appealUntil: string;
 }
 
+export type ActLabels = Pick<DraftedAct, 'label' | 'insteadOf'>;
+
 /** What is decided, and until when the label is held. */
-export function outcomeLines(outcome: DecisionOutcome, { at, until }: ActDates): Said[] {
+export function outcomeLines(
+  outcome: DecisionOutcome,
+  { at, until, label, insteadOf }: ActDates & ActLabels,
+): Said[] {
   return [
-    said((lang) => mails.taken.body[lang](outcomeNames[outcome][lang], formatDay(at, lang))),
+    said((lang) => mails.taken.body[lang](decisionName(outcome, label, lang), formatDay(at, lang))),
+    ...(insteadOf ? [said((lang) => labelRequestWords.askedIs[lang](insteadOf.name[lang]))] : []),
     ...(until === null ? [] : [said((lang) => noticeWords.until[lang](formatPartialDate(until, lang)))]),
   ];
 }
@@ -153,7 +161,7 @@ export function takenMail(
   place: MailPlace,
   call: Pick<CallContent, 'criteria'>,
   text: Told,
-  act: ActDates & { readonly signatory: Said },
+  act: ActDates & ActLabels & { readonly signatory: Said },
 ): Message {
   return mail(place, mails.taken.subject, [
     ...outcomeLines(text.outcome, act),
@@ -233,14 +241,13 @@ function courtLine(lastDay: string): Said {
   return said((lang) => noticeWords.court[lang](formatPartialDate(lastDay, lang)));
 }
 
-export function reasonLines({ criteria }: Pick<CallContent, 'criteria'>, text: Told): Said[] {
+export function reasonLines(call: Pick<CallContent, 'criteria'>, text: Told): Said[] {
   const { reasons, considerations, recommendations } = text;
   const lines = reasons.map((one) => {
     const heading = one.weighs === 'for' ? noticeWords.reasonsFor : noticeWords.reasonsAgainst;
-    const name = criteria.find(({ key }) => key === one.criterion)?.name;
     return {
-      fr: `${heading.fr} (${one.criterion}, ${name?.fr ?? ''}) : ${one.text}`,
-      en: `${heading.en} (${one.criterion}, ${name?.en ?? ''}): ${one.text}`,
+      fr: `${heading.fr} (${reasonHeading(call, one.criterion, 'fr')}) : ${one.text}`,
+      en: `${heading.en} (${reasonHeading(call, one.criterion, 'en')}): ${one.text}`,
     };
   });
   const more = recommendations.map((one) => `- ${one}`).join('\n');

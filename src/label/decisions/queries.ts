@@ -3,13 +3,15 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { type Candidature, candidatureOf, isKnownTo, selectCandidatures } from '../candidatures/queries.ts';
 import { type ChainAnswer, type ChainStep, defaultChain, mandateFor } from '../model/approval-chain.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import type { DecisionTables } from '../model/decision.tables.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { Told } from '../model/reply-period.rules.ts';
 import { type Notice, readAudit } from './audit.queries.ts';
-import { type DecisionText, outcomesFor } from './decision.rules.ts';
+import { type DecisionText, type DraftedAct, outcomesFor } from './decision.rules.ts';
 import type { DraftStanding } from './decision-signing.rules.ts';
 
 /** Who did it and when; persons by id. */
@@ -299,4 +301,25 @@ export function stepsToWrite(
   return kept === undefined || (first && last && first !== last && mandateFor(inForce[0], writer))
     ? inForce
     : kept;
+}
+
+/** The label that a decision is about unless it chooses another: the one held, or else the one asked for. */
+export async function defaultLabel(
+  ctx: Pick<Ctx, 'db'>,
+  candidature: Candidature,
+): Promise<NamedLabel | null> {
+  return candidature.grantedLabel ?? (await findLabelRequest(ctx, candidature.id)).chosen;
+}
+
+/** The labels that the act of this text names. `application` is the renewal request, if there is one. */
+export async function actLabels(
+  ctx: Pick<Ctx, 'db'>,
+  candidature: Candidature,
+  text: DecisionText,
+  application: Candidature = candidature,
+): Promise<Pick<DraftedAct, 'label' | 'insteadOf'>> {
+  const label = text.label ?? (await defaultLabel(ctx, candidature));
+  const grants = label !== null && (text.outcome === 'labelled' || text.outcome === 'renewed');
+  const asked = grants ? (await findLabelRequest(ctx, application.id)).chosen : null;
+  return { label, insteadOf: asked?.key === label?.key ? null : asked };
 }

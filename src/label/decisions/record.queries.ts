@@ -9,12 +9,15 @@ import { type Candidature, candidatureOf, selectCandidatures } from '../candidat
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import type { Filled } from '../model/deposit-content.rules.ts';
+import { type FirstDraft, firstDraft, outcomesFor } from './decision.rules.ts';
 import { type DecisionWaits, decisionWaits } from './decision-signing.rules.ts';
 import {
   type Appeal,
   chainFor,
   type Decision,
+  type DecisionFile,
   decidedStates,
+  presentText,
   readDecisions,
   reportsOf,
   standingOf,
@@ -147,4 +150,15 @@ export async function listDecisionFiles(
   return lines.filter(
     ({ candidature, appeals }) => decidedStates.includes(candidature.state) || appeals.length > 0,
   );
+}
+
+/** What the form of a decision opens with: the saved draft, or else the committee's opinion. Null without either. */
+export function startingText(
+  { candidature, draft }: DecisionFile,
+  { written, outside }: DecisionRecord,
+): FirstDraft | null {
+  if (draft) return presentText(draft);
+  const opinion = written ?? outside;
+  // The opinion was on the application: it says nothing of what an audit found.
+  return opinion && candidature.state === 'advised' ? firstDraft(opinion, outcomesFor(candidature)) : null;
 }

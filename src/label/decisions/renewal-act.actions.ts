@@ -7,6 +7,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { signature } from '../core/permissions.ts';
 import { answersFor, type ChainStep } from '../model/approval-chain.rules.ts';
 import type { DecisionTables } from '../model/decision.tables.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { DraftedAct } from './decision.rules.ts';
 import { chainFor, type Decision, presentText, readDecisions, writtenChains } from './queries.ts';
 import { type KeepAct, storeAct } from './signing.actions.ts';
@@ -15,6 +16,7 @@ interface Renewal {
   readonly label: Candidature;
   readonly request: Candidature;
   readonly reasons: string;
+  readonly granted: NamedLabel | null;
   /** The label's new last day, YYYY-MM-DD. */
   readonly until: string;
 }
@@ -33,7 +35,7 @@ export async function drawRenewalAct(
   renewal: Renewal,
   keep: KeepAct,
 ): Promise<RenewalAct> {
-  const { label, request, reasons, until } = renewal;
+  const { label, request, reasons, until, granted } = renewal;
   const { at, person_id: personId, mandate_id: mandateId } = signature(viewer, ctx.now());
   const last = present(chainFor(await writtenChains(ctx), request.call.slug).at(-1), 'a chain has a step');
   const step: ChainStep = answersFor(last, viewer.acting)
@@ -45,6 +47,7 @@ export async function drawRenewalAct(
     reasons: [],
     recommendations: [],
     until,
+    label: granted,
   } as const;
   const decision: Decision = {
     id: newId(at),
@@ -96,6 +99,7 @@ export async function storeRenewalAct(
       outcome,
       considerations,
       until,
+      label: drafted.label && JSON.stringify(drafted.label),
       reasons: '[]',
       recommendations: '[]',
       ...signed,

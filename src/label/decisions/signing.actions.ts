@@ -23,6 +23,7 @@ import { actSlot, actSubject, type DraftedAct, type KeptAct, letterSlot } from '
 import { isLast, type SignFault, signFaults } from './decision-signing.rules.ts';
 import { exceedsLimit, lockLabelLimit } from './label-limit.queries.ts';
 import { letterMail, type MailPlace, takenMail } from './mail.messages.ts';
+import { decisionName } from './names.messages.ts';
 import { type SignerNotice, tellNextSigner } from './next-signer.actions.ts';
 import {
   type Decision,
@@ -33,7 +34,7 @@ import {
   signaturesBy,
   standingOf,
 } from './queries.ts';
-import { noticeWords, outcomeNames } from './team.messages.ts';
+import { noticeWords } from './team.messages.ts';
 
 export interface SignInput {
   readonly slug: string;
@@ -190,16 +191,15 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   const { file, draft, drafted, place } = taking;
   const { candidature } = file;
   const text = presentText(draft) as SavedText & { outcome: DecisionOutcome };
-  const { number, at, until, letter } = drafted;
-  const name = outcomeNames[text.outcome];
+  const { number, at, until, letter, label } = drafted;
   const step = await takeStep(tx, at, viewer, {
     candidatureId: candidature.id,
     event: text.outcome,
     basis: {
-      fr: noticeWords.basis.fr(number, name.fr),
-      en: noticeWords.basis.en(number, name.en),
+      fr: noticeWords.basis.fr(number, decisionName(text.outcome, label, 'fr')),
+      en: noticeWords.basis.en(number, decisionName(text.outcome, label, 'en')),
     },
-    details: until === null ? {} : { until },
+    details: { ...(until !== null && { until }), ...(label && text.outcome === 'labelled' && { label }) },
   });
   if (!step.ok) return false;
   // The next deposit answers each (LBL-10).

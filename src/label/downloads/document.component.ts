@@ -10,7 +10,9 @@ import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { lowerBoundWords } from '#register/public.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
+import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
 import { fileWords } from '../letters/files/messages.ts';
@@ -113,6 +115,7 @@ function chapters<Block>(
       ]),
     ),
     ...chapter(w.governance, governanceBlocks(content, lang)),
+    ...chapter(labelRequestWords.rules[lang], ruleBlocks(dossier.rules, lang)),
     ...chapter(w.commitments, [...commitmentBlocks(dossier, lang), ...pledgeBlocks(dossier, lang)]),
     ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
     ...chapter(w.letters, letterBlocks(dossier, lang)),
@@ -155,6 +158,7 @@ function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: La
   const sent = deposit && external?.deposit === deposit.number ? external : null;
   return [
     { label: w.applicant, value: content.carrier },
+    { label: labelRequestWords.asked[lang], value: content.label?.name[lang] ?? '' },
     { label: w.organiser, value: external?.organiser ?? '' },
     { label: w.reference, value: sent?.reference ?? '' },
     { label: w.version, value: deposit ? String(deposit.number) : '' },
@@ -204,7 +208,7 @@ function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterio
 }
 
 function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
-  if (!governance) return [];
+  if (!governance?.seats.length) return [];
   const w = inLang(governanceWords, lang);
   const groups = colleges(governance.seats);
   const total = groups.reduce((sum, one) => sum + one.seats, 0);

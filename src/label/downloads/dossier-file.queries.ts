@@ -39,6 +39,7 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     call: { name: call.name, slug: external.call_slug, version: external.call_version, id: external.call_id },
     title: content.title,
     carrier: content.carrier,
+    ...(content.label && { label: content.label }),
     perimeter: perimeterText(await territoryPerimeter(ctx, territoryId)),
     answers: content.answers.map(({ question: key, answer }) => ({
       key,

@@ -1,12 +1,15 @@
 import { type CitedDeliberation, type RecordedVotes, recordedVotes } from '#council/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { civilDayIn } from '#kit/dates/instant.ts';
 import { answeredCall, type Call } from '../calls/queries.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
+import type { RuleAnswer } from '../model/call-content.rules.ts';
 import type { DepositContent, Frozen } from '../model/deposit-content.rules.ts';
+import { labelRequestOf } from '../model/label-request.rules.ts';
 
 /** A version of an application, cut down to what its reader may see. */
 export interface DossierVersion {
@@ -29,6 +32,8 @@ export interface PrintedDossier extends DossierVersion {
   readonly deliberations: readonly CitedDeliberation[];
   readonly votes: RecordedVotes;
   readonly at: Date;
+  /** Empty for an outside call, and for a version that was filed before release 0.9. */
+  readonly rules: readonly RuleAnswer[];
 }
 
 /** Adds what the version only refers to: its questions, the texts of its letters, and the council votes recorded by then. */
@@ -40,9 +45,14 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
     letters.push(...(await letterVersions(ctx, id)).filter((one) => one.id === id));
   const votes = await recordedVotes(ctx, `label/candidature/${candidature.id}`, deposit?.at);
   const day = civilDayIn(at, deposit?.timeZone);
+  const call = await answeredCall(ctx, content.call);
+  // An expert's version has no steering body, but has the rules' results.
+  const { label, governance } = deposit?.content ?? content;
+  const omitsRules = candidature.isExternal || (deposit !== null && (await issuedBefore09(ctx, deposit.at)));
   return {
     ...version,
-    call: await answeredCall(ctx, content.call),
+    call,
+    rules: omitsRules ? [] : labelRequestOf(call.content, label?.key, governance).rules,
     external: candidature.isExternal ? await externalCall(ctx, candidature.id) : null,
     letters,
     deliberations: votes.cited.filter(({ date }) => date === null || date <= day),

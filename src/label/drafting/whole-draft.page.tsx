@@ -7,6 +7,7 @@ import { dossierNavWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { draftImages } from '../dossier/answers/rules.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
+import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { visibleTeamwork } from '../dossier/writing/access.page.ts';
 import { questionAddress } from '../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
@@ -42,6 +43,7 @@ export const showWholeDraft: Screen = async (visit) => {
     body: (
       <>
         {standing !== 'historical' && <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />}
+        <VersionLabelAndRules lang={lang} call={call.content} content={content} />
         <FrozenAnswers
           {...shared}
           call={call.content}

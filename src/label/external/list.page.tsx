@@ -10,7 +10,7 @@ import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { externalRefusals, externalWords } from './messages.ts';
-import { officeCallTable, startForm, updateForm } from './office-call.page.tsx';
+import { askedLabelForm, officeCallTable, startForm, updateForm } from './office-call.page.tsx';
 import { setDeleted } from './outcome.actions.ts';
 import { type ExternalApplication, externalApplications } from './queries.ts';
 import { ExternalBadge } from './status.component.tsx';
@@ -96,5 +96,6 @@ export async function showExternalCalls(visit: Visit): Promise<Response> {
 
 export const postExternalCalls: Screen = byField('act', {
   start: startForm.postOn(showExternalCalls),
+  label: askedLabelForm.postOn(showExternalCalls),
   update: updateForm.postOn(showExternalCalls),
 });

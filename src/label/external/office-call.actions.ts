@@ -3,6 +3,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
+import { storeAskedLabel } from '../candidatures/asked-label.actions.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
@@ -46,6 +47,19 @@ export function followNewerCall(
         .set({ office_url: newer.office.url, call_version: newer.version, call_id: newer.id })
         .where('candidature_id', '=', id)
         .execute();
+      return ok(null);
+    },
+  });
+}
+
+/** Sets the label that the caller's own dossier asks for. Its submitted versions keep theirs. */
+export function askForLabel(ctx: Ctx, { id }: Candidature, key: string): Promise<Result<null, Repeated>> {
+  return runAction<null, Repeated>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.manage'),
+    once: null,
+    events: { event: 'external_call.edited', subject: `label/draft/${id}` },
+    work: async (tx) => {
+      await storeAskedLabel(tx, id, key);
       return ok(null);
     },
   });

@@ -13,15 +13,18 @@ import { asksFollow, followField, followWords, type Rewording } from '#kit/quest
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
+import { labelField } from '../candidatures/label-field.component.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
+import { chosenLabel } from '../model/label-request.rules.ts';
 import { type NewExternal, startExternal } from './call.actions.ts';
 import { readItemHistory } from './items.queries.ts';
 import { callItems } from './items.rules.ts';
 import { externalWords } from './messages.ts';
-import { followNewerCall } from './office-call.actions.ts';
+import { askForLabel, followNewerCall } from './office-call.actions.ts';
 import { officeCallRefusals, officeCallWords } from './office-call.messages.ts';
 import { officeCalls } from './office-call.queries.ts';
 import type { OfficeCall } from './office-call.rules.ts';
@@ -218,3 +221,21 @@ export async function officeCallTable(visit: Visit): Promise<VNode | null> {
     />
   );
 }
+
+/** For a call that has several labels. */
+export const askedLabelForm = fieldForm({
+  load: async (visit): Promise<Candidature> => {
+    const [candidature] = await ownExternal(visit, (await loadChosen(visit)).dossier);
+    return candidature;
+  },
+  fields: (_, { call }) => ({ label: labelField(labelRequestWords.asked, call.content) }),
+  form: ({ lang }, { slug, call, variant }) => ({
+    path: externalCallsPath,
+    hidden: { dossier: slug, act: 'label' },
+    values: { label: chosenLabel(call.content, variant) ?? undefined },
+    button: { label: labelRequestWords.save[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }, candidature, { values }) => askForLabel(ctx, candidature, values.label.key),
+  refusals: officeCallRefusals,
+  back: (_, { slug }) => `/candidatures/${slug}/dossier?enregistre`,
+});

@@ -12,6 +12,7 @@ import type {
   Frozen,
 } from '../model/deposit-content.rules.ts';
 import type { GovernanceContent } from '../model/governance.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { Cover } from '../model/rich-answer.rules.ts';
 import { differenceBudget, type TextPart, textDifference } from './text-difference.rules.ts';
 
@@ -34,6 +35,7 @@ export interface VersionDifference {
   readonly governance: Changed<GovernanceContent> | null;
   readonly replies: readonly Difference[];
   readonly covers: readonly Changed<Cover>[];
+  readonly labels: readonly Changed<NamedLabel>[];
 }
 
 /** Compares two versions, filed or not, item by item: a text by its words, all the rest as it stood before and after. */
@@ -60,6 +62,8 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
     commitments: changes(before.commitments, after.commitments, (one) => one.id),
     governance: governance ?? null,
     covers: changes(before.cover ? [before.cover] : [], after.cover ? [after.cover] : [], () => 'cover'),
+    // A version filed before release 0.9 does not hold its label.
+    labels: before.label && after.label ? changes([before.label], [after.label], () => 'label') : [],
     replies: asked
       ? answerDifferences(asked, before.questionnaire?.answers ?? {}, after.questionnaire?.answers ?? {})
       : [],

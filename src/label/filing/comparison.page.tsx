@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -16,10 +16,11 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { embedWords } from '../dossier/embeds/messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
-import { GovernanceSeats } from '../dossier/governance/governance.component.tsx';
+import { DeclaredGovernance } from '../dossier/governance/governance.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { slotName } from '../model/completeness.rules.ts';
 import { type Filled, type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
@@ -91,6 +92,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
   const { answers, figures, pieces, letters, commitments, governance, replies } = difference;
   return (
     <>
+      <LabelDifference visit={visit} difference={difference} />
       <Kind name={fillingWords.questionnaire[lang]} id="questionnaire" count={replies.length}>
         {replies.map(({ where, was, now }, rank) => (
           <article key={rank}>
@@ -199,11 +201,22 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
           <Both
             visit={visit}
             change={governance}
-            say={(content) => <GovernanceSeats visit={visit} content={content} />}
+            say={(content) => <DeclaredGovernance visit={visit} content={content} />}
           />
         )}
       </Kind>
     </>
+  );
+}
+
+function LabelDifference({ visit, difference }: Omit<VersionDifferencesProps, 'call'>): VNode {
+  const { lang } = visit;
+  return (
+    <Kind name={labelRequestWords.asked[lang]} id="label" count={difference.labels.length}>
+      {difference.labels.map((one) => (
+        <Both key={one.key} visit={visit} change={one} say={({ name }) => name[lang]} />
+      ))}
+    </Kind>
   );
 }
 

@@ -19,6 +19,7 @@ import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
+import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { ReceiptLink } from './deposit-list.component.tsx';
 import { nameAsFiled } from './filed-version.queries.ts';
@@ -77,6 +78,12 @@ export const showDeposit: Screen = async (visit) => {
         )}
         {await originNotice(visit, candidature, deposit.at)}
         {await laterVotes(visit, candidature.id, deposit.at)}
+        <VersionLabelAndRules
+          lang={lang}
+          call={call.content}
+          content={deposit.content}
+          variant={isExternal ? null : candidature.variant}
+        />
         <FrozenAnswers
           images={`/candidatures/${slug}/depots/${number}/images`}
           visit={visit}

@@ -17,6 +17,7 @@ import { labelPermissions } from '../core/permissions.ts';
 import { draftImages } from '../dossier/answers/rules.ts';
 import { storeLook } from '../dossier/embeds/look.actions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
+import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { draftFingerprint, frozenFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
@@ -94,6 +95,7 @@ export const showFiling: Screen = async (visit) => {
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
         {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature)}
+        <VersionLabelAndRules lang={lang} call={call.content} content={frozenPart(toFreeze)} />
         <FrozenAnswers
           images={draftImages(slug)}
           visit={visit}

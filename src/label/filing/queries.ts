@@ -27,6 +27,8 @@ import type {
   DraftToFreeze,
 } from '../model/deposit-content.rules.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
+import { isDeclared } from '../model/governance.rules.ts';
+import { chosenLabel } from '../model/label-request.rules.ts';
 import { filedQuestionnaire } from '../model/questionnaire.rules.ts';
 import { earlierValues } from './earlier-values.rules.ts';
 
@@ -110,7 +112,8 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       commitments: commitments.map(frozenCommitment),
       questionnaire: draft.questionnaire ? filedQuestionnaire(draft.questionnaire) : null,
       recommendations: await openRecommendations(ctx, candidature.id),
-      governance: governance !== null && governance.seats.length > 0 ? governance : null,
+      governance: governance !== null && isDeclared(governance) ? governance : null,
+      label: chosenLabel(content, candidature.variant),
     },
   };
 }

@@ -5,6 +5,7 @@ import { storeOutsideVote } from '#council/writes.ts';
 import { addPiece, withdrawPiece } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { storeAskedLabel } from '../candidatures/asked-label.actions.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { storeListing } from '../letters/listing.actions.ts';
 import { storeLetter } from '../letters/signing.actions.ts';
@@ -22,6 +23,7 @@ interface Author {
 export async function writeChanges(tx: Tx, author: Author, changes: Changes, reason: string): Promise<void> {
   const { candidature_id: candidatureId, at } = author;
   const addedBy = `person/${author.person_id}`;
+  if (changes.label) await storeAskedLabel(tx, candidatureId, changes.label.key);
   await writeTexts(tx, author, changes);
   await writeFigures(tx, author, changes);
   await writeLetters(tx, author, changes);

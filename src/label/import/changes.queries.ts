@@ -19,6 +19,7 @@ import type { TypedAnswers } from '../model/questionnaire.rules.ts';
 import { attachmentKey } from './archive.queries.ts';
 import { type Fit, fitToCall } from './fit.rules.ts';
 import { brandingHash, importedText } from './illustrations.rules.ts';
+import { type LabelChange, readLabelChange } from './label.queries.ts';
 import { appliedImports, type Upload } from './queries.ts';
 import { readSupportChanges, type SupportChanges } from './support.queries.ts';
 import type { Target } from './target.queries.ts';
@@ -43,6 +44,7 @@ export interface Changes extends SupportChanges {
   })[];
   /** Set when the cover, the colour or the logo is not that of the last import. */
   readonly branding: string | null;
+  readonly label: LabelChange | null;
   readonly addedPieces: readonly Piece[];
   readonly removedPieces: readonly DepositPiece[];
   readonly blanks: readonly { readonly slot: string; readonly reason: string }[];
@@ -57,6 +59,7 @@ export interface Changes extends SupportChanges {
 export interface Plan {
   readonly fit: Fit;
   readonly changes: Changes;
+  readonly isLabelLeftOut: boolean;
   readonly askedQuestionnaire: Questionnaire | undefined;
   /** Signed by organisations that already have a letter here, where the call takes only one. */
   readonly refusedLetters: Upload['file']['letters'];
@@ -78,8 +81,10 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
     target.kind === 'draft' ? draft.questionnaire?.asked : target.call.content.questionnaire;
   const { refusedLetters, ...support } = await readSupportChanges(ctx, upload, target, fit);
   const branding = illustrations ? brandingHash(illustrations) : null;
+  const label = await readLabelChange(ctx, upload.file, target);
   const changes: Changes = {
     ...support,
+    label: label === 'left_out' ? null : label,
     answers: answerChanges(upload, fit, draft),
     branding: branding === brandingAmong(await readAssets(ctx, target.id))?.importedAs ? null : branding,
     figures: await figureChanges(ctx, target.id, fit, draft),
@@ -93,7 +98,7 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
         ? { content: questionnaire, before: typed }
         : null,
   };
-  return { fit, changes, askedQuestionnaire, refusedLetters };
+  return { fit, changes, askedQuestionnaire, refusedLetters, isLabelLeftOut: label === 'left_out' };
 }
 
 function answerChanges({ file }: Upload, fit: Fit, draft: SavedDraft): Changes['answers'] {

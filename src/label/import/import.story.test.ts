@@ -24,12 +24,14 @@ import {
   writeAnswer,
 } from '../../../test/harness/dossier-steps.ts';
 import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
+import { fileDraft, threeLabels } from '../../../test/harness/label-round.ts';
 import { order } from '../../../test/harness/network-site.ts';
 import { accepted } from '../../../test/harness/own-council.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import { serve, withOtherSite } from '../../../test/harness/two-sites.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { callTemplates } from '../call-editor/queries.ts';
@@ -38,6 +40,7 @@ import { externalCallsPath, importPath } from '../candidatures/navigation.compon
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { homeCommitmentIds } from '../commitments/origin.queries.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
@@ -436,4 +439,27 @@ atOffice(
     assert.match((await office.get(pdf)).body, /%Criée/);
     (await rival.get(pdf)).withStatus(404);
   },
+);
+
+atOffice(
+  'the label chosen on the territory’s site is the one filed with the office',
+  async (world, _home, { applicant, lead, dossier }) => {
+    const uploadFor = async (label: string): Promise<SeenPage> => {
+      const form = (await lead.get(`${dossier}/dossier`)).form(labelRequestWords.save);
+      (await lead.send(form, { label })).withStatus(200);
+      return uploadZip(applicant, await lead.download(`${dossier}/dossier.zip`));
+    };
+    const unchosen = (await lead.get(`${dossier}/dossier`)).form(labelRequestWords.save);
+    (await lead.send(unchosen)).withStatus(422);
+    for (const key of ['atouts', 'projet']) await writeAnswer(lead, dossier, key, 'Un atelier');
+    await applicant.send((await uploadFor('communaute')).form(w.confirm), place);
+    await storedRow(world, 'label.candidature', { variant: 'communaute' });
+    (await uploadFor('communaute-etranger')).shows(w.leftOut);
+    await applicant.send((await uploadFor('capitale')).shows(w.replaced).form(w.confirm));
+    await fileDraft(applicant, imported);
+    assert.partialDeepStrictEqual(await storedRow(world, 'label.deposit'), {
+      content: { label: { key: 'capitale' } },
+    });
+  },
+  { call: threeLabels },
 );

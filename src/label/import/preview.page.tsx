@@ -86,7 +86,9 @@ const confirmation = fieldForm({
       target: ready?.target.key ?? '',
       seen: ready ? changesHash(ready.target, ready.plan.changes) : '',
     },
-    values: { aim: { variant: null, territory: ready?.upload.file.perimeter ?? '' } },
+    values: {
+      aim: { variant: ready?.upload.file.label?.key ?? null, territory: ready?.upload.file.perimeter ?? '' },
+    },
     button: (needsSummary(ready?.target) ? openingWords.fileSummary : importWords.confirm)[lang],
   }),
   mails: async (visit, { ready }) => (needsSummary(ready?.target) ? toOfficeWithSummary(visit) : null),
@@ -175,6 +177,7 @@ async function previewBody(
       )}
       <dl class="facts">
         <Fact term={w.call}>{target.call.name[lang]}</Fact>
+        {file.label && <Fact term={openingWords.variant[lang]}>{file.label.name[lang]}</Fact>}
         <Fact term={w.site}>
           {record.site_url}
           <p class="muted">{originWords[record.is_confirmed ? 'confirmed' : 'unconfirmed'][lang]}</p>

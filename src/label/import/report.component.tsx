@@ -12,10 +12,12 @@ import { followVersion, formerKeys, formerName } from '#kit/questionnaire/versio
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { figureText, type SaidFigure } from '../dossier/figures/figure.component.tsx';
 import type { DossierFile } from '../downloads/dossier-file.rules.ts';
 import { frozenFigure } from '../filing/queries.ts';
 import { type GovernanceContent, holders } from '../model/governance.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { TypedAnswers } from '../model/questionnaire.rules.ts';
 import type { Changes, Plan } from './changes.queries.ts';
 import { type ImportReport, isSameWording, type ReportLine } from './fit.rules.ts';
@@ -75,6 +77,10 @@ export function typedLines(
   });
 }
 
+function labelLines(label: NamedLabel | null | undefined, lang: Lang): ReportLine[] {
+  return label ? [{ name: labelRequestWords.asked[lang], text: label.name[lang] }] : [];
+}
+
 function replacedLines(changes: Changes, lang: Lang): ReportLine[] {
   const { answers, figures, governance, questionnaire } = changes;
   const letters = [...changes.removedLetters, ...changes.addedLetters.flatMap((one) => one.before ?? [])];
@@ -83,6 +89,7 @@ function replacedLines(changes: Changes, lang: Lang): ReportLine[] {
   );
   const kept = new Set(typedLines(questionnaire?.content).map((line) => JSON.stringify(line)));
   return [
+    ...labelLines(changes.label?.before, lang),
     ...answers.map(({ name, before }) => ({
       name: name[lang],
       text: before?.blankReason ?? before?.text ?? '',
@@ -108,6 +115,7 @@ export function reportOf(file: DossierFile, plan: Plan, lang: Lang): ImportRepor
   return {
     replaced: replacedLines(plan.changes, lang),
     leftOut: [
+      ...(plan.isLabelLeftOut ? labelLines(file.label, lang) : []),
       ...answers.unplaced.map((one) => ({ name: one.name[lang], text: one.blankReason ?? one.text })),
       ...figures.unplaced.map((one) => ({ name: one.name[lang], text: fileFigureText(one, lang) })),
       ...documents.unplaced.flatMap(({ name, blankReason: text }) =>

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { SourceRef } from './call-content.rules.ts';
+import type { NamedLabel } from './label-request.rules.ts';
 
 /** Where a candidature stands: one stored value (LBL-04). The French words people read are in `core/messages.ts`. */
 export const candidatureStates = [
@@ -122,6 +123,8 @@ export interface TransitionDetails {
   readonly thematic?: boolean;
   /** Such as « Capitale », as its source writes it. */
   readonly labelKind?: string;
+  /** The label that this step grants or renews, where the call has several. */
+  readonly label?: NamedLabel;
 }
 
 /** Opinions are written while the committee has the dossier, and has not yet advised on it (T11–T13). */

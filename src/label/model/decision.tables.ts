@@ -3,6 +3,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { CriterionReason, DecisionOutcome } from './advice.rules.ts';
 import type { ChainAnswer, ChainStep } from './approval-chain.rules.ts';
+import type { NamedLabel } from './label-request.rules.ts';
 
 interface Signed {
   at: Date;
@@ -10,7 +11,7 @@ interface Signed {
   mandate_id: string;
 }
 
-/** The tables of migrations 0126, 0130, 1070 and 1261, which say what each column holds. */
+/** The tables of migrations 0126, 0130, 1070, 1261 and 2040, which say what each column holds. */
 export type DecisionTables = {
   'label.approval_chain': Signed & {
     id: string;
@@ -34,6 +35,7 @@ export type DecisionTables = {
     recommendations: Jsonb<readonly string[]>;
     until: string | null;
     letter: Jsonb<LetterTemplate> | null;
+    label: Jsonb<NamedLabel> | null;
   };
   'label.decision_signature': Signed & {
     decision_id: string;

@@ -5,6 +5,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { CallContent, Mark } from './call-content.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
+import type { NamedLabel } from './label-request.rules.ts';
 import type { FiledQuestionnaire } from './questionnaire.rules.ts';
 import type { Cover, RichAnswer } from './rich-answer.rules.ts';
 import { plainAnswer } from './rich-answer-text.rules.ts';
@@ -54,6 +55,8 @@ export interface DepositContent {
   /** Absent where the call has no typed question. */
   readonly questionnaire?: FiledQuestionnaire;
   readonly cover?: Cover;
+  /** The label asked for, where the call has several. Absent before release 0.9. */
+  readonly label?: NamedLabel;
   /** The sentence the depositor agreed to. */
   readonly attests: string;
 }
@@ -148,6 +151,7 @@ export interface DraftToFreeze {
   readonly recommendations?: readonly DepositRecommendation[];
   readonly governance?: GovernanceContent | null;
   readonly questionnaire?: FiledQuestionnaire | null;
+  readonly label?: NamedLabel | null;
   readonly cover?: Cover;
 }
 
@@ -163,6 +167,7 @@ export type Frozen = Pick<
   | 'governance'
   | 'questionnaire'
   | 'cover'
+  | 'label'
 >;
 
 /**
@@ -215,21 +220,22 @@ export function frozenPart(draft: DraftToFreeze): Frozen {
   };
 }
 
+type LaterPart = 'recommendations' | 'governance' | 'questionnaire' | 'cover' | 'label';
+
 /** What versions did not hold at first: absent, they are written, and hashed, as before it could be there (JRY-04). */
 function since({
   recommendations = [],
   governance,
   questionnaire,
   cover,
-}: Pick<DraftToFreeze, 'recommendations' | 'governance' | 'questionnaire' | 'cover'>): Pick<
-  Frozen,
-  'recommendations' | 'governance' | 'questionnaire' | 'cover'
-> {
+  label,
+}: Pick<DraftToFreeze, LaterPart>): Pick<Frozen, LaterPart> {
   return {
     ...(recommendations.length > 0 && { recommendations }),
     ...(governance && { governance }),
     ...(questionnaire && { questionnaire }),
     ...(cover && { cover }),
+    ...(label && { label }),
   };
 }
 

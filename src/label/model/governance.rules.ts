@@ -34,6 +34,11 @@ export interface GovernanceContent {
 
 export const noGovernance: GovernanceContent = { seats: [], means: {} };
 
+/** Whether the team entered a seat or a figure. */
+export function isDeclared({ seats, means }: GovernanceContent): boolean {
+  return seats.length > 0 || Object.keys(means).length > 0;
+}
+
 /** What the composition itself answers: nobody types these. */
 export const composed: readonly Measure[] = [
   'entrepreneurShare',

@@ -3,9 +3,10 @@ import { commitmentOnlyEvents, isWithdrawn } from '#evidence/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { departmentOf } from '#register/public.ts';
 import { isExampleLabel } from '../candidatures/example-label.queries.ts';
-import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
+import { isGrantedRenewal, selectGrantedLabel } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent, SourceRef } from '../model/call-content.rules.ts';
 import type { TransitionDetails } from '../model/candidature-states.rules.ts';
@@ -43,7 +44,7 @@ export interface LabelRow {
   readonly abroad: PlaceAbroad | null;
   /** Where what made this standing was read. */
   readonly sources: readonly SourceRef[];
-  /** As recorded, or the variant that it applied for among several. */
+  /** As granted or recorded, or else the variant that it applied for among several. */
   readonly kind?: string;
 }
 
@@ -83,7 +84,11 @@ export async function labelsOn(
   return rows.map((row) => {
     const standing = labelOn(row.dated, day, row.parameters);
     const told = row.steps.findLast((step) => step.to === standing.state);
-    const kind = row.steps.findLast((step) => step.details.labelKind)?.details.labelKind ?? row.variant;
+    const granted = row.dated.findLast((step) => step.label && step.at && civilDay(step.at) <= day)?.label;
+    const kind =
+      granted?.name.fr ??
+      row.steps.findLast((step) => step.details.labelKind)?.details.labelKind ??
+      row.variant;
     return {
       slug: row.slug,
       title: { fr: row.title_fr, en: row.title_en },
@@ -113,7 +118,7 @@ export const cachedLabelsOn: (ctx: Pick<Ctx, 'db'>, day: string) => Promise<read
 export async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,
   { withFictitious = false } = {},
-): Promise<(Row & { readonly dated: readonly DatedStep[] })[]> {
+): Promise<(Row & { readonly dated: readonly (DatedStep & Pick<TransitionDetails, 'label'>)[] })[]> {
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries})
     select c.id, c.organisation_id, c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
@@ -131,7 +136,7 @@ export async function readCandidatures(
     where (c.standing <> 'rehearsal' or ${withFictitious} and ${isExampleLabel('c')})
       and c.known_from <> 'never' and not ${isWithdrawn('label/candidature', 'c.id')}
       and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.variants) as v
-        where c.variant is null or v ->> 'key' = c.variant) is not false
+        where v ->> 'key' = coalesce(${selectGrantedLabel('c')} ->> 'key', c.variant, v ->> 'key')) is not false
       and (c.known_from = 'opening' or exists (select from label.deposit as d where d.candidature_id = c.id)) order by c.title_fr, c.slug`.execute(
     ctx.db,
   );
@@ -142,6 +147,7 @@ export async function readCandidatures(
       ...step,
       at: step.at === null ? null : new Date(step.at),
       until: step.details.until ?? null,
+      label: step.details.label,
     })),
   }));
 }

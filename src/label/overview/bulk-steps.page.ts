@@ -18,7 +18,7 @@ import { writeDecisionRefusals } from '../decisions/messages.ts';
 import { juryRefusals } from '../jury/messages.ts';
 import { findJury } from '../jury/sessions.queries.ts';
 import { sessionRanking } from '../scoring/ranking.component.tsx';
-import { readResults } from '../scoring/results.queries.ts';
+import { readRanking } from '../scoring/ranking.queries.ts';
 import { takeEach } from '../selection/actions.ts';
 import { decisionStep, signatureStep } from '../selection/decisions.page.tsx';
 import { adviceStep, proposalStep } from '../selection/examination.page.tsx';
@@ -89,7 +89,7 @@ const fromRanking = stepForm(async (visit) => {
   const conflict = (await sessionConflicts(ctx, viewer)).get(slug);
   if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
   const jury = found(await findJury(ctx, 'slug', slug));
-  return sessionRanking({ visit, jury, results: await readResults(ctx, jury) });
+  return sessionRanking({ visit, jury, results: await readRanking(ctx, jury) });
 });
 
 const formOf = ({ params }: Visit): ActScreens => (params['list'] === 'dossiers' ? fromFiles : fromRanking);

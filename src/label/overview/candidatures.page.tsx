@@ -12,6 +12,7 @@ import { openingWords } from '../candidatures/messages.ts';
 import { type Candidature, listCandidatures } from '../candidatures/queries.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { AreaLink } from '../core/area-link.component.tsx';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
@@ -86,6 +87,7 @@ function Card({ visit, one }: { visit: Visit; one: Candidature }): VNode {
       <p class="row">
         <StateBadge visit={visit} candidature={one} /> <StandingBadge visit={visit} candidature={one} />
       </p>
+      {one.grantedLabel && <p>{labelRequestWords.grantedIs[lang](one.grantedLabel.name[lang])}</p>}
       <p class="card-meta">
         {w.carriedBy} {one.carrier}
       </p>

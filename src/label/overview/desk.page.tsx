@@ -7,12 +7,14 @@ import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toTeamAndContact } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { takesOutsideAdvice } from '../committee/advice.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
+import { LabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { actionInput, contactsOf, deskOf } from '../examination/access.page.ts';
 import { changeContact } from '../examination/contact.actions.ts';
 import { DeskHead } from '../examination/desk.component.tsx';
@@ -97,6 +99,7 @@ export const showDesk: Screen = async (visit) => {
         {mayInstruct(viewer) && file.contactId !== null && (
           <contactChange.Form visit={visit} thing={{ slug: file.slug, people: office }} />
         )}
+        <LabelAndRules lang={lang} request={await findLabelRequest(ctx, file.id)} />
         <DepositList visit={visit} slug={file.slug} deposits={deposits} />
         {mayInstruct(viewer) && (await notesSection(visit, notedCandidature(file, lang)))}
       </>

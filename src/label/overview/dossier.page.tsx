@@ -33,12 +33,14 @@ import type { Teamwork } from '../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
 import { requestWords } from '../examination/messages.ts';
 import { externalWords } from '../external/messages.ts';
+import { askedLabelForm } from '../external/office-call.page.tsx';
 import { noLongerAsked, officeSteps } from '../external/office-steps.page.tsx';
 import { ExternalStatus } from '../external/status.component.tsx';
 import { oldFigureWords } from '../filing/old-figures.messages.ts';
 import { oldFigures } from '../filing/old-figures.queries.ts';
 import { importLinks } from '../import/links.component.tsx';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
+import { labelChoices } from '../model/label-request.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { TeamVisits } from '../site-visits/plan.component.tsx';
 import { siteVisitsOf } from '../site-visits/queries.ts';
@@ -242,6 +244,7 @@ async function showExternalDossier(
     body: (
       <div class="with-aside">
         <div class="stack">
+          {labelChoices(call.content).length > 0 && <askedLabelForm.Form visit={visit} thing={candidature} />}
           {await taskList(visit, candidature, draft)}
           {await noLongerAsked(visit, candidature)}
           {deliberations.length > 0 && <CouncilSupport visit={visit} deliberations={deliberations} />}

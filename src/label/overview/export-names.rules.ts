@@ -34,4 +34,5 @@ export const fileExportNames = {
   'pour-le': { fr: 'Échéance', en: 'Due date' },
   interlocuteur: { fr: 'Interlocuteur', en: 'Contact' },
   demandes: { fr: 'Demandes ouvertes', en: 'Open requests' },
+  'label-attribue': { fr: 'Label attribué', en: 'Label awarded', isLast: true },
 } as const satisfies ExportNames;

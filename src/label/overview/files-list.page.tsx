@@ -28,13 +28,17 @@ import { addressesByOrganisation, personName } from '#people/public.ts';
 import { listCalls } from '../calls/queries.ts';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
+import { lastOpinions } from '../candidatures/opinions.queries.ts';
 import { expectedSentence, expectedWords } from '../candidatures/progress.messages.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { stepActions } from '../candidatures/selection.component.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { labelWords, stateNames, stateTones } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { FileBadges } from '../examination/desk.component.tsx';
+import { requestExportNames } from '../scoring/export-names.rules.ts';
+import { labelColumn, requestColumns } from '../scoring/request-columns.component.tsx';
 import { fileExportNames } from './export-names.rules.ts';
 import {
   type FileFilters,
@@ -43,6 +47,7 @@ import {
   fileSorts,
   readFileFilters,
 } from './file-filters.rules.ts';
+import { filedLabels } from './filed-labels.queries.ts';
 import { fileContactIds, filedByCall, listFiles } from './files.queries.ts';
 import { labelDesk } from './files-desk.component.ts';
 import { depositSheets } from './files-sheets.component.ts';
@@ -59,16 +64,24 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
   const conflicts = await candidatureConflicts(ctx, viewer);
   const keeps = mayWithAny(viewer, officePermissions, 'instruction.keep');
   const me = present(viewer.personId, 'the gate lets nobody else in');
+  const { requests, granted } = await filedLabels(ctx);
+  const opinions = await lastOpinions(ctx);
   const own: List<FileRow> = {
     path: '/instruction',
     title: w.title,
     fileName: lang === 'fr' ? 'candidatures' : 'applications',
-    exportNames: fileExportNames,
+    exportNames: { ...fileExportNames, ...requestExportNames },
     count: (count) => w.count(formatNumber(count, lang), count > 1),
     rows: (slice) => readListed(visit, list, me, slice),
     key: (file) => file.slug,
     name: (file) => file.title[lang],
-    columns: columnsOf(visit, filters, conflicts),
+    columns: [
+      ...columnsOf(visit, filters, conflicts),
+      ...requestColumns<FileRow>(lang, { requests, opinions }, (file) => !conflicts.has(file.slug)),
+      labelColumn({ id: 'label-attribue', head: labelRequestWords.granted[lang] }, granted, lang),
+    ],
+    // A team reads its opinion only with the decision.
+    notMerged: ['avis-comite'],
     filters: [...(await filtersOf(visit, me)), await callFilter(visit)],
     sortedBy: 'echeance',
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },

@@ -5,10 +5,12 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
 import { answeredCall } from '../calls/queries.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionWords } from '../core/office.messages.ts';
+import { LabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { FrozenAnswers } from '../filing/deposit-content.component.tsx';
 import { notedCandidature } from './files-desk.component.ts';
 import type { FileRow } from './files-list.page.tsx';
@@ -33,6 +35,7 @@ export async function filePanel(visit: Visit, list: DeskList<FileRow>, slug: str
               {instructionWords.readVersion[lang](deposit.number)}
             </a>
           </p>
+          <LabelAndRules lang={lang} request={await findLabelRequest(ctx, row.id)} />
           <FrozenAnswers
             images={`/candidatures/${slug}/depots/${deposit.number}/images`}
             visit={visit}

@@ -136,7 +136,9 @@ onEmpty(
     assert.equal(own.submissions.length, 15);
     const anna = await own.user('Anna');
     anna.sees('Par Cap Innovation', 'Par Région');
-    assert.doesNotMatch(anna.text, /un an|État|solide et chiffré/);
+    assert.doesNotMatch(anna.text, /un an|État/);
+    // The draft started from the opinion's reasons, which the decision publishes.
+    anna.sees('Un projet solide et chiffré.');
     await anna.follow('Ouvrir le dossier', 'Après le dépôt', 'Décision');
     anna.sees('Un projet solide et chiffré.', '23 novembre 2029');
     const pages = /^\/(mon-espace|appels|candidatures|instruction|decisions|jury|labels)(?!.*\.pdf)/;

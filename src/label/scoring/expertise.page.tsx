@@ -10,6 +10,7 @@ import { declarationWords } from '../conflicts/messages.ts';
 import { declarationsOf } from '../conflicts/queries.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { onlyExpert } from '../core/office.permissions.ts';
+import { AskedLabel, FoldedRules } from '../dossier/governance/label-request.component.tsx';
 import { answerInvitation } from '../jury/experts.actions.ts';
 import { expertiseWords, invitationRefusals } from '../jury/experts.messages.ts';
 import { knownExperts } from '../jury/identities.queries.ts';
@@ -98,6 +99,8 @@ export function EntrustedList({ visit, rows }: { visit: Visit; rows: readonly En
                 <a href={visit.href(`/expertise/${one.assignmentId}`)}>{one.title[lang]}</a>
               </h3>
               <p class="card-meta">{w.since(one.session[lang], formatDay(one.since, lang))}</p>
+              <AskedLabel lang={lang} request={one.request} />
+              <FoldedRules lang={lang} rules={one.request.rules} />
               <declaration.Form
                 visit={visit}
                 thing={{ assignment: one.assignmentId, named: one.title.fr }}

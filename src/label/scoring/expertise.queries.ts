@@ -1,9 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { labelRequests } from '../candidatures/label-request.queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { promiseVersion } from '../jury/expert-profile.rules.ts';
 import { givesAccess } from '../jury/jury.queries.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
+import type { LabelRequest } from '../model/label-request.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -16,6 +19,7 @@ export interface Entrusted {
   readonly session: Said;
   readonly sitsOn: string | null;
   readonly since: Date;
+  readonly request: LabelRequest;
 }
 
 /**
@@ -47,12 +51,16 @@ export async function entrustedTo(ctx: Pick<Ctx, 'db' | 'now'>, expertId: string
     expertId,
     rows.map((row) => row.candidature_id),
   );
-  return rows
-    .filter((row) => !apart.has(row.candidature_id))
-    .map((row) => ({
-      ...{ assignmentId: row.id, slug: row.slug, title: { fr: row.title_fr, en: row.title_en } },
-      ...{ session: { fr: row.session_fr, en: row.session_en }, sitsOn: row.sits_on, since: row.at },
-    }));
+  const shown = rows.filter((row) => !apart.has(row.candidature_id));
+  const requests = await labelRequests(
+    ctx,
+    shown.map((row) => row.candidature_id),
+  );
+  return shown.map((row) => ({
+    ...{ assignmentId: row.id, slug: row.slug, title: { fr: row.title_fr, en: row.title_en } },
+    ...{ session: { fr: row.session_fr, en: row.session_en }, sitsOn: row.sits_on, since: row.at },
+    request: present(requests.get(row.candidature_id), 'an assignment has its candidature'),
+  }));
 }
 
 /** The sessions that ask an expert, or that they said yes to. */

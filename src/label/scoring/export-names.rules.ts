@@ -32,4 +32,38 @@ export const rankingExportNames = {
   corrigee: { fr: 'Note ajustée', en: 'Adjusted score' },
   intervalle: { fr: 'Intervalle à 95 %', en: '95% confidence interval' },
   rang_corrige: { fr: 'Rang ajusté', en: 'Adjusted rank' },
+  rang_label: { fr: 'Rang pour ce label', en: 'Rank for this label', isLast: true },
+} as const satisfies ExportNames;
+
+/** For the columns that the ranking shares with the office's list. */
+export const requestExportNames = {
+  label: { fr: 'Label demandé', en: 'Label applied for', isLast: true },
+  regles: {
+    fr: 'Règles de l’appel',
+    en: 'Rules of the call',
+    isLast: true,
+    values: {
+      broken: { fr: 'Règles non respectées', en: 'Rules not met' },
+      unknown: { fr: 'Règles non vérifiables', en: 'Rules that cannot be checked' },
+      kept: { fr: 'Règles respectées', en: 'Rules met' },
+    },
+  },
+  'regles-non-respectees': { fr: 'Règles non respectées', en: 'Rules not met', isLast: true },
+  'regles-non-verifiables': {
+    fr: 'Règles non vérifiables',
+    en: 'Rules that cannot be checked',
+    isLast: true,
+  },
+  'regles-respectees': { fr: 'Règles respectées', en: 'Rules met', isLast: true },
+  'avis-comite': {
+    fr: 'Avis du comité',
+    en: 'Committee’s opinion',
+    isLast: true,
+    values: {
+      favourable: { fr: 'Favorable', en: 'Favourable' },
+      favourable_with_reservations: { fr: 'Favorable avec réserves', en: 'Favourable with reservations' },
+      back_to_co_construction: { fr: 'Dossier à retravailler', en: 'Sent back for further work' },
+      unfavourable: { fr: 'Défavorable', en: 'Unfavourable' },
+    },
+  },
 } as const satisfies ExportNames;

@@ -16,18 +16,21 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { stepActions } from '../candidatures/selection.component.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { mayKeepJury } from '../core/office.permissions.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import { namedCriteria, passMarksOf } from '../model/score-scale.rules.ts';
-import { rankingExportNames } from './export-names.rules.ts';
+import { rankingExportNames, requestExportNames } from './export-names.rules.ts';
+import type { Ranking, RankingRow } from './ranking.queries.ts';
+import { requestColumns } from './request-columns.component.tsx';
 import { juryResultsWords } from './results.messages.ts';
-import { type RankedDossier, type ReadResults, rankedDossiers } from './results.queries.ts';
+import type { RankedDossier } from './results.queries.ts';
 import { reviewWords } from './review.messages.ts';
 
-type Props = { readonly visit: Visit; readonly jury: ReviewedJurySession; readonly results: ReadResults };
+type Props = { readonly visit: Visit; readonly jury: ReviewedJurySession; readonly results: Ranking };
 
 /** The authority reads a dossier's scores once the committee has finished with it. */
 export function showsScores({ viewer }: Visit, { state }: Pick<JuryDossier, 'state'>): boolean {
@@ -35,31 +38,25 @@ export function showsScores({ viewer }: Visit, { state }: Pick<JuryDossier, 'sta
 }
 
 /** A session's ranking: the columns of every jury, with the adjusted scores. */
-export function sessionRanking({ visit, jury, results }: Props): List<RankedDossier> {
+export function sessionRanking({ visit, jury, results }: Props): List<RankingRow> {
   const { lang } = visit;
   const [w, office] = [inLang(juryResultsWords, lang), inLang(instructionWords, lang)];
   const groups = results.calibration?.groups ?? [];
-  const sections = groups.map(({ experts }, index) => ({
-    id: `groupe${index + 1}`,
-    caption: mayKeepJury(visit.viewer) ? w.groupOf(index + 1, experts.join(', ')) : `${w.group} ${index + 1}`,
-  }));
+  const rows = results.rows.filter((one) => showsScores(visit, one));
   return {
     path: `/jury/${jury.slug}/resultats`,
     title: sharedJuryWords.ranking[lang],
     fileName: `classement-${jury.slug}`,
-    exportNames: rankingExportNames,
+    exportNames: { ...rankingExportNames, ...requestExportNames },
     count: (count) => office.count(formatNumber(count, lang), count > 1),
-    rows: rankedDossiers(jury, results).filter((one) => showsScores(visit, one)),
+    rows,
     key: (row) => row.slug,
     name: (row) => row.title[lang],
     empty: { title: w.nobody, text: w.nobodyHint },
     actions: mayKeepJury(visit.viewer)
       ? stepActions(visit, ['avis', 'decision', 'signature'], jury.slug)
       : [],
-    sections:
-      groups.length > 1
-        ? { all: [...sections, { id: 'groupe0', caption: w.noFigure }], of: (row) => `groupe${row.group}` }
-        : undefined,
+    sections: sectionsOf(visit, results, rows),
     columns: [
       {
         id: 'dossier',
@@ -72,6 +69,14 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
         ...numberColumn<RankedDossier>('experts', w.group, (row) => row.group || null),
         exportOnly: true,
       },
+      {
+        ...numberColumn<RankingRow>(
+          'rang_label',
+          labelRequestWords.rankInLabel[lang],
+          (row) => row.labelRank,
+        ),
+        exportOnly: !rows.some((row) => row.label),
+      },
       ...scoreColumns(lang),
       {
         id: 'etat',
@@ -80,6 +85,7 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
         value: (row) => stateNames[row.state][lang],
         exported: (row) => rankingExportNames.etat.values[row.state][lang],
       },
+      ...requestColumns(lang, results),
       ...adjustedColumns(lang),
       ...criterionColumns(
         lang,
@@ -89,6 +95,39 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
       abstentionsColumn(lang),
     ],
   };
+}
+
+/** One section for each label asked for, and for each group of experts that is ranked apart. */
+function sectionsOf(
+  visit: Visit,
+  { calibration }: Ranking,
+  rows: readonly RankingRow[],
+): List<RankingRow>['sections'] {
+  const { lang } = visit;
+  const w = inLang(juryResultsWords, lang);
+  const groups = calibration?.groups ?? [];
+  const sections = groups.map(({ experts }, index) => ({
+    id: `groupe${index + 1}`,
+    caption: mayKeepJury(visit.viewer) ? w.groupOf(index + 1, experts.join(', ')) : `${w.group} ${index + 1}`,
+  }));
+  const byGroup =
+    groups.length > 1
+      ? {
+          all: [...sections, { id: 'groupe0', caption: w.noFigure }],
+          of: (row: RankingRow) => `groupe${row.group}`,
+        }
+      : undefined;
+  if (!rows.some((row) => row.label)) return byGroup;
+  const idOf = (row: RankingRow): string =>
+    ['classement', row.label?.key, byGroup?.of(row)].filter(Boolean).join('-');
+  const captionOf = (row: RankingRow): string => {
+    const label = (row.label?.name ?? labelRequestWords.notChosen)[lang];
+    const group = byGroup?.all.find((one) => one.id === byGroup.of(row));
+    return group ? `${label} – ${group.caption}` : label;
+  };
+  const captions = new Map(rows.map((row) => [idOf(row), captionOf(row)]));
+  const all = [...captions].map(([id, caption]) => ({ id, caption }));
+  return { all: all.sort((a, b) => a.caption.localeCompare(b.caption, lang)), of: idOf };
 }
 
 function adjustedColumns(lang: Lang): ListColumn<RankedDossier>[] {

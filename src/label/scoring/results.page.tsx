@@ -23,10 +23,11 @@ import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import { JuryFigures, JuryWatch, sessionRanking, showsScores } from './ranking.component.tsx';
+import { type Ranking, readRanking } from './ranking.queries.ts';
 import type { CriterionReasons } from './reasons-per-criterion.rules.ts';
 import { remindExpert } from './reminder.actions.ts';
 import { juryResultsWords, reminderMail, reopeningMail, resultsRefusals } from './results.messages.ts';
-import { type ReadResults, readResults, reasonsAmong, remindersOf } from './results.queries.ts';
+import { reasonsAmong, remindersOf } from './results.queries.ts';
 import { reopenReview } from './review.actions.ts';
 import { ExpertReview } from './review.component.tsx';
 import { everyLine, type Review } from './reviews.queries.ts';
@@ -34,7 +35,7 @@ import { everyLine, type Review } from './reviews.queries.ts';
 type JuryOpinionsProps = {
   readonly visit: Visit;
   readonly jury: ReviewedJurySession;
-  readonly results: ReadResults;
+  readonly results: Ranking;
   /** By candidature: what is drawn from the record for the candidate. */
   readonly reasons: ReadonlyMap<string, readonly CriterionReasons[]>;
 };
@@ -137,7 +138,7 @@ export function WithdrawnOpinions({ visit, jury, results }: Omit<JuryOpinionsPro
 type JuryProgressProps = {
   readonly visit: Visit;
   readonly jury: ReviewedJurySession;
-  readonly results: ReadResults;
+  readonly results: Ranking;
   readonly reminders: ReadonlyMap<string, Date>;
 };
 
@@ -250,7 +251,7 @@ export async function showJuryResults(visit: Visit): Promise<Response> {
   const jury = await scoredJury(visit);
   const { ctx, lang } = visit;
   const w = inLang(juryResultsWords, lang);
-  const results = await readResults(ctx, jury);
+  const results = await readRanking(ctx, jury);
   const known = { jury, reviews: results.reviews, names: [...results.names.values()] };
   const reasons = new Map(jury.dossiers.map(({ id }) => [id, reasonsAmong(known, id)]));
   if (!mayKeepJury(visit.viewer)) return anonymousResults({ visit, jury, results, reasons });
@@ -355,27 +356,40 @@ export const reopening = declareForm<string, string, unknown>({
 /** GET /jury/:session/resultats.xlsx: the ranking as its list shows it. */
 export const downloadRanking: Screen = async (visit) => {
   const jury = await scoredJury(visit);
-  const results = await readResults(visit.ctx, jury);
+  const results = await readRanking(visit.ctx, jury);
   return exportList(visit, sessionRanking({ visit, jury, results }), 'xlsx');
 };
+
+function labelFields(
+  { rows }: Ranking,
+  slug: string,
+): { labelRank: number | null; labelAsked: string | null } {
+  const row = rows.find((one) => one.slug === slug);
+  return { labelRank: row?.labelRank ?? null, labelAsked: row?.label?.key ?? null };
+}
 
 /** GET /jury/:session/resultats.csv: fixed columns for programs, one row for each dossier that the list's filters keep. */
 export const downloadResultsCsv: Screen = async (visit) => {
   const jury = await scoredJury(visit);
-  const results = await readResults(visit.ctx, jury);
+  const results = await readRanking(visit.ctx, jury);
   const kept = new Set(
     (await matchingRows(visit, sessionRanking({ visit, jury, results }))).map((one) => one.slug),
   );
-  const { head, rows } = resultsTable({
-    ...results,
-    dossiers: results.dossiers.filter((one) => kept.has(one.id)),
+  const dossiers = results.dossiers.filter((one) => kept.has(one.id));
+  const { head, rows } = resultsTable({ ...results, dossiers });
+  const lines = dossiers.map(({ id }, index) => {
+    const { labelRank, labelAsked } = labelFields(results, id);
+    return [...(rows[index] ?? []), labelRank, labelAsked];
   });
-  return csvDownload(toCsv(head, rows), `${jury.slug}-resultats.csv`);
+  return csvDownload(toCsv([...head, 'rang_label', 'label_demande'], lines), `${jury.slug}-resultats.csv`);
 };
 
 /** GET /jury/:session/resultats.json: the same, with the scores that count. */
 export const downloadResultsJson: Screen = async (visit) => {
   const jury = await officeJury(visit);
-  const body = jsonText(resultsJson(jury.slug, await readResults(visit.ctx, jury)));
+  const results = await readRanking(visit.ctx, jury);
+  const json = resultsJson(jury.slug, results);
+  const dossiers = json.dossiers.map((one) => ({ ...one, ...labelFields(results, one.id) }));
+  const body = jsonText({ ...json, dossiers });
   return download(body, `${jury.slug}-resultats.json`, 'application/json; charset=utf-8');
 };

@@ -12,6 +12,7 @@ import type { Heading } from '#kit/ui/page-head.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { Cited } from '../core/citation.component.tsx';
+import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import {
   FrozenCriterion,
   FrozenPieces,
@@ -142,6 +143,12 @@ function Dossier({ visit, file }: Props): VNode {
   };
   return (
     <>
+      <VersionLabelAndRules
+        lang={lang}
+        call={frozen.call}
+        content={deposit?.content ?? {}}
+        variant={candidature.variant}
+      />
       <FrozenQuestionnaire {...frozen} />
       {jury.content.criteria.map((criterion) => (
         <section key={criterion.key} class="stack" aria-labelledby={`c-${criterion.key}`}>

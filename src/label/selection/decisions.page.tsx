@@ -2,19 +2,32 @@
 
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { findLabelRequest, labelRequests } from '../candidatures/label-request.queries.ts';
 import { afterSignature, toTeams } from '../candidatures/mailed.component.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { outcomeNames as adviceNames } from '../committee/advice.messages.ts';
-import { isAdverse, outcomesFor, readDecisionForm, textFaults } from '../decisions/decision.rules.ts';
+import {
+  type DecisionText,
+  isAdverse,
+  outcomesFor,
+  overallKey,
+  ownOutcome,
+  readDecisionForm,
+  textFaults,
+} from '../decisions/decision.rules.ts';
 import { isLast, isProposed, signFaults } from '../decisions/decision-signing.rules.ts';
 import { keepAct } from '../decisions/document.page.ts';
 import { writeDecision } from '../decisions/draft.actions.ts';
@@ -25,6 +38,7 @@ import { decisionLetterWords } from '../decisions/letter.messages.ts';
 import { letterQuestions, readLetter } from '../decisions/letter.page.tsx';
 import { decisionPlace, signerNotice } from '../decisions/mail-link.page.ts';
 import { decisionWords, writeDecisionWords } from '../decisions/messages.ts';
+import { decisionName, reasonWords } from '../decisions/names.messages.ts';
 import type { SignerNotice } from '../decisions/next-signer.actions.ts';
 import {
   chainFor,
@@ -37,9 +51,11 @@ import {
   stepsToWrite,
   writtenChains,
 } from '../decisions/queries.ts';
-import { decisionRecord } from '../decisions/record.queries.ts';
+import { decisionRecord, startingText } from '../decisions/record.queries.ts';
 import { signDecision } from '../decisions/signing.actions.ts';
-import { noticeWords, outcomeNames } from '../decisions/team.messages.ts';
+import { noticeWords } from '../decisions/team.messages.ts';
+import { AskedLabel, FoldedRules } from '../dossier/governance/label-request.component.tsx';
+import type { AdviceOutcome } from '../model/advice.rules.ts';
 import {
   answersFor,
   type ChainAnswer,
@@ -47,7 +63,9 @@ import {
   mandateFor,
   stepWaited,
 } from '../model/approval-chain.rules.ts';
+import type { LabelRequest } from '../model/label-request.rules.ts';
 import { selectionWords } from './messages.ts';
+import { type OwnDecision, ownFault, ownFields, ownText, proposedAnswers } from './own-decision.page.ts';
 import type { Done, Ready, Step } from './step.page.ts';
 
 async function filesOf({ ctx }: Visit, selected: readonly Candidature[]): Promise<DecisionFile[]> {
@@ -94,27 +112,55 @@ function sharedNotice(visit: Visit, count: number): (candidature: Candidature) =
   };
 }
 
-function DecisionLink({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
-  return <a href={visit.href(`/decisions/${candidature.slug}`)}>{candidature.title[visit.lang]}</a>;
+interface ApplicationProps {
+  readonly visit: Visit;
+  readonly candidature: Candidature;
+  readonly request: LabelRequest | undefined;
 }
 
-interface ToWrite extends DecisionFile {
+function Application({ visit, candidature, request }: ApplicationProps): VNode {
+  const { lang } = visit;
+  return (
+    <>
+      <a href={visit.href(`/decisions/${candidature.slug}`)}>{candidature.title[lang]}</a>
+      {request && <AskedLabel lang={lang} request={request} />}
+      {request && <FoldedRules lang={lang} rules={request.rules} />}
+    </>
+  );
+}
+
+interface ToWrite extends DecisionFile, OwnDecision {
+  readonly opinion: AdviceOutcome | undefined;
   readonly isAlone: boolean;
   readonly seen: number;
 }
 
-async function write(
-  visit: Visit,
-  { candidature, isAlone, seen }: ToWrite,
+/** This application's decision: its own, or the one that the whole selection gets. */
+async function readText(
+  { ctx, lang }: Visit,
+  row: ToWrite,
   { form }: Sent,
-  next: SignerNotice,
-): Done {
-  const { text, faults } = readDecisionForm(form, candidature.call.content.criteria);
-  const lacks = faults.length > 0 ? faults : textFaults(text, outcomesFor(candidature));
-  if (lacks.length > 0) return refuse<(typeof lacks)[number]>(...lacks);
-  const letter = await readLetter(visit, form);
+): Promise<Result<DecisionText, FormRefusal<string>>> {
+  const own = await readValues(ownFields(row, lang), { form, lang, today: civilDay(ctx.now()) });
+  if (!own.ok) return own;
+  const isOwn = form.text('outcome') === ownOutcome;
+  const common = readDecisionForm(form, row.candidature.call.content.criteria);
+  const faults = common.faults.filter((one) => !isOwn || one.field === 'until');
+  if (faults.length > 0) return refuse(...faults);
+  const text = isOwn ? ownText(row, own.value, form.text('until'), lang) : common.text;
+  const lacks = textFaults(text, outcomesFor(row.candidature));
+  if (lacks.length > 0) return refuse(...lacks.map((code) => (isOwn ? ownFault(row, code) : code)));
+  return ok({ ...text, label: own.value.label });
+}
+
+async function write(visit: Visit, row: ToWrite, sent: Sent, next: SignerNotice): Done {
+  const { candidature, isAlone, seen } = row;
+  const read = await readText(visit, row, sent);
+  if (!read.ok) return read;
+  const text = read.value;
+  const letter = await readLetter(visit, sent.form, text.outcome);
   if (!letter.ok) return letter;
-  const input = { slug: candidature.slug, text: { ...text, letter: letter.value }, seen };
+  const input = { slug: candidature.slug, text: { ...text, letter: letter.value ?? text.letter }, seen };
   const saved = await writeDecision(visit.ctx, visit.viewer, input);
   if (!saved.ok) return saved;
   const mustTell = isAlone && text.outcome !== null && isAdverse(text.outcome);
@@ -127,9 +173,61 @@ async function write(
 const criteriaOf = ({ candidature }: DecisionFile): string =>
   candidature.call.content.criteria.map(({ key, name }) => `${key} ${name.fr}`).join();
 
+function ToWriteTable({ visit, rows }: { visit: Visit; rows: readonly ToWrite[] }): VNode {
+  const { lang } = visit;
+  const [w, names] = [inLang(selectionWords, lang), inLang(decisionWords, lang)];
+  return (
+    <DataTable
+      caption={names.toDecide}
+      hideCaption
+      rows={rows}
+      columns={[
+        {
+          head: names.candidature,
+          cell: (row) => <Application visit={visit} candidature={row.candidature} request={row.request} />,
+        },
+        {
+          head: names.advice,
+          cell: ({ opinion }) => (opinion ? adviceNames[opinion][lang] : names.adviceNone),
+        },
+        rows.some((one) => one.draft) && {
+          head: names.draft,
+          text: true,
+          cell: (row) => row.draft && w.replacesDraft,
+        },
+      ]}
+    />
+  );
+}
+
+/** Each application's own decision is proposed. The fields of a common decision show once its outcome is chosen. */
+async function decisionForm(
+  visit: Visit,
+  rows: readonly ToWrite[],
+): Promise<Pick<Step['page'], 'questions' | 'values'>> {
+  const { lang } = visit;
+  const w = inLang(selectionWords, lang);
+  const shown = rows.find((one) => one.candidature.renews === null) ?? rows[0];
+  if (!shown) return { questions: [] };
+  const { outcome, until, grounds } = decisionQuestions(lang, shown.candidature);
+  const choices = [{ value: ownOutcome, label: w.ownOutcome }, ...outcome.choices];
+  const when = { name: 'outcome', is: outcomesFor(shown.candidature) };
+  const each = ask.each(rows, (row) => ownFields(row, lang)).parts;
+  return {
+    questions: [
+      { ...outcome, kind: 'radio', hint: w.outcomeHint, choices },
+      until,
+      ...each.questions('', lang),
+      ...grounds.map((one) => ({ ...one, when })),
+      ...(await letterQuestions(visit)),
+    ],
+    values: { outcome: ownOutcome, ...each.texts('', rows.map(proposedAnswers), lang) },
+  };
+}
+
 export async function decisionStep(asked: Visit, selected: readonly Candidature[]): Promise<Step> {
   const { ctx, lang } = asked;
-  const [w, names] = [inLang(selectionWords, lang), inLang(decisionWords, lang)];
+  const w = inLang(selectionWords, lang);
   const chains = await writtenChains(ctx);
   const files = await filesOf(
     asked,
@@ -152,12 +250,12 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
     }),
   );
   const [first] = own;
-  const rows = own.filter((one) => first && criteriaOf(one) === criteriaOf(first));
-  const advices = new Map<string, string>();
-  for (const { candidature } of rows) {
-    const { written, outside } = await decisionRecord(ctx, candidature);
-    const outcome = (written ?? outside)?.outcome;
-    advices.set(candidature.slug, outcome ? adviceNames[outcome][lang] : names.adviceNone);
+  const rows: ToWrite[] = [];
+  for (const file of own.filter((one) => first && criteriaOf(one) === criteriaOf(first))) {
+    const record = await decisionRecord(ctx, file.candidature);
+    const request = await findLabelRequest(ctx, file.candidature.id);
+    const opinion = (record.written ?? record.outside)?.outcome;
+    rows.push({ ...file, request, opinion, start: startingText(file, record) });
   }
   const isAlone = rows.some((one) => one.isAlone);
   const limits = await limitsOf(
@@ -169,27 +267,10 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
     <>
       <LabelLimits visit={visit} limits={limits} />
       {rows.length < own.length && <Notice kind="info" text={w.otherCriteria} />}
-      <DataTable
-        caption={names.toDecide}
-        hideCaption
-        rows={rows}
-        columns={[
-          {
-            head: names.candidature,
-            cell: (row) => <DecisionLink visit={visit} candidature={row.candidature} />,
-          },
-          { head: names.advice, cell: (row) => advices.get(row.candidature.slug) },
-          rows.some((one) => one.draft) && {
-            head: names.draft,
-            text: true,
-            cell: (row) => row.draft && w.replacesDraft,
-          },
-        ]}
-      />
+      <ToWriteTable visit={visit} rows={rows} />
       {isAlone && <Notice kind="warning" text={w.decidesAlone} />}
     </>
   );
-  const shown = rows.find((one) => one.candidature.renews === null) ?? first;
   return {
     visit,
     ready: new Map(
@@ -205,9 +286,7 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
       lead: w.decisionLead,
       mails: async () => ({ ...afterSignature(await toTeams(asked.ctx, selected)), atMost: true }),
       intro,
-      questions: shown
-        ? [...decisionQuestions(lang, shown.candidature), ...(await letterQuestions(visit))]
-        : [],
+      ...(await decisionForm(visit, rows)),
       button: writeDecisionWords[isAlone ? 'handOnAlone' : 'handOn'][lang],
     },
   };
@@ -235,19 +314,21 @@ function toSign({ ctx, viewer }: Visit, { candidature, draft, reports }: Decisio
 
 function DraftText({ visit: { lang }, draft }: { visit: Visit; draft: Decision }): VNode {
   const [w, sides] = [inLang(decisionWords, lang), inLang(writeDecisionWords, lang)];
-  const { outcome, until, reasons, recommendations, considerations, letter } = presentText(draft);
+  const { outcome, until, reasons, recommendations, considerations, letter, label } = presentText(draft);
   const notice = draft.notices.at(-1);
+  const about = (key: string): string => (key === overallKey ? reasonWords.overall[lang] : key);
   const texts = [
     until && noticeWords.until[lang](formatPartialDate(until, lang)),
     ...reasons.map(
-      (one) => `${one.criterion} (${one.weighs === 'for' ? sides.sideFor : sides.sideAgainst}) ${one.text}`,
+      (one) =>
+        `${about(one.criterion)} (${one.weighs === 'for' ? sides.sideFor : sides.sideAgainst}) ${one.text}`,
     ),
     ...recommendations.map((one) => `- ${one}`),
     considerations,
   ];
   return (
     <>
-      <strong>{outcome && outcomeNames[outcome][lang]}</strong>
+      <strong>{outcome && decisionName(outcome, label, lang)}</strong>
       <TypedText text={texts.filter(Boolean).join('\n')} />
       {letter && (
         <details>
@@ -297,6 +378,10 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
   const button: Button[] = [{ label: w.confirm, name: 'answer', value: 'approved' }];
   if (rows.every(({ step }) => step?.answers.includes('requires_modification')))
     button.push({ label: names.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
+  const requests = await labelRequests(
+    asked.ctx,
+    rows.map((row) => row.candidature.id),
+  );
   const table = (
     <DataTable
       caption={names.draft}
@@ -305,7 +390,13 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
       columns={[
         {
           head: names.candidature,
-          cell: (row) => <DecisionLink visit={visit} candidature={row.candidature} />,
+          cell: (row) => (
+            <Application
+              visit={visit}
+              candidature={row.candidature}
+              request={requests.get(row.candidature.id)}
+            />
+          ),
         },
         { head: names.outcome, text: true, cell: (row) => <DraftText visit={visit} draft={row.draft} /> },
         { head: w.effect, text: true, cell: (row) => w[row.effect] },

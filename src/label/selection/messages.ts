@@ -22,8 +22,22 @@ export const selectionWords = {
     en: 'Reasons, for the opinions that have none in the record',
   },
   decisionLead: {
-    fr: 'Pour les dossiers qui ont l’avis du comité, si vous êtes la première étape de leur circuit d’approbation. Tous reçoivent la même décision et les mêmes motifs, qui seront publics. La suite du circuit s’applique à chacun.',
-    en: 'For applications that have the committee’s opinion, if you are the first of their approval steps. They all get the same decision and the same reasons, which will be public. The other approval steps apply to each one.',
+    fr: 'Pour les dossiers qui ont l’avis du comité, si vous êtes la première étape de leur circuit d’approbation. Chaque projet part de l’avis du comité, ou du projet déjà enregistré. Relisez les motifs, qui seront publics. La suite du circuit s’applique à chacun.',
+    en: 'For applications that have the committee’s opinion, if you are the first of their approval steps. Each draft starts from the committee’s opinion, or from the draft already saved. Check the reasons, which will be public. The other approval steps apply to each one.',
+  },
+  ownOutcome: {
+    fr: 'Une décision par dossier, d’après son avis',
+    en: 'A decision for each application, based on its opinion',
+  },
+  outcomeHint: {
+    fr: 'Sauf avec le premier choix, tous les dossiers reçoivent la même décision et les mêmes motifs.',
+    en: 'Except with the first option, all the applications get the same decision and the same reasons.',
+  },
+  ownDecision: { fr: 'Décision pour ce dossier', en: 'Decision on this application' },
+  ownReason: { fr: 'Motifs pour ce dossier', en: 'Reasons for this application' },
+  keptReasons: {
+    fr: (text: string) => `Le projet reprend aussi\u00a0: ${text}`,
+    en: (text: string) => `The draft also includes: ${text}`,
   },
   otherCriteria: {
     fr: 'Les dossiers dont l’appel a d’autres critères sont laissés de côté : sélectionnez-les à part.',
@@ -49,6 +63,10 @@ export const selectionWords = {
 } as const;
 
 export const selectionRefusals = {
+  OWN_REASON_REQUIRED: {
+    fr: 'Saisissez les motifs de cette décision.',
+    en: 'Enter the reasons for this decision.',
+  },
   SESSION_REQUIRED: {
     fr: 'Choisissez une séance pour les dossiers déjà présentés au jury.',
     en: 'Choose a meeting for the applications that have already been sent to the committee.',

@@ -7,6 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { draftPicture } from '../dossier/embeds/pictures.page.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
+import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
@@ -55,6 +56,7 @@ export const showReading: Screen = async (visit) => {
     },
     body: (
       <>
+        <VersionLabelAndRules lang={lang} call={candidature.call.content} content={content} />
         <FrozenAnswers {...shared} images={`/lectures/${secret}/images`} call={candidature.call.content} />
         <FrozenSupport {...shared} />
         <FrozenGovernance visit={visit} content={content.governance} />

@@ -10,9 +10,15 @@ import { personName } from '#people/public.ts';
 import { type Call, listCalls } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
-import { type Candidature, findAim } from '../../candidatures/queries.ts';
+import type { Candidature } from '../../candidatures/queries.ts';
 import { judgeDeclared, type Measure, measureKeys } from '../../model/call-content.rules.ts';
-import { composed, declaredBy, type GovernanceContent, noGovernance } from '../../model/governance.rules.ts';
+import {
+  composed,
+  declaredBy,
+  type GovernanceContent,
+  isDeclared,
+  noGovernance,
+} from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { saveGovernance } from './actions.ts';
 import { readGovernance, typedGovernance, typedGroups } from './form.rules.ts';
@@ -158,7 +164,6 @@ async function draw(visit: Visit, shown: Composition): Promise<Response> {
   const w = inLang(governanceWords, lang);
   const { slug, title, call } = candidature;
   const content = saved?.content ?? noGovernance;
-  const { variant } = await findAim(visit.ctx, candidature.id);
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
@@ -166,9 +171,9 @@ async function draw(visit: Visit, shown: Composition): Promise<Response> {
     body: (
       <>
         <GovernanceSeats visit={visit} content={content} />
-        {content.seats.length > 0 && (
+        {isDeclared(content) && (
           <GovernanceRules
-            aim={variant}
+            aim={candidature.variant}
             visit={visit}
             slug={slug}
             own={call}

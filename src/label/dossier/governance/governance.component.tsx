@@ -1,23 +1,22 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { measureSaid, needSaid } from '../../calls/terms.component.tsx';
 import { Cited } from '../../core/citation.component.tsx';
-import { activeValue, type RuleAnswer, type Verdict } from '../../model/call-content.rules.ts';
+import { activeValue, measureKeys, measures, type RuleAnswer } from '../../model/call-content.rules.ts';
 import { colleges, type GovernanceContent, holders } from '../../model/governance.rules.ts';
+import { rulesSummary, VerdictBadge } from './label-request.component.tsx';
 import { governanceWords } from './messages.ts';
 
 type GovernanceAnswersProps = { readonly visit: Visit; readonly answers: readonly RuleAnswer[] };
 
-const tones = { kept: 'success', broken: 'error', unknown: 'blank' } as const;
-
 /** Rule by rule: the answer, what was declared, what is needed and its source. A list and not a table: it is read on a phone. */
 export function GovernanceAnswers({ visit, answers }: GovernanceAnswersProps) {
-  const w = inLang(callWords, visit.lang);
-  const count = (verdict: Verdict) => answers.filter((one) => one.verdict === verdict).length;
   return (
     <section aria-labelledby="answers">
-      <h2 id="answers">{w.summary(count('kept'), count('broken'), count('unknown'))}</h2>
+      <h2 id="answers">{rulesSummary(answers, visit.lang)}</h2>
       <ul class="stack">
         {answers.map((answer) => (
           <Answer key={answer.rule.key} visit={visit} answer={answer} />
@@ -31,15 +30,11 @@ function Answer({ visit, answer }: { readonly visit: Visit; readonly answer: Rul
   const { lang } = visit;
   const w = inLang(callWords, lang);
   const { rule, declared, verdict, otherwise } = answer;
-  const said = { kept: w.kept, broken: w.broken, unknown: w.cannotTell }[verdict];
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return (
     <li>
       <p>
-        <span class="badge" data-tone={tones[verdict]}>
-          {said}
-        </span>{' '}
-        <strong>{rule.says[lang]}</strong>
+        <VerdictBadge lang={lang} verdict={verdict} /> <strong>{rule.says[lang]}</strong>
       </p>
       <p>
         {w.declared}
@@ -101,6 +96,26 @@ export function GovernanceSeats({ visit, content }: GovernanceSeatsProps) {
   );
 }
 
+/** The seats, then the figures that were declared beside them. */
+export function DeclaredGovernance({ visit, content }: GovernanceSeatsProps): VNode {
+  const { lang } = visit;
+  const figures = measureKeys.flatMap((key) => {
+    const value = content.means[key];
+    if (value === undefined) return [];
+    return (
+      <Fact key={key} term={measures[key].name[lang]}>
+        {measureSaid(key, value, lang)}
+      </Fact>
+    );
+  });
+  return (
+    <>
+      <GovernanceSeats visit={visit} content={content} />
+      {figures.length > 0 && <dl class="facts">{figures}</dl>}
+    </>
+  );
+}
+
 /** The steering body that a deposit froze; nothing where it holds none. */
 export function FrozenGovernance({
   visit,
@@ -113,7 +128,7 @@ export function FrozenGovernance({
   return (
     <section aria-labelledby="frozen-governance">
       <h2 id="frozen-governance">{governanceWords.frozen[visit.lang]}</h2>
-      <GovernanceSeats visit={visit} content={content} />
+      <DeclaredGovernance visit={visit} content={content} />
     </section>
   );
 }
