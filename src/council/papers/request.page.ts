@@ -1,3 +1,4 @@
+import { civilDay } from '#kit/dates/instant.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
@@ -28,4 +29,9 @@ export async function linkedItem(visit: Visit): Promise<ReadItem> {
   const item = found(sitting.items.find(({ rank }) => rank === rankOf(visit)));
   if (isKeptFrom(sitting, item, sending.seatId)) throw new Stop('NOT_FOUND');
   return { sitting, item };
+}
+
+/** The date of their PDF. Without a notice it is the day, so that visitors share one rendering. */
+export function papersDate({ convocation }: SittingNow, now: Date): Date {
+  return convocation?.sentAt ?? new Date(civilDay(now));
 }

@@ -18,7 +18,7 @@ import { convocationPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { loadText, preparedSitting } from '../publication/text.page.tsx';
 import { changeSlidesVisibility } from './actions.ts';
-import { type ReadItem, readableItem } from './request.page.ts';
+import { papersDate, type ReadItem, readableItem } from './request.page.ts';
 import { currentDeck } from './slides.rules.ts';
 
 /** The organisations that a subject's slides may name today. The routes supply it, since the council does not import the label. */
@@ -36,7 +36,7 @@ export async function publicDeck(
 }
 
 async function slidesFile(ctx: Ctx, deck: SlideDeck, sitting: SittingNow, rank: number): Promise<Response> {
-  const file = await renderSlides(deck, ctx.files, sitting.convocation?.sentAt ?? ctx.now());
+  const file = await renderSlides(deck, ctx.files, papersDate(sitting, ctx.now()));
   return download(file, `diapositives-${sitting.slug}-point-${rank}.pdf`, mediaTypes.pdf);
 }
 

@@ -19,7 +19,7 @@ import { councilWords } from '../model/messages.ts';
 import { seatOf } from '../model/sitting.rules.ts';
 import { itemHeading, itemName } from '../sittings/item.component.tsx';
 import { addressOf, sittingCrumbs } from '../sittings/request.page.ts';
-import { type ReadItem, readableItem } from './request.page.ts';
+import { papersDate, type ReadItem, readableItem } from './request.page.ts';
 import { slidesControl } from './slides.page.tsx';
 
 /** A rehearsal has no notice, and so no note. */
@@ -110,7 +110,7 @@ export function downloadItemTexts(load: (visit: Visit) => Promise<ReadItem>): Sc
       meta: plannedAt ? [{ label: letterWords.when[lang], value: formatInstant(plannedAt, lang) }] : [],
       blocks: [...noteBlocks, ...draftBlocks(texts.at(-1), lang, 1)],
       footer: sitting.title[lang],
-      at: texts.at(-1)?.at ?? sitting.convocation?.sentAt ?? ctx.now(),
+      at: texts.at(-1)?.at ?? papersDate(sitting, ctx.now()),
     };
     const file = await renderPdf(document, await letterheadOf(ctx, assembly.organisationId));
     const response = download(file, `${sitting.slug}-point-${item.rank}.pdf`, mediaTypes.pdf);
