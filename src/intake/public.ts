@@ -49,7 +49,15 @@ export {
 } from './completeness/rules.ts';
 export { withApplicantDetails } from './core/applicant-details.rules.ts';
 export { callMailSubject } from './core/subjects.rules.ts';
-export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
+export type {
+  AnsweredCall,
+  ArchiveFile,
+  Desk,
+  DeskKind,
+  DeskList,
+  JuryResult,
+  RequestDraft,
+} from './desk/rules.ts';
 export { documentFiles, type Upload } from './documents/rules.ts';
 export { type ClosingDraft, closesSoon, draftKey } from './drafts/rules.ts';
 export { latePermissions, lateUntil, permissionsToRemind } from './late-filing/queries.ts';

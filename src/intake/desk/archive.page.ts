@@ -1,4 +1,3 @@
-import type { Piece } from '#evidence/public.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
@@ -10,29 +9,39 @@ import { allRows, exportedRows } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import { archiveLimits, uniqueNames } from './archive.rules.ts';
 import { deskWords } from './messages.ts';
-import type { DeskKind } from './rules.ts';
+import type { ArchiveFile, DeskKind } from './rules.ts';
 
 interface Entry {
   readonly path: readonly string[];
-  readonly piece: Piece;
+  readonly file: ArchiveFile;
 }
 
 /** `<list>.zip`: the attachments of what is filtered or selected, in a folder for each application. */
 export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
   return async (visit) => {
     const list = await kind.list(visit);
+    if (!list.downloads?.length) throw new Stop('NOT_FOUND');
     const { desk } = list;
     const rows = (await allRows((await exportedRows(visit, list)).batches)).filter(desk.mayRead);
     const piecesOf = await kind.attachments(visit.ctx, rows);
     const folderName = uniqueNames('folders');
-    const entries = rows.flatMap((row): Entry[] => {
+    const entries: Entry[] = [];
+    for (const row of rows) {
       const folder = folderName(
         [...new Set([desk.applicant(row), list.name(row)])].filter(Boolean).join(' - '),
       );
       const fileName = uniqueNames('files');
-      return piecesOf(row).map((piece) => ({ path: [folder, fileName(piece.filename)], piece }));
-    });
-    if (!list.downloads?.length) throw new Stop('NOT_FOUND');
+      const pieces = piecesOf(row);
+      const files: ArchiveFile[] = [
+        ...pieces.map(({ filename, bytes, sha256 }) => ({
+          filename,
+          bytes,
+          content: () => visit.ctx.files.get(sha256),
+        })),
+        ...((await kind.documents?.(visit, row, pieces)) ?? []),
+      ];
+      entries.push(...files.map((file) => ({ path: [folder, fileName(file.filename)], file })));
+    }
     if (entries.length === 0)
       return page(visit, {
         title: deskWords.attachments[visit.lang],
@@ -40,7 +49,7 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
         actions: [{ path: list.path, label: deskWords.backToList[visit.lang] }],
         body: null,
       });
-    const bytes = entries.reduce((sum, one) => sum + one.piece.bytes, 0n);
+    const bytes = entries.reduce((sum, one) => sum + (one.file.bytes ?? 0n), 0n);
     if (bytes > archiveLimits.bytes || entries.length > archiveLimits.files)
       throw new Stop('BODY_UNREADABLE', deskWords.archiveTooLarge);
     const name = [list.fileName, deskWords.attachmentsFile[visit.lang], civilDay(visit.ctx.now())].join('-');
@@ -51,8 +60,8 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
 }
 
 async function* contentsOf({ ctx }: Visit, entries: readonly Entry[]): AsyncGenerator<ZipEntry> {
-  for (const [rank, { path, piece }] of entries.entries()) {
+  for (const [rank, { path, file }] of entries.entries()) {
     reportProgress(ctx, 'exporting', rank, entries.length);
-    yield { path, content: await ctx.files.get(piece.sha256) };
+    yield { path, content: await file.content() };
   }
 }

@@ -7,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
+import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Gate } from '#kit/http/route.ts';
@@ -78,6 +79,8 @@ export interface DeskKind<Row> {
   noted(visit: Visit): Promise<NotedApplication>;
   /** The files that go in the zip. */
   attachments(ctx: Ctx, rows: readonly Row[]): Promise<(row: Row) => readonly Piece[]>;
+  /** The row's other files for the zip. They are named after its attachments, which so keep their names. */
+  documents?(visit: Visit, row: Row, attached: readonly Piece[]): Promise<readonly ArchiveFile[]>;
   /** The first is proposed. */
   readonly outcomes: readonly Completeness[];
   /** Asks who follows a complete application. */
@@ -99,4 +102,12 @@ export interface DeskKind<Row> {
 
 export function examinationPath(listPath: string): string {
   return `${listPath}/selection/examen`;
+}
+
+export interface ArchiveFile {
+  readonly filename: string;
+  /** Null where its size is not recorded. */
+  readonly bytes: bigint | null;
+  /** Called when its turn comes in the zip. */
+  content(): Promise<ZipEntry['content']>;
 }

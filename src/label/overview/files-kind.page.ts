@@ -10,6 +10,7 @@ import { requestRefusals } from '../examination/messages.ts';
 import { instructionKeep, instructionRead } from '../examination/permissions.ts';
 import { openRequest } from '../examination/requests.actions.ts';
 import { depositedPieces } from './answers.queries.ts';
+import { filedDocuments } from './archive.page.ts';
 import { contactField } from './bulk-contact.page.ts';
 import { notedCandidature } from './files-desk.component.ts';
 import { type FileRow, filesList } from './files-list.page.tsx';
@@ -36,6 +37,7 @@ export const labelDeskKind: DeskKind<FileRow> = {
     );
     return ({ id }) => pieces.get(id) ?? [];
   },
+  documents: filedDocuments,
   outcomes: ['complete', 'incomplete'],
   contactField: (visit) => contactField(visit, instructionWords.contactHint),
   reasons: ['question', ...correctionReasons],

@@ -187,9 +187,22 @@ story(
     });
     const zip = await office.raw(`/instruction.zip?selection=lignes&ligne=${slug}`);
     assert.equal(zip.status, 200);
-    assert.equal(
-      Object.keys(unzipSync(new Uint8Array(await zip.arrayBuffer()))).length,
-      (pieces as unknown[]).length,
+    const entries = Object.entries(unzipSync(new Uint8Array(await zip.arrayBuffer())));
+    assert.deepEqual(
+      entries.map(([path]) => path.split('/')[1]),
+      [...(pieces as { filename: string }[]).map((one) => one.filename), `${slug}-v1.pdf`],
+    );
+    const dossier = await office.raw(`${rehearsalFile}/depots/1/dossier.pdf`);
+    assert.deepEqual(entries.at(-1)?.[1], new Uint8Array(await dossier.arrayBuffer()));
+    // Like a council's extract, the filed documents now belong to another record.
+    await sqlOn(world, 'alter table evidence.piece disable trigger user');
+    await sqlOn(
+      world,
+      `update evidence.piece set subject = 'council/deliberation/' || id where subject like 'label/%'`,
+    );
+    assert.deepEqual(
+      unzipSync(await office.download(`/instruction.zip?selection=lignes&ligne=${slug}`)),
+      Object.fromEntries(entries),
     );
     for (const reader of [lead, await world.enter('mandate/expert')])
       for (const path of ['/instruction.zip', panel, '/instruction/selection/examen?selection=tout'])

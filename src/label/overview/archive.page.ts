@@ -1,0 +1,40 @@
+import { findPiece, type Piece } from '#evidence/public.ts';
+import type { ArchiveFile } from '#intake/public.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { issuedFile } from '#people/documents/actions.ts';
+import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { attachmentsOf } from '../downloads/document.component.ts';
+import { readPrintedDossier } from '../downloads/queries.ts';
+import { filedDossier, variantOf } from '../downloads/source.component.ts';
+
+/** For the office's zip: the last filed version's PDF, and its documents that are not among the team's uploads. Checks no right. */
+export async function filedDocuments(
+  { ctx, lang }: Visit,
+  { id, slug }: { readonly id: string; readonly slug: string },
+  uploads: readonly Piece[],
+): Promise<ArchiveFile[]> {
+  const number = await lastDeposit(ctx, id);
+  const deposit = number === null ? null : await findDeposit(ctx, id, number);
+  const candidature = deposit && (await findCandidature(ctx, slug));
+  if (!deposit || !candidature) return [];
+  const printed = await readPrintedDossier(ctx, { candidature, deposit, content: deposit.content });
+  // Before the zip starts, so that a failure is an error page and not a cut file.
+  const pdf = await issuedFile(ctx, filedDossier, {
+    record: deposit.id,
+    ...variantOf(printed),
+    lang,
+    format: 'pdf',
+  });
+  const others = new Map(attachmentsOf(printed).map((one) => [one.sha256, one.filename]));
+  for (const { id: voteId, pieceId } of printed.votes.outside) {
+    const isCited = printed.deliberations.some((one) => one.id === voteId);
+    const resolution = isCited && pieceId !== null ? await findPiece(ctx, pieceId) : null;
+    if (resolution) others.set(resolution.sha256, resolution.filename);
+  }
+  for (const { sha256 } of uploads) others.delete(sha256);
+  return [
+    { filename: `${slug}-v${number}.pdf`, bytes: BigInt(pdf.size), content: pdf.content },
+    ...[...others].map(([hash, filename]) => ({ filename, bytes: null, content: () => ctx.files.get(hash) })),
+  ];
+}
