@@ -9,6 +9,7 @@ import { stepPathFor } from '../candidatures/selection.component.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { selectionStepNames } from '../core/selection.messages.ts';
 import { mandateFor } from '../model/approval-chain.rules.ts';
+import { announcementLinks } from './announce.page.tsx';
 import { silenceDay } from './appeal-clock.rules.ts';
 import { decisionWords } from './messages.ts';
 import { Awaited } from './next-step.page.tsx';
@@ -47,6 +48,7 @@ export const showDecisions: Screen = async (visit) => {
           <Cards visit={visit} lines={toDecide} />
         </section>
         <Others visit={visit} id="appeals" title={w.appealsAwaited} lines={appeals} />
+        {await announcementLinks(visit)}
         <Others visit={visit} id="labels" title={w.labels} lines={labels} />
       </>
     ),

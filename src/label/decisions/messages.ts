@@ -36,6 +36,11 @@ export const decisionWords = {
     fr: 'Chaque étape doit être validée par une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit avant de rédiger le projet. Si le projet est déjà transmis, demandez d’abord sa modification.',
     en: 'Each step needs a different person: if you send this draft for approval, someone else must sign it. If the authority makes decisions on its own in your programme, edit the approval steps before you write the draft. If the draft has already been sent, request changes to it first.',
   },
+  announce: { fr: 'Annoncer les lauréats', en: 'Announce the results' },
+  announceCall: {
+    fr: (call: string) => `Préparer l’annonce de « ${call} »`,
+    en: (call: string) => `Prepare the announcement for “${call}”`,
+  },
   chainLink: { fr: 'Circuit d’approbation', en: 'Approval steps' },
   candidature: { fr: 'Candidature', en: 'Application' },
   goTo: {

@@ -46,6 +46,7 @@ export type SiteTables = {
     address: string | null;
     placement: Placement | null;
     sort_order: number | null;
+    label_call: string | null;
   };
   'site.page_address': { post_id: string; address: string; territory_id: string | null };
   'site.post_version': {

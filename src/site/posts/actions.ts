@@ -12,7 +12,7 @@ import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
-import { sitePermissions } from '../core/permissions.ts';
+import { postVerb, sitePermissions } from '../core/permissions.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PostSource, SiteTables } from '../core/tables.ts';
 import type { Post } from './queries.ts';
@@ -27,6 +27,8 @@ export interface PostDraft {
   readonly happenedOn?: PartialDate | undefined;
   /** Keeps a new post for the team until they publish it. */
   readonly keepAsDraft?: boolean;
+  /** For a new post that announces this call's labels. */
+  readonly labelCall?: string | undefined;
   /** The first image of a new post. */
   readonly photo?: Photo | null;
   /** Key of this submission: sent twice, it publishes once. */
@@ -43,7 +45,7 @@ export async function publishPost(
   // `/actualites/nouvelle` is the form.
   { id, slug } = { id: newId(ctx.now()), slug: slugOf(draft.titleFr).replace(/^nouvelle$/, 'une-nouvelle') },
 ): Promise<Result<string, PostRefusal>> {
-  await requireEditor(ctx, viewer, 'post.write');
+  await requireEditor(ctx, viewer, postVerb(draft.labelCall));
   const at = ctx.now();
   return runAction<string, PostRefusal>(ctx, {
     allowed: those(sitePermissions, 'post.write'),
@@ -59,6 +61,7 @@ export async function publishPost(
           kind: 'news',
           territory_id: ctx.territory?.id ?? null,
           published_at: at,
+          label_call: draft.labelCall ?? null,
           author_id: viewer.personId,
         })
         .execute();
@@ -211,13 +214,13 @@ export async function liftWithdrawal(
 
 /** The slug of a post that this viewer may change; stops anybody else. */
 export async function ownSlug(ctx: Ctx, viewer: Viewer, id: string): Promise<string> {
-  await requireEditor(ctx, viewer, 'post.write');
   const post = await ctx.db
     .withTables<SiteTables>()
     .selectFrom('site.post')
-    .select('slug')
+    .select(['slug', 'label_call'])
     .where('id', '=', id)
     .where(await ownedBySite(ctx))
     .executeTakeFirst();
+  await requireEditor(ctx, viewer, postVerb(post?.label_call));
   return found(post).slug;
 }

@@ -9,7 +9,6 @@ import {
 } from '#champions/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -19,13 +18,9 @@ import { sitePath, siteState } from '../core/site.queries.ts';
 import { championNewsWords } from './champions.messages.ts';
 import { type PreparedPost, postScreens } from './posts.page.tsx';
 import { listPosts } from './queries.ts';
-import { shortened } from './text.rules.ts';
+import { literal, shortened } from './text.rules.ts';
 
 const namedMax = 50;
-
-function literal(text: string): string {
-  return asMarkdown(text.replace(/\s+/g, ' '), 'plain');
-}
 
 /** A summary in the other language is left out. */
 function lineOf(actor: Actor, lang: Lang): string {

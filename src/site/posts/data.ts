@@ -7,7 +7,7 @@ export const postsData: DataWithFiles = {
   tables: {
     'site.post': {
       page: "case kind when 'news' then '/actualites/' || slug when 'page' then '/pages/' || address end",
-      plain: 'slug happened_on kind placement',
+      plain: 'slug happened_on kind placement label_call',
       text: 'source address',
       authors: { publishing: 'author_id' },
     },

@@ -7,21 +7,18 @@ import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
-import { canEdit } from '../core/scope.page.ts';
+import { readablePost } from './access.page.ts';
 import { PostFigure } from './content.component.tsx';
 import { addPostImage, removePostImage } from './images.actions.ts';
 import { postImageRefusals, siteWords } from './messages.ts';
 import { crumbsTo, loadPost } from './posts.page.tsx';
-import { listPosts, type Post } from './queries.ts';
+import type { Post } from './queries.ts';
 
 const refusals = { ...siteRefusals, ...imageRefusals, ...postImageRefusals };
 
 /** GET /actualites/:slug/images/:id: for those who may read the post. */
 export const showPostImage: Screen = async (visit) => {
-  const { ctx, params } = visit;
-  const writes = await canEdit(visit, 'post.write');
-  const [post] = await listPosts(ctx, { slug: params['slug'] ?? '', ...(writes && { state: 'any' }) });
-  return postImageResponse(visit, found(post));
+  return postImageResponse(visit, found(await readablePost(visit)));
 };
 
 /** The image of this post that the address names. */

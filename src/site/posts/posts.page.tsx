@@ -25,10 +25,12 @@ import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import { dateField, urlField, versionField } from '../core/fields.component.ts';
+import { postVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
+import { readablePost, unpublishedPosts } from './access.page.ts';
 import {
   correctPost,
   type PostDraft,
@@ -52,7 +54,7 @@ export const showPosts: Screen = async (visit) => {
   const number = Math.min(askedPage(visit), Math.ceil(total / pageSize) || 1);
   const posts = await listPosts(visit.ctx, { limit: pageSize, offset: (number - 1) * pageSize });
   const writes = await canEdit(visit, 'post.write');
-  const withdrawn = writes ? await listPosts(visit.ctx, { limit: pageSize, state: 'withdrawn' }) : [];
+  const withdrawn = await unpublishedPosts(visit, pageSize);
   return page(visit, {
     title: w.posts,
     description: w.postsLead,
@@ -89,9 +91,9 @@ export const showPosts: Screen = async (visit) => {
 export const showPost: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
   const slug = visit.params['slug'] ?? '';
-  const writes = await canEdit(visit, 'post.write');
-  const [post] = await listPosts(visit.ctx, { slug, limit: 1, ...(writes && { state: 'any' }) });
+  const post = await readablePost(visit);
   if (!post) return redirectToOwner(visit, slug);
+  const writes = await canEdit(visit, postVerb(post.labelCall));
   const figures = post.images.map((image) => (
     <PostFigure
       key={image.id}
@@ -266,6 +268,7 @@ const ownKeyField: FormField<string | null> = ask
 export interface PreparedPost {
   readonly texts: Texts;
   readonly notice: ActPage['notice'];
+  readonly labelCall?: string;
   /** Where to go once it is published. */
   next(slug: string): string;
 }
@@ -283,12 +286,13 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
       button: publishButtons(visit.lang),
       crumbs: crumbsTo(visit, null),
     }),
-    act: async ({ ctx, viewer }, _, { values: { photo, draft, ownKey, ...typed }, once }) => {
+    act: async ({ ctx, viewer }, prepared, { values: { photo, draft, ownKey, ...typed }, once }) => {
       const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
       if (!stored.ok) return stored;
       return publishPost(ctx, viewer, {
         ...typed,
         photo: stored.value,
+        labelCall: prepared?.labelCall,
         keepAsDraft: draft !== '',
         once: ownKey ?? once,
       });
@@ -349,9 +353,10 @@ export const republishScreens: ActScreens = fieldScreens({
 });
 
 export async function loadPost({ ctx, viewer, params }: Visit): Promise<Post | null> {
-  await requireEditor(ctx, viewer, 'post.write');
   const slug = params['slug'];
-  return slug === undefined ? null : found((await listPosts(ctx, { slug, limit: 1, state: 'any' }))[0]);
+  const [post] = slug === undefined ? [] : await listPosts(ctx, { slug, limit: 1, state: 'any' });
+  await requireEditor(ctx, viewer, postVerb(post?.labelCall));
+  return slug === undefined ? null : found(post);
 }
 
 export function crumbsTo({ lang }: Visit, post: Post | null): Crumb[] {

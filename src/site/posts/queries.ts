@@ -41,6 +41,8 @@ export interface Post {
   /** Never published yet. */
   readonly draft: boolean;
   readonly images: readonly PostImage[];
+  /** The slug of the call whose labels it announces. */
+  readonly labelCall: string | null;
 }
 
 const images = sql<PostImage[]>`(
@@ -54,6 +56,7 @@ interface PostFilter {
   readonly id?: string;
   /** Of a news item. */
   readonly slug?: string;
+  readonly labelCall?: string;
   readonly limit?: number;
   readonly offset?: number;
   readonly state?: 'withdrawn' | 'any';
@@ -70,7 +73,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     .leftJoin('site.post_draft as draft', 'draft.post_id', 'post.id')
     .selectAll('version')
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
-    .select(['post.address', 'post.placement'])
+    .select(['post.address', 'post.placement', 'post.label_call'])
     .select(['withdrawal.at as withdrawn_at', 'draft.post_id as draft_id', images.as('images')])
     .select(plainParts('post', 'version.post_id', 'version.number').as('plain'))
     .where(await ownedBySite(ctx))
@@ -94,6 +97,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     query = query.where('withdrawal.post_id', options.state ? 'is not' : 'is', null);
   if (options.slug !== undefined) query = query.where('post.slug', '=', options.slug);
   if (options.id !== undefined) query = query.where('post.id', '=', options.id);
+  if (options.labelCall !== undefined) query = query.where('post.label_call', '=', options.labelCall);
   const rows = await query.execute();
   return rows.map((row) => ({
     id: row.id,
@@ -111,6 +115,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     withdrawn: row.withdrawn_at !== null,
     draft: row.draft_id !== null,
     images: row.images,
+    labelCall: row.label_call,
   }));
 }
 

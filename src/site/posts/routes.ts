@@ -3,6 +3,7 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { championNewsScreens } from './champions.page.tsx';
 import { addImageScreens, removeImageScreens, showPostImage } from './images.page.tsx';
+import { labelNewsScreens } from './labels.page.tsx';
 import {
   editPostScreens,
   newPostScreens,
@@ -21,6 +22,7 @@ export const postsRoutes: readonly Route[] = [
   at('GET', '/actualites.atom', everybody(), showFeed, steady),
   ...form('/actualites/nouvelle', writers, newPostScreens),
   ...form('/actualites/nouvelle/:cohort', writers, championNewsScreens),
+  ...form('/actualites/nouvelle/labels/:call', those(sitePermissions, 'labels.announce'), labelNewsScreens),
   at('GET', '/actualites/:slug', everybody(), showPost, steady),
   ...form('/actualites/:slug/modifier', writers, editPostScreens),
   ...form('/actualites/:slug/depublier', writers, unpublishScreens),

@@ -1,4 +1,5 @@
 import { firstParagraph } from '#kit/formats/markdown.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
 
 /** The beginning of a post, for search results and link previews. */
 export function summaryOf(text: string): string {
@@ -13,4 +14,9 @@ export function shortened(text: string, lengthMax: number): string {
     .slice(0, lengthMax)
     .replace(/ \S{0,30}$/, '')
     .toWellFormed()}…`;
+}
+
+/** Markdown that shows this text as it is, on one line. */
+export function literal(text: string): string {
+  return asMarkdown(text.replace(/\s+/g, ' '), 'plain');
 }
