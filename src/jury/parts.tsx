@@ -22,7 +22,7 @@ export {
   scoreColumns,
 } from './ranking/columns.component.tsx';
 export { rankingFiles } from './ranking/files.component.ts';
-export { passMarkColumn } from './ranking/pass-mark.component.tsx';
+export { missedText, passMarkColumn } from './ranking/pass-mark.component.tsx';
 export { publicGridSections } from './ranking/public-grid.component.tsx';
 export { ReviewFacts, scoreText } from './ranking/reviews.component.tsx';
 export {

@@ -1,5 +1,6 @@
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
+import { scoreText } from '../ranking/reviews.component.tsx';
 import { meetingWords as w } from './messages.ts';
 import {
   type Meeting,
@@ -9,6 +10,12 @@ import {
   offeredJurors,
   withdrawalFaults,
 } from './rules.ts';
+
+function placingHint(placing: MeetingJury['applications'][number]['placing']): Label | undefined {
+  if (!placing) return undefined;
+  const { rank, mean } = placing;
+  return { fr: w.placing.fr(rank, scoreText(mean, 'fr')), en: w.placing.en(rank, scoreText(mean, 'en')) };
+}
 
 export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormField<NewMeeting> {
   const offered = offeredJurors(jury, meeting);
@@ -26,7 +33,7 @@ export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormF
       }))
       .asText()
       .map<readonly string[]>(known, (ids) => ids.join('\n'));
-  const items = ask.each(jury.applications, ({ id, name, conflicts }) => {
+  const items = ask.each(jury.applications, ({ id, name, conflicts, summary, placing }) => {
     const details = {
       withdrawn: jurors(w.withdrawn, conflicts).or([]).named(`withdrawn-${id}`),
       reasons: ask
@@ -39,7 +46,9 @@ export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormF
       advice: ask.choice(w.advice, jury.outcomes, { prompt: w.noAdvice }).ifBlank(null).named(`advice-${id}`),
       ...ask.section(w.details, details, { kind: 'group', folded: true }),
     };
-    return ask.group<MeetingItem>(ask.section(name, item, { kind: 'group' }));
+    return ask.group<MeetingItem>(
+      ask.section(name, item, { kind: 'group', hint: summary ?? placingHint(placing) }),
+    );
   });
   return ask
     .group<NewMeeting>({

@@ -192,6 +192,7 @@ export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<
         </a>
       ),
       meeting && pdf,
+      jury.briefing,
     ],
     tabs,
     body: (

@@ -9,6 +9,10 @@ export const meetingWords = {
   notes: { fr: 'Observations générales', en: 'General remarks' },
   advices: { fr: 'Avis par dossier', en: 'Opinion on each application' },
   advice: { fr: 'Avis', en: 'Opinion' },
+  placing: {
+    fr: (rank: number, mean: string) => `Rang ${rank}, moyenne de ${mean}`,
+    en: (rank: number, mean: string) => `Rank ${rank}, mean score ${mean}`,
+  },
   noAdvice: { fr: 'Pas d’avis', en: 'No opinion' },
   details: { fr: 'Déports et motifs', en: 'Withdrawals and reasons' },
   withdrawn: { fr: 'Jurés sortis pour ce dossier', en: 'Jurors who withdrew' },

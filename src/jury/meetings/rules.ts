@@ -26,6 +26,8 @@ export interface MeetingJury
       readonly mean: number | null;
       readonly reviews: number;
     } | null;
+    /** Shown under its name in the form, instead of `placing`. It is not in the record. */
+    readonly summary?: string | undefined;
     /** The jurors known to be in conflict with it. */
     readonly conflicts: readonly string[];
     /** Where its advice becomes a step of its own module. */
@@ -35,6 +37,8 @@ export interface MeetingJury
   readonly outcomes: Readonly<Record<string, Said>>;
   /** The same step as an application's `next`, for all of them at once. */
   readonly next?: { readonly path: string; readonly label: string };
+  /** The document that the jury reads for the meeting. */
+  readonly briefing?: { readonly path: string; readonly label: string };
   /** The page's title, where the jury has another name. */
   readonly meetingName?: string;
   /** Says who reads the reasons, where they go further than the record. */

@@ -56,6 +56,8 @@ export type PdfBlock =
       readonly head: readonly string[];
       /** One cell per head; a column of numbers is aligned right. */
       readonly rows: readonly (readonly string[])[];
+      /** The length above which a word may be cut anywhere. By default, a column's equal share of the line. */
+      readonly wordMax?: number;
     }
   /** `together`: a PDF does not split them between two pages, so they must fit on one. */
   | { readonly kind: 'facts'; readonly rows: readonly PdfFact[]; readonly together?: true }
@@ -97,6 +99,8 @@ export interface PdfDocument {
   readonly blocks: readonly PdfBlock[];
   /** Makes a booklet of a document with a `cover`, which then also holds `contents` and `blocks`. Each sheet gets one page. */
   readonly sheets?: readonly PdfSheet[];
+  /** Smaller type and margins. A sheet that is much too long goes on to the next page instead of being scaled down. */
+  readonly longSheets?: boolean;
   /** At the foot of every page; cut at 300 signs, which fill its two or three lines. */
   readonly footer: string;
   /** The date of the document; nothing else in it depends on when it is drawn. */

@@ -13,6 +13,7 @@
 #let alert = rgb("#a8330f")
 #let cover = data.at("cover", default: false)
 #let sheets = data.at("sheets", default: none)
+#let long-sheets = data.at("longSheets", default: false)
 #let status = data.at("status", default: none)
 
 #set document(
@@ -34,7 +35,7 @@
 
 #set page(
   paper: "a4",
-  margin: (top: if letterhead == none { 3cm } else { 2.3cm }, bottom: if letterhead == none or letterhead.footer == "" { 2.6cm } else { 3.2cm }, x: 2.4cm),
+  margin: (top: if letterhead == none { 3cm } else { 2.3cm }, bottom: if letterhead == none or letterhead.footer == "" { 2.6cm } else { 3.2cm }, x: if long-sheets { 1.6cm } else { 2.4cm }),
   header-ascent: 32%,
   header: context if letterhead == none or here().page() > 1 {
     let running = if here().page() > 1 {
@@ -221,6 +222,20 @@
   let ratio = calc.min(1, 0.995 * size.height / measure(whole).height)
   scale(ratio * 100%, origin: top + left, reflow: true, whole)
 })
+#let one-page-if-legible(body) = layout(size => {
+  if 0.88 * measure(body, width: size.width).height <= size.height { one-page(body) } else { body }
+})
+#let tight(body) = {
+  set text(size: 9.5pt)
+  set par(leading: 0.5em)
+  set list(spacing: 0.55em)
+  set table(inset: (x: 4pt, y: 3pt))
+  show table: set text(size: 8.5pt)
+  show table: set par(leading: 0.45em)
+  show heading.where(level: 3): set text(size: 9.5pt)
+  show heading.where(level: 3): set block(above: 1em, below: 0.55em)
+  body
+}
 #let subtitle-of(it) = if it.subtitle != none {
   block(below: 1.4em, text(size: 12pt, fill: soft, lang: it.at("subtitleLang", default: data.lang), it.subtitle))
 }
@@ -290,15 +305,17 @@
 #if data.contents != none {
   show heading: set text(size: 12pt)
   outline(title: data.contents, depth: 1)
-  if sheets != none { v(1fr) }
+  if sheets != none and not long-sheets { v(1fr) }
 }
+#show: body => if long-sheets { tight(body) } else { body }
 #for it in data.blocks { if "lang" in it { set text(lang: it.lang); draw(it) } else { draw(it) } }
 #if sheets != none {
-  show heading.where(level: 1): set text(size: 21pt, fill: deep)
+  show heading.where(level: 1): set text(size: if long-sheets { 17pt } else { 21pt }, fill: deep)
   show heading.where(level: 1): set block(above: 0pt, below: 0.7em)
+  let fit = if long-sheets { one-page-if-legible } else { one-page }
   for sheet in sheets {
     pagebreak()
-    one-page({
+    fit({
       with-logo(sheet, { heading(level: 1, sheet.title); subtitle-of(sheet) })
       meta-of(sheet)
       picture-of(sheet)

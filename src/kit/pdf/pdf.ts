@@ -55,6 +55,7 @@ export function pageData(
     logo: document.logo,
     picture: document.picture,
     onePage: document.onePage,
+    longSheets: document.longSheets,
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
     blocks: blocksData(
@@ -96,7 +97,7 @@ function sheetData(sheet: PdfSheet, set: SetText): object {
     logo: sheet.logo,
     meta: factsData(sheet.meta, set),
     picture: sheet.picture,
-    blocks: blocksData([...sheet.blocks, { kind: 'paragraph', muted: true, text: sheet.footer }], set),
+    blocks: blocksData([...sheet.blocks, { kind: 'paragraph', muted: true, text: sheet.footer }], set, 1),
   };
 }
 
@@ -114,8 +115,12 @@ function letterheadData({ logo, name, above, address, contact, footer }: Letterh
   };
 }
 
-function blocksData(blocks: readonly (DossierBlock | BrochureBlock)[], set: SetText): object[] {
-  let level = 0;
+function blocksData(
+  blocks: readonly (DossierBlock | BrochureBlock)[],
+  set: SetText,
+  levelAbove = 0,
+): object[] {
+  let level = levelAbove;
   const heading = (typed: string, wanted: number): object[] => {
     const text = set(typed, 30).trim();
     if (text === '') return [];
@@ -230,7 +235,7 @@ const number = /^(?:[\s\d.,€%+−–-]*[+−–-])?[\s.,€%]*\d[\s\d.,€%]*$
 
 function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): object {
   if (table.head.length === 0) throw new Error('a table needs a head');
-  const limit = Math.max(8, Math.floor(80 / table.head.length));
+  const limit = table.wordMax ?? Math.max(8, Math.floor(80 / table.head.length));
   const row = (cells: readonly string[]) => table.head.map((_, column) => set(cells[column] ?? '', limit));
   const columns = table.head.map((title, column) => {
     const cells = table.rows.map((each) => each[column] ?? '').filter((cell) => cell !== '');

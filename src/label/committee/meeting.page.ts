@@ -7,14 +7,19 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { hiddenFromDemo, programmeIssuerId } from '#people/public.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { stepPath } from '../candidatures/selection.component.ts';
+import { briefingWords } from '../core/briefing.messages.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { selectionStepNames } from '../core/selection.messages.ts';
 import { activeConflicts } from '../jury/jury.queries.ts';
 import { sessionDesk } from '../jury/session-detail.queries.ts';
-import { meetingKind, sessionSubject } from '../jury/session-slug.rules.ts';
-import { findJury } from '../jury/sessions.queries.ts';
+import { briefingPath, meetingKind, sessionSubject } from '../jury/session-slug.rules.ts';
+import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { worstVerdict } from '../model/label-request.rules.ts';
+import { readRanking } from '../scoring/ranking.queries.ts';
 import { outcomeNames } from './advice.messages.ts';
+import { meanText } from './briefing/sheet.component.ts';
 
 /** A session whose experts meet outside a council sitting, for the jury's meeting record. */
 export const labelSessions: MeetingKind = {
@@ -27,8 +32,11 @@ export const labelSessions: MeetingKind = {
     const session = found(await findJury(ctx, 'slug', slug));
     const jury = await meetingJury(ctx, session, viewer.acting?.organisationId, lang);
     const hidden = await hiddenFromDemo(visit);
+    const summaries = await dossierSummaries(ctx, session, lang);
     return {
       ...jury,
+      applications: jury.applications.map((one) => ({ ...one, summary: summaries.get(one.id) })),
+      briefing: { path: briefingPath(slug, 'office'), label: briefingWords.title[lang] },
       jurors: jury.jurors.map((one) => (hidden.has(one.id) ? { ...one, name: '–' } : one)),
       hidesNames: jury.jurors.some((one) => hidden.has(one.id)),
     };
@@ -41,6 +49,26 @@ export const labelSessions: MeetingKind = {
     return session && meetingJury(ctx, session, (await programmeIssuerId(ctx)) ?? undefined, lang);
   },
 };
+
+/** By candidature: the label asked for, the mean score and the rules' result. */
+async function dossierSummaries(
+  ctx: Ctx,
+  session: ReviewedJurySession,
+  lang: Lang,
+): Promise<Map<string, string>> {
+  const { rows, requests, scale } = await readRanking(ctx, session);
+  return new Map(
+    rows.map((row) => {
+      const verdict = worstVerdict(requests.get(row.id)?.rules ?? []);
+      const parts = [
+        row.label?.name[lang],
+        meanText(row, scale.max, lang),
+        verdict && labelRequestWords[verdict][lang],
+      ];
+      return [row.id, parts.filter(Boolean).join(' – ')];
+    }),
+  );
+}
 
 async function meetingJury(
   ctx: Ctx,

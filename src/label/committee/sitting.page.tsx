@@ -4,8 +4,10 @@ import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { briefingWords } from '../core/briefing.messages.ts';
 import type { SessionCommittee } from '../jury/committee.queries.ts';
 import { juryWords } from '../jury/messages.ts';
+import { briefingPath } from '../jury/session-slug.rules.ts';
 import type { JurySession } from '../jury/sessions.queries.ts';
 import { SessionHearings, SessionOrder, SittingPanel } from './agenda.component.tsx';
 import { committeeWords } from './messages.ts';
@@ -99,6 +101,7 @@ export async function showCommitteeSitting(visit: Visit): Promise<Response> {
     ],
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: session.title[visit.lang], lead: w.lead },
+    actions: [{ path: briefingPath(session.slug, 'office'), label: briefingWords.title[visit.lang] }],
     body: (
       <>
         {session.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsal} />}

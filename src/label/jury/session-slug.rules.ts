@@ -14,3 +14,8 @@ export function sessionSlug(title: string): string {
 /** A session among the juries that record a meeting: the kind in its address, and its subject. */
 export const meetingKind = 'label';
 export const sessionSubject = (id: string): string => `label/session/${id}`;
+
+/** The committee's briefing: the office's whole copy, or a member's own. */
+export function briefingPath(slug: string, reader: 'office' | 'member'): string {
+  return reader === 'office' ? `/jury/${slug}/synthese` : `/expertise/seances/${slug}/synthese`;
+}

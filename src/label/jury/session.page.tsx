@@ -17,6 +17,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { stepPathFor } from '../candidatures/selection.component.ts';
+import { briefingWords } from '../core/briefing.messages.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { stateNames, stateTones } from '../core/messages.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
@@ -35,7 +36,7 @@ import {
   type SessionDesk,
   sessionDesk,
 } from './session-detail.queries.ts';
-import { meetingKind } from './session-slug.rules.ts';
+import { briefingPath, meetingKind } from './session-slug.rules.ts';
 import { removeDossier } from './sessions.actions.ts';
 import { findSession } from './sessions.queries.ts';
 
@@ -268,6 +269,7 @@ export async function showSession(visit: Visit): Promise<Response> {
       { path: `${path}/affectation`, label: w.toAssignment, main: true },
       { path: `${path}/conflits`, label: w.toConflicts },
       { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
+      { path: briefingPath(session.slug, 'office'), label: briefingWords.title[lang] },
       { path: `${path}/seance`, label: w.toSitting },
       {
         path: meetingPath({ kind: meetingKind, slug: session.slug }),

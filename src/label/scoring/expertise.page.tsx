@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -8,13 +9,16 @@ import { page } from '#kit/ui/page.tsx';
 import { Declarations, declaration } from '../conflicts/declarations.page.tsx';
 import { declarationWords } from '../conflicts/messages.ts';
 import { declarationsOf } from '../conflicts/queries.ts';
+import { briefingWords } from '../core/briefing.messages.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { onlyExpert } from '../core/office.permissions.ts';
 import { AskedLabel, FoldedRules } from '../dossier/governance/label-request.component.tsx';
 import { answerInvitation } from '../jury/experts.actions.ts';
 import { expertiseWords, invitationRefusals } from '../jury/experts.messages.ts';
 import { knownExperts } from '../jury/identities.queries.ts';
+import { type MemberSession, memberSessions } from '../jury/member-sessions.queries.ts';
 import { juryRefusals } from '../jury/messages.ts';
+import { briefingPath } from '../jury/session-slug.rules.ts';
 import { type Entrusted, entrustedTo, invitationsOf, promisedAt } from './expertise.queries.ts';
 
 type Invitation = Awaited<ReturnType<typeof invitationsOf>>[number];
@@ -114,6 +118,24 @@ export function EntrustedList({ visit, rows }: { visit: Visit; rows: readonly En
   );
 }
 
+function Briefings({ visit, sessions }: { visit: Visit; sessions: readonly MemberSession[] }): VNode | null {
+  if (sessions.length === 0) return null;
+  const w = inLang(briefingWords, visit.lang);
+  return (
+    <section aria-labelledby="briefings">
+      <h2 id="briefings">{w.title}</h2>
+      <p>{w.lead}</p>
+      <ul class="stack" data-gap="small">
+        {sessions.map(({ slug, title }) => (
+          <li key={slug}>
+            <a href={visit.href(briefingPath(slug, 'member'))}>{title[visit.lang]}</a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 /** GET /expertise: what is asked of an expert and entrusted to them, and what they declared. */
 export async function showExpertise(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
@@ -134,6 +156,7 @@ export async function showExpertise(visit: Visit): Promise<Response> {
           promised={await promisedAt(ctx, expertId)}
         />
         <EntrustedList visit={visit} rows={await entrustedTo(ctx, expertId)} />
+        <Briefings visit={visit} sessions={await memberSessions(ctx, visit.viewer)} />
         <section aria-labelledby="tie">
           <h2 id="tie">{d.tie}</h2>
           <p>{d.tieLead}</p>

@@ -83,6 +83,11 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/expertise/:assignment/dossier.docx': null,
   '/expertise/:assignment/dossier.zip': null,
   '/jury/:session/resultats.xlsx': null,
+  '/jury/:session/synthese': '/jury/repetition/synthese',
+  '/jury/:session/synthese.pdf': null,
+  '/expertise/seances/:session/synthese': null,
+  '/expertise/seances/:session/synthese.pdf': null,
+  '/actualites/nouvelle/labels/:call': null,
   '/instruction/selection/etapes/:list/:step': '/instruction/selection/etapes/dossiers/decision',
   // Needs a filed dossier; the journey opens it.
   '/instruction/:slug/avis': null,

@@ -1,0 +1,76 @@
+// One dossier's page in the briefing.
+import { missedText, scoreText } from '#jury/parts.tsx';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import type { PdfBlock, PdfFact, PdfSheet } from '#kit/pdf/pdf-document.ts';
+import { briefingWords } from '../../core/briefing.messages.ts';
+import { labelRequestWords } from '../../core/label-request.messages.ts';
+import { ruleBlocks } from '../../dossier/governance/label-request.component.tsx';
+import type { RankingRow } from '../../scoring/ranking.queries.ts';
+import { rankText } from './comparison.component.ts';
+import { statedFigures } from './figures.component.ts';
+import type { BriefingDossier } from './queries.ts';
+
+export function meanText({ mean, scored }: RankingRow, maxScore: number, lang: Lang): string {
+  const w = inLang(briefingWords, lang);
+  return mean === null ? w.noScore : w.score(scoreText(mean, lang), maxScore, scored);
+}
+
+function factsOf(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfFact[] {
+  const w = inLang(briefingWords, lang);
+  const awaited = dossier.assigned - dossier.reviews.length;
+  return [
+    { label: labelRequestWords.asked[lang], value: dossier.request.label?.name[lang] ?? '' },
+    { label: w.mean, value: meanText(dossier, maxScore, lang) },
+    {
+      label: dossier.label ? labelRequestWords.rankInLabel[lang] : w.rank,
+      value: dossier.rank ? rankText(dossier) : '',
+    },
+    { label: w.belowMark, value: missedText(dossier.missed, lang) },
+    { label: w.awaited, value: awaited > 0 ? String(awaited) : '' },
+  ].filter(({ value }) => value !== '');
+}
+
+function figureBlocks(dossier: BriefingDossier, lang: Lang): PdfBlock[] {
+  const w = inLang(briefingWords, lang);
+  const rows = statedFigures(dossier, lang).map(({ name, value, origin }) => [
+    name,
+    value ?? w.unknown,
+    origin || '–',
+  ]);
+  return rows.length > 0
+    ? [{ kind: 'table', caption: w.figures, head: [w.figure, w.value, w.origin], rows }]
+    : [];
+}
+
+function reasonBlocks({ reasons, comments }: BriefingDossier, lang: Lang): PdfBlock[] {
+  if (reasons.length === 0) return [];
+  const titled = (text: string, items: readonly string[]): PdfBlock[] =>
+    items.length > 0
+      ? [
+          { kind: 'heading', level: 3, text },
+          { kind: 'list', items },
+        ]
+      : [{ kind: 'paragraph', text }];
+  return [
+    { kind: 'heading', level: 2, text: briefingWords.reasons[lang] },
+    ...reasons.flatMap(({ said, remarks }) => titled(said[lang], remarks)),
+    ...(comments.length > 0 ? titled(briefingWords.comments[lang], comments) : []),
+  ];
+}
+
+export function dossierSheet(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfSheet {
+  const w = inLang(briefingWords, lang);
+  const { title, filed, request } = dossier;
+  return {
+    title: title[lang],
+    ...(filed && { subtitle: filed.carrier }),
+    meta: factsOf(dossier, maxScore, lang),
+    blocks: [
+      ...figureBlocks(dossier, lang),
+      ...ruleBlocks(request.rules, lang),
+      ...reasonBlocks(dossier, lang),
+    ],
+    footer: filed ? w.version(filed.number, formatDay(filed.at, lang)) : w.noVersion,
+  };
+}
