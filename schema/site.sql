@@ -66,6 +66,7 @@ CREATE TABLE site.post (
   address text,
   placement text,
   sort_order integer,
+  label_call text,
   PRIMARY KEY (id),
   CONSTRAINT post_slug_once UNIQUE NULLS NOT DISTINCT (slug, territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),

@@ -69,7 +69,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator: /^\/(mandats|courriels|donnees-personnelles|site|territoire\/(pages|identite))\b/,
   programme_office:
-    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(site\/pages|actualites\/nouvelle\/labels|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/(:slug\/label|selection\/etapes))\b/,
   operator:
     /^\/financements\/(enveloppes|ecritures|paiements|de-minimis|releves|nature|faits|(dossiers|aides)\/selection)\b/,

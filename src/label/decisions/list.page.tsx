@@ -9,11 +9,11 @@ import { stepPathFor } from '../candidatures/selection.component.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { selectionStepNames } from '../core/selection.messages.ts';
 import { mandateFor } from '../model/approval-chain.rules.ts';
-import { announcementLinks } from './announce.page.tsx';
 import { silenceDay } from './appeal-clock.rules.ts';
 import { decisionWords } from './messages.ts';
 import { Awaited } from './next-step.page.tsx';
 import { type DecisionLine, listDecisionFiles } from './record.queries.ts';
+import { announcementLinks } from './winners/announce.page.tsx';
 
 /** GET /decisions: what waits for a decision, for an answer to an appeal, and for whom; the labels in force. */
 export const showDecisions: Screen = async (visit) => {

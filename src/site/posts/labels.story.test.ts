@@ -68,6 +68,14 @@ story(
     ])
       assert.equal((await office.get(other)).status, 403, other);
 
+    const ofTeam = await lead.get('/actualites/le-totem-ouvre');
+    await lead.send((await lead.follow(ofTeam, siteWords.edit)).form(siteWords.save), {
+      titleFr: 'Note de l’équipe',
+    });
+    await lead.send((await lead.follow(ofTeam, siteWords.unpublish)).form(siteWords.unpublish));
+    assert.equal((await office.get(ofTeam.path)).status, 404);
+    (await office.get('/actualites')).lacks('Note de l’équipe');
+
     const edited = await office.send((await office.follow(post, siteWords.edit)).form(siteWords.save), {
       titleFr: 'Premier label',
     });

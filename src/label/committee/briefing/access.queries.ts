@@ -1,11 +1,11 @@
 // Which dossiers a member of the committee reads in the briefing, and from when.
 import { meetingOf } from '#jury/public.ts';
+import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { candidatureConflicts } from '../../candidatures/membership.queries.ts';
-import { onlyExpert } from '../../core/office.permissions.ts';
 import { type CommitteeDossier, committeeDossiers, subjectOf } from '../../jury/committee.queries.ts';
 import { conflictedNow } from '../../jury/conflicts.queries.ts';
 import type { MemberSession } from '../../jury/member-sessions.queries.ts';
@@ -23,7 +23,7 @@ export async function memberDossiers(
   session: JurySession,
   { convenedFor }: MemberSession,
 ): Promise<CommitteeDossier[]> {
-  const expertId = onlyExpert(viewer);
+  const expertId = present(viewer.personId, 'an expert is a person');
   const dossiers = await committeeDossiers(ctx, session.id);
   const computed = await conflictedNow(
     ctx,

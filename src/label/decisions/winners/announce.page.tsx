@@ -2,9 +2,9 @@ import type { VNode } from 'preact';
 import { isOffered } from '#kit/context/areas.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { officePermissions } from '../core/office.permissions.ts';
-import { decisionWords } from './messages.ts';
-import { callWinners } from './winners.queries.ts';
+import { officePermissions } from '../../core/office.permissions.ts';
+import { decisionWords } from '../messages.ts';
+import { callWinners } from './queries.ts';
 
 /** For the office: a link to the announcement of each call that has winners. */
 export async function announcementLinks({ ctx, viewer, lang, href }: Visit): Promise<VNode | null> {

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Candidature, candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+import { type Candidature, candidatureOf, selectCandidatures } from '../../candidatures/queries.ts';
 
 export interface Winner extends Pick<Candidature, 'slug' | 'title' | 'carrier'> {
   /** The label granted, where the call has several. */
