@@ -818,6 +818,7 @@ CREATE TABLE label.letter_invitation (
   signatory_hides boolean NOT NULL DEFAULT false,
   declined_at timestamptz,
   declined_by text,
+  announced_day date,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (actor_slug ~ '^[a-z0-9-]{1,120}$'),

@@ -16,7 +16,12 @@ export {
 } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
 export { readSiren } from './actors/identifier.rules.ts';
-export { compareOrganisations, identityOfName, isSameOrganisation } from './actors/identity.rules.ts';
+export {
+  compareOrganisations,
+  compareOrganisationsInTown,
+  identityOfName,
+  isSameOrganisation,
+} from './actors/identity.rules.ts';
 export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
 export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';

@@ -116,7 +116,7 @@ onPeople(
     const recorded = await lead.send(list.form(refusalWords.save), { declined: [id] });
     (await row()).shows(letterWords.declined);
     const corrected = await lead.send(recorded.form(refusalWords.save), { declined: [] });
-    await lead.send(corrected.form(requestWords.remindAll));
+    await lead.send(corrected.form(requestWords.remindAll), { reminded: [id] });
     await visitor.send((await visitor.get(link)).form(refusalWords.decline));
     assert.deepEqual(await deliverLetterMail(world), [], 'the reminder that waited is dropped');
     await lead.post(`${letters}/refus`, {});
@@ -297,5 +297,27 @@ onPeople(
     const [reminder] = await deliverLetterMail(world);
     assert.doesNotMatch((await visitor.get((await invite('Helvane')).link)).body, /Mon propre texte/);
     (await signPledge(visitor, await visitor.get(reminder.link), {})).shows('Mon propre texte.');
+  },
+);
+
+onPeople(
+  'nobody is reminded twice in a day, unless the deadline moved earlier, which the team is told',
+  async (world) => {
+    const { lead, dossier, letters, invite } = await started(world);
+    const remind = async () => {
+      await lead.send((await lead.get(letters)).form(requestWords.remindAll));
+      return (await deliverLetterMail(world)).length;
+    };
+    await saveForm(lead, `${dossier}/externe/appel`, { closes: '2026-11-30' });
+    await invite('Hélio Industries');
+    assert.deepEqual([await remind(), await remind()], [1, 0]);
+    await saveForm(lead, `${dossier}/externe/appel`, { closes: '2026-11-26' });
+    for (const path of [letters, '/mon-espace'])
+      (await lead.get(path)).shows(filled(deadlineWords.toldLater, 1));
+    assert.equal(await remind(), 1);
+    (await lead.get(letters)).lacks(filled(deadlineWords.toldLater, 1));
+    (await uploadLetter(lead, dossier, 'Helio Industrie SAS'))
+      .shows(pairWords.title)
+      .lacks(requestWords.remindAll);
   },
 );

@@ -6,9 +6,11 @@ import { writesDossier } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readTeamwork } from '../dossier/writing/queries.ts';
 import { newCommentsFor, questionAddress } from '../dossier/writing/rules.ts';
+import { deadlineWords } from '../letters/deadline/messages.ts';
+import { countToldLater } from '../letters/deadline/queries.ts';
 import { offerWords } from '../letters/offers/messages.ts';
 import { countWaitingOffers } from '../letters/offers/queries.ts';
-import { offersPath } from '../letters/paths.rules.ts';
+import { lettersPath, offersPath } from '../letters/paths.rules.ts';
 import { finishedQuestions, openDrafts } from './drafts.queries.ts';
 import { draftingWords as w } from './messages.ts';
 import { searchedSteps } from './searched-steps.component.ts';
@@ -31,7 +33,11 @@ export const draftingWorkspace: WorkspaceSource = {
     if (!acting || !writesDossier(acting.role)) return [];
     const tasks: Task[] = [];
     for (const draft of await openDrafts(ctx, acting.organisationId))
-      tasks.push(...(await draftTasks(ctx, viewer, draft)), ...(await offerTasks(ctx, viewer, draft)));
+      tasks.push(
+        ...(await draftTasks(ctx, viewer, draft)),
+        ...(await offerTasks(ctx, viewer, draft)),
+        ...(await deadlineTasks(ctx, viewer, draft)),
+      );
     return tasks;
   },
 };
@@ -40,6 +46,16 @@ async function offerTasks(ctx: Ctx, { acting }: Viewer, { id, slug, title }: Can
   const count = acting?.role === 'territory_writer' ? 0 : await countWaitingOffers(ctx, id);
   const label = { fr: offerWords.toRead.fr(count), en: offerWords.toRead.en(count) };
   return count === 0 ? [] : [{ path: offersPath(slug), label, detail: title, due: null, count }];
+}
+
+async function deadlineTasks(
+  ctx: Ctx,
+  { acting }: Viewer,
+  { id, slug, title }: Candidature,
+): Promise<Task[]> {
+  const count = acting?.role === 'territory_writer' ? 0 : await countToldLater(ctx, id);
+  const label = { fr: deadlineWords.toldLater.fr(count), en: deadlineWords.toldLater.en(count) };
+  return count === 0 ? [] : [{ path: lettersPath(slug), label, detail: title, due: null }];
 }
 
 async function draftTasks(ctx: Ctx, viewer: Viewer, draft: Candidature): Promise<Task[]> {

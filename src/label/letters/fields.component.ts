@@ -68,7 +68,7 @@ const promiseField: FormField<LetterPromise | null> = ask
       .codes({ default: 'PROMISE_UNKNOWN' })
       .ifAbsent('none')
       .named('promise'),
-    wording: ask.text(w.promiseWording, { max: 1000 }).or('').named('promise_wording'),
+    wording: ask.text(w.promiseWording, { max: 1000 }).ifBlank('').named('promise_wording'),
     amountCents: amountField(w.promiseAmount, w.promiseAmountHint).named('promise_amount'),
     due: dateField('due', w.due, { optional: true }),
     hasDetails: ask.fixed(true).onlyIf((answers) => promiseDetails.some((name) => answers(name) !== '')),

@@ -19,7 +19,7 @@ import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { teamCopies } from './copies/page.ts';
 import { deadlineWords } from './deadline/messages.ts';
-import { letterDeadline } from './deadline/queries.ts';
+import { wasToldLater } from './deadline/rules.ts';
 import { invitationFields } from './fields.component.ts';
 import { attachmentWarnings } from './files/attachments.component.tsx';
 import { fileWords } from './files/messages.ts';
@@ -109,14 +109,17 @@ function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): P
   ];
 }
 
-async function deadlineLine({ ctx, lang, href }: Visit, { candidature }: Requests): Promise<VNode> {
+function deadlineLine({ lang, href }: Visit, { candidature, deadline, remindable }: Requests): VNode {
   const w = inLang(deadlineWords, lang);
-  const deadline = await letterDeadline(ctx, candidature.id);
+  const toldLater = remindable.filter((one) => wasToldLater(one, deadline)).length;
   return (
-    <p>
-      {deadline ? w.announced(deadline.text[lang]) : w.none}{' '}
-      <a href={href(`${lettersPath(candidature.slug)}/modele`)}>{w.change}</a>
-    </p>
+    <>
+      <p>
+        {deadline ? w.announced(deadline.text[lang]) : w.none}{' '}
+        <a href={href(`${lettersPath(candidature.slug)}/modele`)}>{w.change}</a>
+      </p>
+      {toldLater > 0 && <Notice kind="warning" text={`${w.toldLater(toldLater)}.`} />}
+    </>
   );
 }
 
@@ -171,7 +174,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
           </Notice>
         )}
         {questions.open}
-        {isOpen && (await deadlineLine(visit, requests))}
+        {isOpen && deadlineLine(visit, requests)}
         {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}
         {letters.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />

@@ -10,8 +10,11 @@ export const organisationId: RawBuilder<string | null> = sql<
 >`(select register.survivor(id) from register.actor where slug = invitation.actor_slug)`;
 
 /** The contacts of the organisation that was asked, with those of its merged profiles. */
-const contacts = sql`(select id, email from register.contact where deleted_at is null
+const contacts = sql`(select id, name, email from register.contact where deleted_at is null
   and actor_id = any(${organisationId} || array(select id from register.actor where survivor_id = ${organisationId}))) as contact`;
+
+export const contactName: RawBuilder<string | null> =
+  sql`(select min(name) from ${contacts} where email = invitation.recipient_email)`;
 
 export const isToContact: RawBuilder<boolean> = sql`exists (select from ${contacts} where email = invitation.recipient_email)`;
 

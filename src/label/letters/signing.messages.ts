@@ -120,8 +120,8 @@ export const letterSigningWords = {
   // One plain page each; none says whether other links exist.
   unknownTitle: { fr: 'Lien inconnu', en: 'Unknown link' },
   unknownText: {
-    fr: 'Ce lien n’est pas valide. Vérifiez qu’il a été copié en entier, ou demandez-en un autre à la personne qui vous a écrit.',
-    en: 'This link is not valid. Check that you copied all of it, or ask the person who wrote to you for a new one.',
+    fr: 'Ce lien n’est pas valide, ou a été remplacé. Vérifiez qu’il a été copié en entier, ou demandez-en un autre à la personne qui vous a écrit.',
+    en: 'This link is not valid, or has been replaced. Check that you copied all of it, or ask the person who wrote to you for a new one.',
   },
   expiredTitle: { fr: 'Lien expiré', en: 'Expired link' },
   expiredText: {

@@ -147,6 +147,12 @@ export function compareOrganisations(name: string, other: string): IdentityVerdi
   return compareIdentities(identityOfName(name), identityOfName(other), noDirectory).is;
 }
 
+/** The same for two names of one short, local list, where one wrong letter also raises a doubt. */
+export function compareOrganisationsInTown(name: string, other: string): IdentityVerdict['is'] {
+  const inTown = (one: string): Identity => ({ ...identityOfName(one), town: 'same' });
+  return compareIdentities(inTown(name), inTown(other), noDirectory).is;
+}
+
 export function isSameOrganisation(name: string, other: string): boolean {
   return compareOrganisations(name, other) === 'same';
 }

@@ -28,6 +28,9 @@ export function showOffer(offer: Offer): void {
   draw(notice, offer);
   const heading = document.querySelector('main > :is(h1, :has(h1))');
   if (offer.form) offer.form.prepend(notice);
+  // Above a confirmation, an earlier attempt would read as if this one had failed.
+  else if (document.querySelector('main .notice[data-kind=success]'))
+    document.querySelector('main')?.append(notice);
   else heading?.after(notice);
   unfoldAround(notice);
 }

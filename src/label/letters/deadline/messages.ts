@@ -13,8 +13,14 @@ export const deadlineWords = {
   },
   inSubject: { fr: (day: string) => `, d’ici le ${day}`, en: (day: string) => `, by ${day}` },
   announced: {
-    fr: (day: string) => `Date limite annoncée aux signataires : ${day}.`,
-    en: (day: string) => `Deadline given to signatories: ${day}.`,
+    fr: (day: string) => `Date limite des lettres : ${day}.`,
+    en: (day: string) => `Deadline for letters: ${day}.`,
+  },
+  toldLater: {
+    fr: (count: number) =>
+      `La date limite des lettres est avancée : relancez ceux qui ont reçu l’ancienne (${count})`,
+    en: (count: number) =>
+      `The deadline for letters is now earlier: remind those who were given the former one (${count})`,
   },
   none: {
     fr: 'Aucune date limite n’est annoncée aux signataires.',

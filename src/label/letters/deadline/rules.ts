@@ -2,9 +2,11 @@ import type { Said } from '#kit/base/i18n.ts';
 import { daysBetween, type PlainDate } from '#kit/dates/calendar.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
+import { isSilent, type TeamLetter } from '../requests/rules.ts';
 
 /** The day by which letters are needed. */
 export interface LetterDeadline {
+  readonly day: PlainDate;
   /** With the call's closing time, if it has one. */
   readonly text: Said;
   /** Negative once it has passed. */
@@ -30,7 +32,7 @@ export function deadlineOn(
     !isTeams && closing?.closesAt
       ? closing.text
       : { fr: formatPartialDate(day, 'fr'), en: formatPartialDate(day, 'en') };
-  return { text, daysLeft: daysBetween(today, day) };
+  return { day, text, daysLeft: daysBetween(today, day) };
 }
 
 const linkDaysMax = 180;
@@ -40,4 +42,14 @@ export function requestLifetime(deadline: LetterDeadline | null): { readonly day
   return {
     days: Math.min(linkDaysMax, Math.max(letterLinkKind.lifetime.days, (deadline?.daysLeft ?? 0) + 2)),
   };
+}
+
+/** Its recipient was mailed a later day, and could still meet this one. */
+export function wasToldLater(request: TeamLetter, deadline: LetterDeadline | null): boolean {
+  return (
+    isSilent(request) &&
+    deadline !== null &&
+    deadline.daysLeft >= 0 &&
+    (request.announcedDay ?? '') > deadline.day
+  );
 }

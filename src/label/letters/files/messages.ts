@@ -10,7 +10,10 @@ export const fileWords = {
   },
   correct: { fr: 'Corriger la lettre', en: 'Correct the letter' },
   send: { fr: 'Envoyer un PDF signé', en: 'Send a signed PDF' },
-  onPaper: { fr: 'Vous préférez votre papier à en-tête ?', en: 'Prefer your own letterhead?' },
+  onPaper: {
+    fr: 'Vous préférez votre papier à en-tête ? Une photo de la lettre convient aussi.',
+    en: 'Prefer your own letterhead? A photo of the letter will also do.',
+  },
   file: { fr: 'Lettre signée', en: 'Signed letter' },
   fileHint: {
     fr: 'Un PDF de 20 Mo au plus, ou une photo de chaque page (10 au plus).',

@@ -1,11 +1,13 @@
 // Which letter answers which request, and which letters came twice. What is not certain becomes a question to the team.
 import { isSamePerson } from '#kit/imports/person-names.ts';
-import { compareOrganisations } from '#register/public.ts';
+import { compareOrganisationsInTown } from '#register/public.ts';
 import { type Addressee, isUnsigned, type TeamLetter } from '../requests/rules.ts';
 import { isSameSupporter, teamAnswer } from '../supporters/rules.ts';
 
 interface Sender extends Addressee {
   readonly signatoryEmail?: string | null;
+  readonly signatoryName?: string | null;
+  readonly contactName?: string | null;
 }
 
 export interface WaitingOffer extends Addressee {
@@ -17,12 +19,17 @@ function shareAddress(a: Sender, b: Sender): boolean {
 }
 
 function haveCloseNames(a: Sender, b: Sender): boolean {
-  return compareOrganisations(a.structureName, b.structureName) !== 'different';
+  return compareOrganisationsInTown(a.structureName, b.structureName) !== 'different';
 }
 
-/** An address is only a clue, since one person may speak for two organisations. */
+function sharePerson(a: Sender, b: Sender): boolean {
+  const [one, other] = [a, b].map(({ signatoryName, contactName }) => signatoryName ?? contactName);
+  return Boolean(one && other && isSamePerson(one, other));
+}
+
+/** An address or a person is only a clue, since one person may speak for two organisations. */
 function mayBeSame(a: Sender, b: Sender): boolean {
-  return !(a.actorSlug && b.actorSlug) && (shareAddress(a, b) || haveCloseNames(a, b));
+  return !(a.actorSlug && b.actorSlug) && (shareAddress(a, b) || haveCloseNames(a, b) || sharePerson(a, b));
 }
 
 function shareSignatory(a: TeamLetter, b: TeamLetter): boolean {
@@ -48,8 +55,11 @@ export interface Pair {
   readonly answer: boolean | undefined;
 }
 
-/** The questions, answered or not. */
-export function pairsOf(all: readonly TeamLetter[]): Pair[] {
+/** The questions, answered or not. They are the same in whatever order the requests are given. */
+export function pairsOf(requests: readonly TeamLetter[]): Pair[] {
+  const all = requests.toSorted(
+    (a, b) => a.askedAt.getTime() - b.askedAt.getTime() || (a.invitationId < b.invitationId ? -1 : 1),
+  );
   const open = all.filter(isUnsigned);
   const signed = all.filter(({ state }) => state === 'signed');
   return signed.flatMap((letter, rank) => {
@@ -104,7 +114,8 @@ export function proposedChoice(
   [firstPledge, secondPledge]: readonly (string | null)[],
 ): PairChoice | null {
   if (answer !== undefined) return answer ? 'same' : 'different';
-  const isLikely = shareAddress(first, letter) && haveCloseNames(first, letter);
+  const isLikely =
+    (shareAddress(first, letter) || sharePerson(first, letter)) && haveCloseNames(first, letter);
   if (isUnsigned(first)) return isLikely ? 'same' : null;
   if (!isLikely && !isSameSupporter(first, letter)) return null;
   if (!shareSignatory(first, letter)) return 'same';

@@ -1,3 +1,4 @@
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
@@ -6,6 +7,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { supportedCandidature } from '../access.page.ts';
+import { letterDeadline } from '../deadline/queries.ts';
+import type { LetterDeadline } from '../deadline/rules.ts';
 import { mergedText } from '../model/fields.component.ts';
 import { lettersPath } from '../paths.rules.ts';
 import { type Recipient, readRecipients } from '../recipient.queries.ts';
@@ -13,7 +16,7 @@ import { remindRequests, withdrawRequests } from './actions.ts';
 import type { Mailing } from './mail.actions.ts';
 import { requestRefusals, requestWords as w } from './messages.ts';
 import { visibleLetters } from './queries.ts';
-import { isAwaited, isUnsigned, type TeamLetter } from './rules.ts';
+import { hasReached, isAwaited, isUnsigned, type TeamLetter } from './rules.ts';
 
 export interface Requests {
   readonly candidature: Candidature;
@@ -22,6 +25,9 @@ export interface Requests {
   readonly recipients: ReadonlyMap<string, Recipient>;
   /** Those who have not answered, and to whom the team may write. */
   readonly remindable: readonly TeamLetter[];
+  /** Those of them who were reminded today, and have nothing new to learn. */
+  readonly justReminded: readonly TeamLetter[];
+  readonly deadline: LetterDeadline | null;
 }
 
 export async function loadRequests(visit: Visit): Promise<Requests> {
@@ -35,7 +41,16 @@ export async function loadRequests(visit: Visit): Promise<Requests> {
     letters.filter(isAwaited).map((one) => one.invitationId),
   );
   const remindable = letters.filter((one) => one.email !== null && recipients.get(one.invitationId)?.email);
-  return { candidature, letters, recipients, remindable };
+  const deadline = await letterDeadline(visit.ctx, candidature.id);
+  const today = civilDay(visit.ctx.now());
+  const justReminded = remindable.filter(
+    (one) =>
+      one.remindedAt &&
+      civilDay(one.remindedAt) === today &&
+      hasReached(one, one.email ?? '') &&
+      one.announcedDay === (deadline?.day ?? null),
+  );
+  return { candidature, letters, recipients, remindable, justReminded, deadline };
 }
 
 export const messageField: FormField<string> = mergedText(w.message, { hint: w.messageHint, lines: 4 }).or(
@@ -63,9 +78,10 @@ export const bulkReminder: DeclaredForm<Requests> = fieldForm({
     ask
       .group({ reminder: messageField, reminded: requestsField(letters).askedAs(requestsField(remindable)) })
       .folding(w.reminderOptions, ['reminder', 'reminded']),
-  form: ({ lang }, { candidature, remindable }) => ({
+  form: ({ lang }, { candidature, remindable, justReminded }) => ({
+    intro: justReminded.length > 0 && w.justReminded[lang](justReminded.length),
     path: `${lettersPath(candidature.slug)}/relance`,
-    values: { reminded: remindable },
+    values: { reminded: remindable.filter((one) => !justReminded.includes(one)) },
     button: { label: w.remindAll[lang], kind: 'secondary' },
   }),
   mails: (_, { remindable }) => ({ to: remindable.length, atMost: true }),

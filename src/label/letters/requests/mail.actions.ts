@@ -1,12 +1,21 @@
 // The mail that asks for a letter or reminds of it, for one request or many.
 
+import { sql } from 'kysely';
 import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { withGreeting } from '#kit/base/mail-text.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
-import { aboutLink, addBulkMessages, addMessage, type Message, newLink, storeLinks } from '#people/writes.ts';
+import {
+  aboutLink,
+  addBulkMessages,
+  addMessage,
+  dropMessages,
+  type Message,
+  newLink,
+  storeLinks,
+} from '#people/writes.ts';
 import { candidatureById } from '../../candidatures/queries.ts';
 import { deadlineText, deadlineWords } from '../deadline/messages.ts';
 import { letterDeadline } from '../deadline/queries.ts';
@@ -36,6 +45,7 @@ interface RequestMail {
   readonly invitationId: string;
   readonly link: ReturnType<typeof newLink<typeof letterLinkKind>>;
   readonly message: Message;
+  readonly day: string | null;
 }
 
 async function mailWriter(
@@ -66,7 +76,7 @@ async function mailWriter(
       // As for a mailing, so that an address which the mail server does not know is not reminded.
       keepsText: true,
     };
-    return { invitationId, link, message };
+    return { invitationId, link, message, day: deadline?.day ?? null };
   };
 }
 
@@ -77,6 +87,21 @@ function splitGreeting(message: string): [greeting: string, rest: string] {
   return [first.trim(), others.join('\n').trim()];
 }
 
+/** The new mails replace those of the same requests that failed, which the team then no longer has to look at. */
+async function recordSending(tx: Tx, mails: readonly RequestMail[], at: Date): Promise<void> {
+  const ids = mails.map((one) => one.invitationId);
+  await storeLinks(
+    tx,
+    mails.map(({ link, invitationId }) => ({ link, invitation_id: invitationId, at })),
+  );
+  await sql`update label.letter_invitation set announced_day = ${mails[0]?.day ?? null} where id = any(${ids}::uuid[])`.execute(
+    tx,
+  );
+  const failed = sql`state = 'given_up' and last_error is not null
+    and exists (select from jsonb_array_elements(about) as one where one ->> 'id' = any(${ids}::text[]))`;
+  await dropMessages(tx, failed, 'outdated');
+}
+
 /** Answers the secret of its new link. Earlier links still open until their own end. */
 export async function mailRequest(
   tx: Tx,
@@ -85,8 +110,9 @@ export async function mailRequest(
   mailing: Mailing & Pick<Message, 'from'>,
   at: Date,
 ): Promise<string> {
-  const { link, message } = (await mailWriter(tx, candidatureId, mailing, at))(request);
-  await storeLinks(tx, [{ link, invitation_id: request.invitationId, at }]);
+  const mail = (await mailWriter(tx, candidatureId, mailing, at))(request);
+  const { link, message } = mail;
+  await recordSending(tx, [mail], at);
   // Somebody who asks for a new link gets it, whatever they had answered.
   await addMessage(
     tx,
@@ -114,9 +140,6 @@ export async function mailRequests(
     { publicUrl: mailing.publicUrl, lang: 'fr', at },
   );
   const sent = mails.filter((one) => queued.has(one.message));
-  await storeLinks(
-    tx,
-    sent.map(({ link, invitationId }) => ({ link, invitation_id: invitationId, at })),
-  );
+  await recordSending(tx, sent, at);
   return sent.map((one) => one.invitationId);
 }

@@ -43,10 +43,15 @@ export const requestWords = {
     fr: 'Message et destinataires de la relance',
     en: 'The reminder’s message and recipients',
   },
+  justReminded: {
+    fr: (count: number) => `Déjà relancés aujourd’hui : ${count}. Ils sont décochés parmi les destinataires.`,
+    en: (count: number) => `Already reminded today: ${count}. They are unticked among the recipients.`,
+  },
+  withPledge: { fr: 'Avec un engagement', en: 'With a commitment' },
   organisations: { fr: 'Organisations', en: 'Organisations' },
   withdrawSeveral: { fr: 'Retirer plusieurs demandes', en: 'Withdraw several requests' },
   withdraw: { fr: 'Retirer les demandes cochées', en: 'Withdraw the ticked requests' },
-  remindedOn: { fr: (day: string) => `Relance le ${day}`, en: (day: string) => `Reminded on ${day}` },
+  remindedOn: { fr: (day: string) => `Dernier envoi le ${day}`, en: (day: string) => `Last sent on ${day}` },
   received: {
     fr: (count: number) => counted(count, 'fr', 'lettre reçue', 'lettres reçues'),
     en: (count: number) => counted(count, 'en', 'letter received', 'letters received'),

@@ -6,7 +6,7 @@ import { isSameOrganisation, slugFinder } from '#register/public.ts';
 import { type LetterRecords, letterState } from '../letter.rules.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { type WaitingOffer, withAnswers } from '../pairs/rules.ts';
-import { organisationId, presentAddress } from '../recipient.queries.ts';
+import { contactName, organisationId, presentAddress } from '../recipient.queries.ts';
 import { consentOf, type Organisation } from '../supporters/rules.ts';
 import { requestTopicName, type TeamLetter } from './rules.ts';
 
@@ -23,6 +23,7 @@ async function readRows({ db }: Reader, candidatureId: string, only: string | un
     select invitation.id as "invitationId", coalesce(letter.structure_name, invitation.structure_name) as "structureName",
       coalesce((select slug from register.actor where id = ${organisationId}), actor_slug) as "actorSlug",
       invitation.structure_name as "askedName", recipient_email as email, ${presentAddress} as "presentAddress", invitation.lang, invitation.at as "askedAt",
+      announced_day::text as "announcedDay", ${contactName} as "contactName", promise_kind is not null as "hasPledge",
       opening.at as "openedAt", revocation.at as "revokedAt", declined_at as "declinedAt", declined_by as "declinedBy", links.*,
       signatory_lists as "signatoryLists", signatory_hides as "signatoryHides", team_lists as "teamLists",
       publication = 'published' is true as "isTextPublished", signed_at as "signedAt", coalesce(version, 0) as version,

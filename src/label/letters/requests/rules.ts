@@ -29,6 +29,10 @@ export interface TeamLetter extends SupportingLetter, ConsentRecords {
   /** When it came into this state. */
   readonly since: Date;
   readonly askedAt: Date;
+  /** The deadline that its last mail gave. */
+  readonly announcedDay: string | null;
+  readonly contactName: string | null;
+  readonly hasPledge: boolean;
   readonly remindedAt: Date | null;
   readonly declinedBy: 'recipient' | 'team' | null;
   /** Of its letter; 0 without one. */

@@ -110,14 +110,16 @@ function Supporter({ lang, letter }: { lang: Lang; letter: TeamLetter }): VNode 
 
 function letterDetail(
   lang: Lang,
-  { addedBy, isPdf, consent }: TeamLetter,
+  { addedBy, isPdf, consent, hasPledge }: TeamLetter,
   names: ReadonlyMap<string, string | null>,
 ): string {
   const origin = addedBy
     ? fileWords.addedBy[lang](names.get(addedBy) ?? null)
     : isPdf && fileWords.bySignatory[lang];
   const isUnnamed = consent === 'refused' || consent === 'unknown';
-  return [origin, isUnnamed && requestWords.unnamed[lang]].filter(Boolean).join('. ');
+  return [origin, hasPledge && requestWords.withPledge[lang], isUnnamed && requestWords.unnamed[lang]]
+    .filter(Boolean)
+    .join('. ');
 }
 
 function requestDetail(
