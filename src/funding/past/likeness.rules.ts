@@ -17,6 +17,7 @@ import {
   type PastAward,
   storedWords,
 } from './rules.ts';
+import { isUnnamed } from './unnamed.rules.ts';
 import { barePurpose } from './values.rules.ts';
 
 /** One change of an award's amount, the first included, and the amount after it. */
@@ -186,6 +187,8 @@ export function resemblance(row: AwardRow, known: KnownAward): number {
     known,
   );
   if (isSamePurpose && isTakenByOtherRow(row, known)) return 0;
+  // The same aid on another day went to somebody else.
+  if (isUnnamed(row) && isSamePurpose && !isSameDay && reference !== 'same') return 0;
   const traits = [isLikePurpose, reference === 'same', isSameDay, isSameAmount].filter(Boolean).length;
   // A file that lists both tells them apart by their purpose, their instrument or their reference.
   const isListed = known.rows.length > 0;

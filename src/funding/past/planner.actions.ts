@@ -47,6 +47,7 @@ import {
   takeRoom,
 } from './rules.ts';
 import { addedTerms, termsText } from './terms.actions.ts';
+import { isUnnamed } from './unnamed.rules.ts';
 
 /** What a file is compared with. */
 export interface Books {
@@ -194,7 +195,7 @@ class Planner {
     const listed = new ByBeneficiary<AwardRow>();
     for (const row of rows) listed.add(row);
     return rows.map((row) => {
-      if (sirenOf(row) !== null) return row;
+      if (sirenOf(row) !== null || isUnnamed(row)) return row;
       const namesakes = [...this.#known.find(row), ...listed.find(row)];
       const registered = namesakes.filter((one) => sirenOf(one) !== null || one.country !== 'FR');
       const units = new Set(registered.map(legalUnitOf));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import type { Award } from '../model/application.rules.ts';
-import { identityByName } from '../model/beneficiary.rules.ts';
+import { identityByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { awardsTarget } from './columns.messages.ts';
 import { withAct } from './entries.rules.ts';
@@ -404,5 +404,31 @@ test('of two rows that differ by their id, a later file adds only the one that i
   assert.deepEqual(await resultOf(twins, answers, { awards }), []);
   assert.deepEqual(await resultOf(twins, answers, { awards: [recordedAward('Alpha', storedWords.act)] }), [
     granted,
+  ]);
+});
+
+test('awards to unnamed people have a beneficiary each, and are not imported twice', async () => {
+  const unitsOf = async (file: string, answers?: Answers): Promise<number> =>
+    new Set((await tried(file, answers)).items.map(legalUnitOf)).size;
+  const awardsTo = (name: string): string =>
+    list(
+      ';SIREN',
+      `${name};Essai;5000;14/03/2024;`,
+      `${name};Four;900;15/03/2024;`,
+      `${name};Toit;700;16/03/2024;901979211`,
+    );
+  for (const name of ['Tiers anonymisé', 'PERSONNE PHYSIQUE', 'Anonyme', 'Name withheld'])
+    assert.equal(await unitsOf(awardsTo(name)), 3, name);
+  assert.equal(await unitsOf(awardsTo('Les Lecteurs anonymes')), 1);
+
+  const row = 'Tiers anonymisé;Essai;5000;14/03/2024';
+  const twice = list('', row, row);
+  assert.deepEqual(await resultOf(twice), ['? unnamed']);
+  assert.equal(await unitsOf(twice, { unnamed: 'separate' }), 2);
+  assert.equal((await tried(twice, { asks: '' })).items.length, 1);
+  const awards = ['a', 'b'].map((id) => ({ ...recordedAward('Tiers anonymisé', storedWords.act), id }));
+  assert.deepEqual(await resultOf(twice, { unnamed: 'separate' }, { awards }), []);
+  assert.deepEqual(await resultOf(list('', row.replace('14/03', '14/05')), {}, { awards }), [
+    'Tiers +5000 2024-05-14',
   ]);
 });

@@ -134,6 +134,19 @@ export const rowQuestions = {
     released: 'ignored',
     withoutChanges: 'ignored',
   }),
+  unnamed: {
+    name: 'unnamed',
+    label: {
+      fr: 'Des lignes au bénéficiaire anonyme ont le même objet, le même montant et la même date. Sont-elles des aides distinctes\u00a0?',
+      en: 'Some rows with an anonymous beneficiary have the same purpose, amount and date. Are they separate awards?',
+    },
+    options: optionsOf({
+      separate: { fr: 'Oui, une aide par ligne', en: 'Yes, one award for each row' },
+      same: { fr: 'Non, elles décrivent la même aide', en: 'No, they describe the same award' },
+    }),
+    released: 'same',
+    withoutChanges: 'same',
+  } as ImportQuestion,
   partialDay: {
     name: 'partial-day',
     label: {

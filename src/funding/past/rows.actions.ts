@@ -19,6 +19,7 @@ import { rehearsalMark, type Standing } from '../model/envelope.rules.ts';
 import { paymentState, paymentsOf } from './payments.actions.ts';
 import { rowQuestions } from './questions.messages.ts';
 import { type AwardRow, dayOf, type RowFault, type StatedPayment, storedWords } from './rules.ts';
+import { isUnnamed } from './unnamed.rules.ts';
 import {
   namesLoanTerm,
   namesRowId,
@@ -207,10 +208,26 @@ function withRowIds(read: ReadRows, { choices, ask }: ImportFile): void {
   }
 }
 
+/** Each award to somebody unnamed gets its own beneficiary. Its key stays, so that an earlier import of it is found. */
+function withUnnamedApart(read: ReadRows, { ask }: ImportFile): void {
+  const rows = [...read.values()].filter((row) => typeof row !== 'string').filter((row) => row.cents > 0n);
+  const alike = Map.groupBy(rows.filter(isUnnamed), (row) =>
+    [row.key, plainWords(row.purpose), row.territory, row.cells.cell('siret'), row.rowId].join('\n'),
+  );
+  for (const [statement, group] of alike) {
+    const isOneAward = group.length === 1 || ask(rowQuestions.unnamed, group[0]?.purpose) === 'same';
+    for (const [rank, row] of group.entries()) {
+      const rowId = sha256(`${statement}\n${isOneAward ? 0 : rank}`);
+      read.set(row.cells, { ...row, ...identityByName(rowId), rowId });
+    }
+  }
+}
+
 export function readRows(file: ImportFile, standing: Standing, today: string): ReadRows {
   const read: ReadRows = new Map(file.rows.map((row) => [row, readRow(row, file, standing, today)]));
   withShares(read, file);
   withRowIds(read, file);
+  withUnnamedApart(read, file);
   return read;
 }
 
