@@ -4,6 +4,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import { takeStep } from '#label/candidatures/steps.actions.ts';
 import type { CandidatureEvent } from '#label/model/candidature-states.rules.ts';
+import type { NamedLabel } from '#label/model/label-request.rules.ts';
 import { addCandidature, addTerritory, sqlOn } from './other-file.ts';
 import { outbox } from './stored.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
@@ -29,7 +30,7 @@ export async function stepOn(
   world: World,
   slug: string,
   event: CandidatureEvent,
-  details: { until?: string } = {},
+  details: { until?: string; label?: NamedLabel } = {},
 ): Promise<void> {
   const candidatureId = exampleId(`candidature/${slug}`);
   const viewer = ['audit_opened', 'put_back_in_play'].includes(event) ? office : state;

@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { CandidatureState } from './candidature-states.rules.ts';
 import type { Outcome } from './commitment-standing.rules.ts';
+import type { NamedLabel } from './label-request.rules.ts';
 
 /** The steps that an office tells a territory's site. */
 export const announcedEvents = [
@@ -53,6 +54,8 @@ export interface OfficeApplication {
   readonly decidedOn: PartialDate | null;
   /** The label's last day, after every confirmation, renewal or withdrawal. */
   readonly until: PartialDate | null;
+  /** The last one granted, where a decision names one of the call's several labels. */
+  readonly labelGranted?: NamedLabel | undefined;
   readonly steps: { readonly event: (typeof announcedEvents)[number]; readonly on: PartialDate | null }[];
   /** Those of the label and of its renewals. Absent from an office on release 99730aa7. */
   readonly commitments?: OfficeCommitment[] | undefined;

@@ -12,7 +12,7 @@ export interface PublicApplication {
 }
 
 type Row = Awaited<ReturnType<typeof readCandidatures>>[number];
-type Decided = Pick<OfficeApplication, 'state' | 'decision' | 'decidedOn' | 'until'>;
+type Decided = Pick<OfficeApplication, 'state' | 'decision' | 'decidedOn' | 'until' | 'labelGranted'>;
 
 function lastDayOf({ dated, parameters }: Row, day: string): OfficeApplication['until'] {
   const standing = labelOn(dated, day, parameters);
@@ -25,7 +25,16 @@ function decisionOf(row: Row, label: Row, day: string): Decided {
   const award = steps.find(({ event }) => event === (row.granted ? 'closed' : 'labelled'));
   const { dated, parameters } = award ? label : row;
   const { state } = labelOn(dated, day, parameters);
-  if (award) return { state, decision: 'awarded', decidedOn: effectOf(award), until: lastDayOf(label, day) };
+  if (award) {
+    const labelGranted = dated.findLast((step) => step.label && hadHappened(effectOf(step), day))?.label;
+    return {
+      state,
+      decision: 'awarded',
+      decidedOn: effectOf(award),
+      until: lastDayOf(label, day),
+      ...(labelGranted && { labelGranted }),
+    };
+  }
   const last = steps.at(-1);
   if (last?.to !== 'refused' && last?.to !== 'abandoned')
     return { state, decision: null, decidedOn: null, until: null };

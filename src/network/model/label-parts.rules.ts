@@ -72,6 +72,10 @@ export const applicationsShape = z
       until: dateShape.describe('The label’s last day, after every confirmation, renewal or withdrawal'),
       steps: z.array(z.object({ event: z.enum(announcedEvents), on: dateShape })).max(500),
       commitments: recordedCommitmentsShape.optional(),
+      labelGranted: z
+        .object({ key: lineShape, name: saidShape })
+        .optional()
+        .describe('The last one granted, where a decision names one of the call’s several labels'),
     }),
   )
   .max(5000)

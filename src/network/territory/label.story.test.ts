@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { reportedWords } from '#evidence/commitments/reports.messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { commitmentWords } from '#label/commitments/messages.ts';
+import { labelRequestWords } from '#label/core/label-request.messages.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { officeCallWords } from '#label/external/office-call.messages.ts';
 import { officeRecordWords } from '#label/external/office-record.messages.ts';
@@ -37,6 +38,8 @@ import { readWhatIsDue } from './nightly.actions.ts';
 interface Sites {
   readonly lead: Visitor;
   readonly editor: Visitor;
+  /** A lead who has just signed in: `lead` is signed out after a night. */
+  readonly newLead: (name: string) => Promise<Visitor>;
   readonly territoryId: string;
   readonly dossier: string;
   readonly label: { readonly id: string; readonly subject: string };
@@ -70,6 +73,7 @@ async function twoSites(
   return {
     lead,
     editor,
+    newLead: (name) => person(name, ['territory_lead', 'armor']),
     label,
     officeSite,
     territoryId: ids.get('armor') ?? '',
@@ -79,7 +83,7 @@ async function twoSites(
 
 story('each decision reaches the territory’s record and its public pages', (world) =>
   withOtherSite(world, async (home) => {
-    const { lead, dossier, territoryId, officeSite } = await twoSites(world, home, 'Un autre nom');
+    const { lead, newLead, dossier, territoryId, officeSite } = await twoSites(world, home, 'Un autre nom');
     const record = async (): Promise<unknown[]> => {
       const { decision, label_from, label_until } = await storedRow(home, 'label.external_call');
       return [decision, label_from, label_until];
@@ -101,12 +105,13 @@ story('each decision reaches the territory’s record and its public pages', (wo
     assert.ok((await draftReport(lead, 2026)).body.includes(credential));
     assert.ok(!(await draftReport(lead, 2025)).body.includes(credential));
 
+    const label = { key: 'capitale', name: { fr: 'Capitale', en: 'Capital' } };
     for (const [opening, event, until] of [
       ['audit_opened', 'confirmed', '2028-12-31'],
       ['put_back_in_play', 'renewed', '2034-12-31'],
     ] as const) {
       await stepOn(world, 'essai', opening);
-      await stepOn(world, 'essai', event, { until });
+      await stepOn(world, 'essai', event, { until, ...(event === 'renewed' && { label }) });
       await issueCredentials(world.ctx, world.parts.publicUrl);
       await night(world, home);
       assert.deepEqual(await record(), ['awarded', '2026-11-23', until]);
@@ -114,6 +119,9 @@ story('each decision reaches the territory’s record and its public pages', (wo
         label: { until, isValid: true },
       });
     }
+
+    const afterRenewal = await newLead('Lou');
+    (await afterRenewal.get(`${dossier}/externe`)).shows(filled(labelRequestWords.grantedIs, 'Capitale'));
 
     const { answer } = officeSite;
     officeSite.answer = (response) => response.writeHead(500).end();
@@ -125,7 +133,10 @@ story('each decision reaches the territory’s record and its public pages', (wo
     await night(world, home);
     assert.deepEqual(await record(), ['awarded', '2026-11-23', '2026-11-26']);
     assert.deepEqual([await isShown('/'), await isShown('/territoire/presse')], [false, false]);
-    (await lead.get(`${dossier}/externe`)).lacks(officeCallWords.renew);
+    const afterWithdrawal = await newLead('Maël');
+    (await afterWithdrawal.get(`${dossier}/externe`))
+      .shows(officeRecordWords.title)
+      .lacks(officeCallWords.renew);
     assert.equal((await home.visitor().get('/journal/verification?format=json')).status, 200);
   }),
 );
