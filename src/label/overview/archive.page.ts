@@ -19,13 +19,13 @@ export async function filedDocuments(
   const candidature = deposit && (await findCandidature(ctx, slug));
   if (!deposit || !candidature) return [];
   const printed = await readPrintedDossier(ctx, { candidature, deposit, content: deposit.content });
-  // Before the zip starts, so that a failure is an error page and not a cut file.
+  // The zip marks a PDF that cannot be rendered as missing. The task `documents` reports why.
   const pdf = await issuedFile(ctx, filedDossier, {
     record: deposit.id,
     ...variantOf(printed),
     lang,
     format: 'pdf',
-  });
+  }).catch(() => null);
   const others = new Map(attachmentsOf(printed).map((one) => [one.sha256, one.filename]));
   for (const { id: voteId, pieceId } of printed.votes.outside) {
     const isCited = printed.deliberations.some((one) => one.id === voteId);
@@ -34,7 +34,11 @@ export async function filedDocuments(
   }
   for (const { sha256 } of uploads) others.delete(sha256);
   return [
-    { filename: `${slug}-v${number}.pdf`, bytes: BigInt(pdf.size), content: pdf.content },
+    {
+      filename: `${slug}-v${number}.pdf`,
+      bytes: pdf && BigInt(pdf.size),
+      content: async () => pdf?.content() ?? null,
+    },
     ...[...others].map(([hash, filename]) => ({ filename, bytes: null, content: () => ctx.files.get(hash) })),
   ];
 }
