@@ -74,7 +74,7 @@ story('an answer ends the wait; another ground must be told again', async (world
   await handOn(world, 'refused', { 'side-C1': 'against', 'reason-C1': 'Peu d’emplois.' });
   assert.match(
     (await authority.get(decided)).text,
-    /pas été informé de l’un des critères défavorables\. Prévenez-le de nouveau/,
+    /pas été informé de l’un des motifs défavorables\. Prévenez-le de nouveau/,
   );
   await authority.submit(await authority.get(decided), 'Prévenir le candidat');
   assert.match((await authority.get(decided)).text, /Le candidat a encore le temps de répondre/);

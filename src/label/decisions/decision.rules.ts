@@ -1,5 +1,6 @@
 import type { LetterKind, LetterTemplate } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { plainWords } from '#kit/base/text.ts';
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Form } from '#kit/http/form.ts';
 import {
@@ -161,14 +162,19 @@ export function textFaults(text: DecisionText, possible: readonly DecisionOutcom
   ];
 }
 
-/** The criteria held against the candidate of which they were never told: no answer could be given on them. */
+/** The grounds held against the candidate of which they were never told: no answer could be given on them. */
 export function groundsNotTold(text: DecisionText, told: readonly DecisionText[]): string[] {
   const known = new Set(told.flatMap(groundsOf));
   return groundsOf(text).filter((one) => !known.has(one));
 }
 
+/** No criterion says what the overall reason is about, so another text is another ground. */
 function groundsOf({ reasons }: DecisionText): string[] {
-  return reasons.filter((one) => one.weighs === 'against').map((one) => one.criterion);
+  return reasons
+    .filter((one) => one.weighs === 'against')
+    .map(({ criterion, text }) =>
+      criterion === overallKey ? `${criterion} ${plainWords(text)}` : criterion,
+    );
 }
 
 /** The longest reason, in characters. */

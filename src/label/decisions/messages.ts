@@ -275,8 +275,8 @@ export const decisionRefusals = {
     en: 'The label’s end date must be in the future.',
   },
   GROUND_NOT_TOLD: {
-    fr: 'Le candidat n’a pas été informé de l’un des critères défavorables. Prévenez-le de nouveau.',
-    en: 'The applicant was not notified of one of the unfavourable criteria. Notify them again.',
+    fr: 'Le candidat n’a pas été informé de l’un des motifs défavorables. Prévenez-le de nouveau.',
+    en: 'The applicant was not notified of one of the unfavourable reasons. Notify them again.',
   },
   TEXT_CHANGED: {
     fr: 'Le projet a changé depuis que vous l’avez lu. Voici la version enregistrée : relisez-la.',

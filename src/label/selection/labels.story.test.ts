@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import { unzipSync } from 'fflate';
 import { present } from '#kit/base/result.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { gridOf } from '../../../test/harness/jury-rows.ts';
@@ -25,9 +27,16 @@ import { stepPath } from '../candidatures/selection.component.ts';
 import { labelRequestWords as w } from '../core/label-request.messages.ts';
 import { overallKey } from '../decisions/decision.rules.ts';
 import { grantedLabels } from '../decisions/grants.queries.ts';
-import { decisionWords, writeDecisionRefusals, writeDecisionWords } from '../decisions/messages.ts';
+import {
+  decisionRefusals,
+  decisionWords,
+  writeDecisionRefusals,
+  writeDecisionWords,
+} from '../decisions/messages.ts';
 import { presentText, readDecisions } from '../decisions/queries.ts';
+import { filedDossier } from '../downloads/source.component.ts';
 import { labelsOn } from '../network/labels.queries.ts';
+import { callWinners, publicApplications } from '../public.ts';
 import { selectionRefusals, selectionWords } from './messages.ts';
 
 const community = 'Communauté, en France';
@@ -212,6 +221,10 @@ onPeople(
       (await grantedLabels(world.ctx)).map((one) => one.slug),
       [douai.slug],
     );
+    assert.deepEqual(
+      (await callWinners(world.ctx))[0]?.winners.map((one) => one.slug),
+      [douai.slug],
+    );
   },
 );
 
@@ -232,4 +245,57 @@ onPeople('a renewal asks for the label held, and may grant another from its own 
   const kindOn = async (day: string): Promise<string | undefined> =>
     (await labelsOn(world.ctx, day)).find((one) => one.slug === slug)?.kind;
   assert.deepEqual([await kindOn('2028-01-01'), await kindOn('2029-10-01')], [community, 'Capitale']);
+});
+
+onPeople(
+  'the authority has a draft changed: to another label, or to a reason that is notified again',
+  async (world) => {
+    const played = await round(world);
+    const { office, authority, lille, arras } = played;
+    await advise(played);
+    const pageOf = ({ slug }: Applicant): Promise<SeenPage> => authority.get(`/decisions/${slug}`);
+    const write = async ({ slug }: Applicant, answers: Record<string, string> = {}): Promise<void> => {
+      const form = (await office.get(`/decisions/${slug}/projet`)).form(writeDecisionWords.handOn);
+      (await office.send(form, answers)).withStatus(200);
+    };
+    const sendBack = async (one: Applicant, comment: string): Promise<void> => {
+      await authority.send((await pageOf(one)).form(decisionWords.sendBack), { comment });
+      (await office.get(`/decisions/${one.slug}`)).shows(comment);
+    };
+    const announced = async (): Promise<string[]> =>
+      (await publicApplications(world.ctx, '2027-06-01')).flatMap(
+        (one) => one.application.labelGranted?.key ?? [],
+      );
+    await write(lille);
+    (await pageOf(lille)).shows(w.howToChange);
+    await sendBack(lille, 'Plutôt une communauté.');
+    await write(lille, { label: 'communaute' });
+    assert.deepEqual([await announced(), await callWinners(world.ctx)], [[], []]);
+    (await lille.lead.get(lille.path)).lacks(community, 'Une équipe trop petite.');
+    await authority.send((await pageOf(lille)).form(decisionWords.decide));
+    assert.deepEqual(await announced(), ['communaute']);
+
+    await write(arras);
+    await authority.send((await pageOf(arras)).form(decisionWords.tell));
+    await sendBack(arras, 'Le motif est ailleurs.');
+    await write(arras, { [`reason-${overallKey}`]: 'Les comptes sont inexacts.' });
+    await authority.send(
+      (await pageOf(arras)).shows(decisionRefusals.GROUND_NOT_TOLD).form(decisionWords.tell),
+    );
+    (await pageOf(arras)).lacks(decisionRefusals.GROUND_NOT_TOLD);
+  },
+);
+
+onPeople('the office’s zip marks a dossier that cannot be rendered, and holds the others', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  await publishLabelCall(office, 1, {}, threeLabels);
+  const arras = await applyFor(world, 'Arras', 'capitale');
+  const douai = await applyFor(world, 'Douai', 'capitale');
+  const describe = mock.method(filedDossier, 'describe').mock;
+  describe.mockImplementationOnce(() => Promise.reject(new Error('cannot be rendered')));
+  const zip = await office.download('/instruction.zip?tri=nom').finally(() => describe.restore());
+  assert.deepEqual(
+    Object.keys(unzipSync(zip)).map((path) => path.split('/')[1]),
+    [`${arras.slug}-v1.pdf.MISSING`, `${douai.slug}-v1.pdf`],
+  );
 });

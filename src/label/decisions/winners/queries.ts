@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Candidature, candidatureOf, selectCandidatures } from '../../candidatures/queries.ts';
+import { givesLabel } from '../grants.rules.ts';
 
 export interface Winner extends Pick<Candidature, 'slug' | 'title' | 'carrier'> {
   /** The label granted, where the call has several. */
@@ -27,7 +28,7 @@ function labelOrder({ call, grantedLabel }: Candidature): number {
   return call.content.variants.findIndex(({ key }) => key === grantedLabel?.key);
 }
 
-/** The calls that have granted a label by a signed decision. Rehearsals, and suspended or withdrawn labels, are left out. */
+/** The calls that have granted a label by a signed decision. Rehearsals, suspended or withdrawn labels, and what is no label are left out. */
 export async function callWinners(ctx: Pick<Ctx, 'db'>): Promise<CallWinners[]> {
   const rows = await selectCandidatures(ctx)
     .select(signedAt.as('signed_at'))
@@ -36,6 +37,10 @@ export async function callWinners(ctx: Pick<Ctx, 'db'>): Promise<CallWinners[]> 
     .execute();
   const all = rows
     .map((row) => ({ ...candidatureOf(row), signedAt: row.signed_at }))
+    .filter(
+      ({ state, call, grantedLabel, variant }) =>
+        state === 'advised' || givesLabel(call.content.variants, grantedLabel?.key ?? variant),
+    )
     .sort((a, b) => labelOrder(a) - labelOrder(b) || a.title.fr.localeCompare(b.title.fr, 'fr'));
   return [...Map.groupBy(all, (one) => one.call.slug).values()].flatMap((same) => {
     const winners = same.flatMap(({ slug, title, carrier, grantedLabel, signedAt, state }) =>
