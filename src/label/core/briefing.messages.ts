@@ -13,6 +13,10 @@ export const briefingWords = {
     fr: 'Cet exemplaire contient tous les dossiers : ne le transmettez pas aux experts. Chacun trouve le sien, sans ses conflits d’intérêts, dans « Mes évaluations ». Il s’ouvre quand tous les avis sont rendus, ou le jour de la séance pour qui a rendu les siens.',
     en: 'This copy has every application, so do not send it to the experts. Each has their own, without their conflicts of interest, under “My reviews”. It opens once all reviews are in, or on the day of the meeting for those who have submitted theirs.',
   },
+  onlyCopy: {
+    fr: 'Ne transmettez pas cet exemplaire aux experts. Ils n’en ont pas pour cette session\u00a0: quand elle a été ouverte, aucun ne pouvait lire les avis des autres.',
+    en: 'Do not send this copy to the experts. They have none for this session, because they could not read each other’s reviews when it was opened.',
+  },
   memberCopy: {
     fr: 'Cet exemplaire est personnel : ne le transmettez pas. Les rangs portent sur les dossiers qu’il contient.',
     en: 'This copy is for you alone: do not pass it on. Ranks are among the applications that it contains.',

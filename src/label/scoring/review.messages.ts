@@ -32,8 +32,8 @@ export const reviewWords = {
   noOpinionShort: { fr: 'ne se prononce pas', en: 'no opinion' },
   reason: { fr: 'Justification', en: 'Reasons' },
   whoReads: {
-    fr: 'Le candidat pourra lire vos justifications sur chaque critère, sans votre nom.',
-    en: 'The applicant may read your reasons for each criterion, without your name.',
+    fr: 'Le candidat et le comité pourront lire vos justifications sur chaque critère, sans votre nom.',
+    en: 'The applicant and the committee may read your reasons for each criterion, without your name.',
   },
   whole: { fr: 'Votre avis d’ensemble', en: 'Your overall review' },
   wholeLabel: { fr: 'Commentaire pour le comité', en: 'Comment for the committee' },

@@ -1,4 +1,5 @@
 // Which dossiers a member of the committee reads in the briefing, and from when.
+import { sql } from 'kysely';
 import { meetingOf } from '#jury/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -32,12 +33,22 @@ export async function memberDossiers(
   );
   const ofOwnTeam = await candidatureConflicts(ctx, viewer);
   const meeting = await meetingOf(ctx, sessionSubject(session.id));
-  return dossiers.filter(({ candidatureId: id, slug, conflicts, agenda }) => {
+  const refiled = await refiledPlaces(ctx, session.id);
+  return dossiers.filter(({ candidatureId: id, placeId, slug, conflicts, agenda }) => {
+    if (refiled.has(placeId)) return false;
     const withdrawn = meeting?.items.find((one) => one.applicationId === id)?.withdrawn ?? [];
     const keptOut = [...conflicts, ...(agenda?.keptOut ?? []), ...withdrawn];
     if (keptOut.includes(expertId) || computed.has(id) || ofOwnTeam.has(slug)) return false;
     return convenedFor === null || (isConvened(agenda) && convenedFor.includes(subjectOf(id)));
   });
+}
+
+/** The dossiers that were filed again after this session's opinion. Their new version is not for its members. */
+async function refiledPlaces(ctx: Ctx, sessionId: string): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string }>`
+    select place.id from label.session_candidature as place join label.deposit using (candidature_id)
+    where place.session_id = ${sessionId} and deposit.at > place.ended_at`.execute(ctx.db);
+  return new Set(rows.map((row) => row.id));
 }
 
 function isConvened(agenda: CommitteeDossier['agenda']): boolean {

@@ -10,13 +10,22 @@ import {
   session,
   sittingPath,
 } from '../../../../test/harness/committee-steps.ts';
+import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { addJury, dossierSlug, give, jurySlug } from '../../../../test/harness/jury-rows.ts';
 import { enterExpert, expertId } from '../../../../test/harness/jury-steps.ts';
+import { publishLabelCall } from '../../../../test/harness/label-call-steps.ts';
+import {
+  applyFor,
+  fileDraft,
+  recordOpinions,
+  sendToExperts,
+  threeLabels,
+} from '../../../../test/harness/label-round.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { canReadPdf, pdfText } from '../../../../test/harness/pdf-text.ts';
 import { askForLabel } from '../../../../test/harness/several-labels.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
-import { story } from '../../../../test/harness/world.ts';
+import { onPeople, story } from '../../../../test/harness/world.ts';
 import { briefingWaits, briefingWords as w } from '../../core/briefing.messages.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import { briefingPath } from '../../jury/session-slug.rules.ts';
@@ -90,6 +99,12 @@ story('an expert reads the briefing once the reviews are in, without their confl
     for (const address of [path, `${path}.pdf`, whole.path, `${whole.path}.pdf`])
       assert.equal((await stranger.get(address)).status, 404, `${mandate} ${address}`);
   }
+
+  // The site was upgraded to release 0.9 after the session was opened.
+  await sqlOn(world, `update totem.migration set applied_at = '2099-01-01' where left(name, 4)::int > 1935`);
+  for (const address of [path, `${path}.pdf`]) (await reader.get(address)).withStatus(404);
+  (await reader.get('/expertise')).lacks(w.title);
+  assert.equal(slugsIn((await office.get(whole.path)).shows(w.onlyCopy)).length, 3);
 });
 
 story('the members of a formal sitting read the briefing on its day, scored or not', async (world) => {
@@ -102,4 +117,20 @@ story('the members of a formal sitting read the briefing on its day, scored or n
   assert.equal((await (await enterExpert(world, 2)).get(path)).status, 404);
   const hall = await openCommittee(world, 4);
   assert.deepEqual(slugsIn(await (await hall.member(2)).get(path)), ['brest', 'dijon', 'evry']);
+});
+
+onPeople('a version that is filed after the opinion is not in the members’ briefing', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  await publishLabelCall(office, 1, {}, threeLabels);
+  const lille = await applyFor(world, 'Lille', 'capitale');
+  await sendToExperts(world, office, [lille]);
+  await recordOpinions(office, [[lille, 'back_to_co_construction', 'À revoir.']]);
+  const expert = await enterExpert(world, 2);
+  const path = briefingPath('repetition', 'member');
+  assert.deepEqual(slugsIn(await expert.get(path)), [lille.slug]);
+  await sqlOn(world, `update label.candidature set state = 'co_construction' where id = $1`, [lille.id]);
+  world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
+  await writeAnswer(lille.lead, lille.path, 'projet', 'Deux ateliers.');
+  await fileDraft(lille.lead, lille.path);
+  (await expert.get(path)).shows(briefingWaits.NO_DOSSIER);
 });

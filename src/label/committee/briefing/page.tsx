@@ -14,7 +14,7 @@ import { briefingWaits, briefingWords } from '../../core/briefing.messages.ts';
 import { onlyExpert } from '../../core/office.permissions.ts';
 import { officeJury } from '../../jury/access.page.ts';
 import { expertiseWords } from '../../jury/experts.messages.ts';
-import { memberSessions } from '../../jury/member-sessions.queries.ts';
+import { hasMemberBriefing, memberSessions } from '../../jury/member-sessions.queries.ts';
 import { briefingPath } from '../../jury/session-slug.rules.ts';
 import { findJury, findSession, type ReviewedJurySession } from '../../jury/sessions.queries.ts';
 import { type BriefingWait, briefingWait, memberDossiers } from './access.queries.ts';
@@ -37,12 +37,13 @@ type CopyLoader = (visit: Visit) => Promise<Copy>;
 
 export async function officeCopy(visit: Visit): Promise<Copy> {
   const jury = await officeJury(visit);
+  const isShared = await hasMemberBriefing(visit.ctx, jury.id);
   return {
     jury,
     wait: jury.dossiers.length === 0 ? 'NO_DOSSIER' : null,
     path: briefingPath(jury.slug, 'office'),
     back: { path: `/jury/${jury.slug}`, label: jury.title[visit.lang] },
-    note: briefingWords.officeCopy[visit.lang],
+    note: briefingWords[isShared ? 'officeCopy' : 'onlyCopy'][visit.lang],
   };
 }
 
