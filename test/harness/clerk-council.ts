@@ -20,7 +20,7 @@ export async function clerkCouncil(
     members: number;
     items: number | readonly Readonly<Record<string, string>>[];
     president?: boolean;
-    beforeAgenda?: () => Promise<unknown>;
+    beforeAgenda?: (clerk: Visitor) => Promise<unknown>;
   },
 ): Promise<{ clerk: Visitor; base: string }> {
   const clerk = await newCouncil(world);
@@ -45,7 +45,7 @@ export async function clerkCouncil(
   const options = (await clerk.get('/conseil/president')).root.querySelectorAll('[name=member] option');
   if (president)
     await accepted(clerk, '/conseil/president', { member: options[1]?.getAttribute('value') ?? '' });
-  await beforeAgenda?.();
+  await beforeAgenda?.(clerk);
   const base = await draftSitting(clerk, { day: '2026-11-29' });
   const agenda = typeof items === 'number' ? Array.from({ length: items }, () => ({})) : items;
   for (const [index, fields] of agenda.entries()) {

@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Draft, noteOf } from '../model/draft.rules.ts';
 import { proposedText } from '../model/resolution-text.rules.ts';
 import { itemPapersWords as w } from './papers.messages.ts';
-import { findSlides, readTexts } from './papers.queries.ts';
+import { findSlides, readTexts, withheldEarlier } from './papers.queries.ts';
 import type { Enclosure } from './papers.rules.ts';
 
 export async function offeredEnclosures(ctx: Ctx, { items }: Draft): Promise<Enclosure[]> {
@@ -21,11 +21,15 @@ export async function offeredEnclosures(ctx: Ctx, { items }: Draft): Promise<Enc
   for (const item of items) {
     const { id: itemId, rank } = item;
     const text = texts.get(itemId);
-    if (text && proposedText(text) !== '')
-      offered.push({ kind: 'text', itemId, rank, needsReview: await issuedBefore09(ctx, text.at) });
     const slides = await findSlides(ctx.db, itemId);
-    if (slides)
-      offered.push({ kind: 'slides', itemId, rank, needsReview: slides.note !== noteOf(item)?.text });
+    if (!text && !slides) continue;
+    const withheld = await withheldEarlier(ctx.db, itemId);
+    const offer = (kind: Enclosure['kind'], warning: Enclosure['warning']): void => {
+      offered.push({ kind, itemId, rank, warning: withheld[kind] ? 'wasWithheld' : warning });
+    };
+    if (text && proposedText(text) !== '')
+      offer('text', (await issuedBefore09(ctx, text.at)) ? 'wasPrivate' : null);
+    if (slides) offer('slides', slides.note === noteOf(item)?.text ? null : 'noteEdited');
   }
   return offered;
 }
@@ -37,8 +41,8 @@ function nameOf({ kind, rank }: Enclosure, lang: Lang): string {
 /** A post that lacks these boxes encloses nothing. */
 export function enclosuresField(offered: readonly Enclosure[], lang: Lang): FormField<readonly Enclosure[]> {
   const boxes = ask.ticked(offered, (one) => {
-    const hint = one.kind === 'text' ? w.wasPrivate : w.noteEdited;
-    return ask.tick(nameOf(one, lang), one.needsReview ? { hint } : {}).named(`${one.kind}-${one.itemId}`);
+    const look = one.warning ? { hint: w[one.warning] } : {};
+    return ask.tick(nameOf(one, lang), look).named(`${one.kind}-${one.itemId}`);
   });
   return ask.section(w.enclose, { boxes }, { kind: 'group', hint: w.encloseHint }).boxes;
 }

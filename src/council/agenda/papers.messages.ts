@@ -37,6 +37,10 @@ export const itemPapersWords = {
     fr: 'Ce texte a été rédigé quand les projets restaient privés. Relisez-le avant de le joindre.',
     en: 'This text was written when drafts stayed private. Read it before you send it.',
   },
+  wasWithheld: {
+    fr: 'Pour une séance précédente, cette version est restée privée ou a été retirée. Relisez-la avant de la joindre.',
+    en: 'For an earlier meeting, this version stayed private or was withdrawn. Read it before you send it.',
+  },
   noteEdited: {
     fr: 'Elles ne reprennent pas vos modifications de la note. Relisez-les avant de les joindre.',
     en: 'They do not have your changes to the note. Read them before you send them.',

@@ -51,3 +51,22 @@ export async function findSlides(db: ReadDb, itemId: string): Promise<ItemSlides
     select subject, deck, note, articles from council.item_slides where item_id = ${itemId}`.execute(db);
   return rows[0];
 }
+
+/** Whether an earlier notice's item has the same draft, or the same slides, and the clerk kept them private or withdrew them. */
+export async function withheldEarlier(
+  db: ReadDb,
+  itemId: string,
+): Promise<Record<'text' | 'slides', boolean>> {
+  const { rows } = await sql<{ kind: string }>`
+    select 'text' as kind
+    from (select * from council.item_text where item_id = ${itemId} order by version desc limit 1) as own
+    join council.item_text as earlier using (at, visas, recitals, articles)
+    join council.convened_item as convened on convened.item_id = earlier.item_id
+    where not exists (select from council.shared_text where item_id = earlier.item_id and version >= earlier.version)
+    union select 'slides' from council.item_slides as own
+    join council.item_slides as earlier using (subject, deck)
+    join council.convened_item as convened on convened.item_id = earlier.item_id
+    where own.item_id = ${itemId} and not earlier.is_public`.execute(db);
+  const kinds = rows.map(({ kind }) => kind);
+  return { text: kinds.includes('text'), slides: kinds.includes('slides') };
+}

@@ -33,8 +33,8 @@ export interface Enclosure {
   readonly kind: 'text' | 'slides';
   readonly itemId: string;
   readonly rank: number;
-  /** It is then not ticked for the clerk. */
-  readonly needsReview: boolean;
+  /** Why it is not ticked for the clerk. */
+  readonly warning: 'wasPrivate' | 'wasWithheld' | 'noteEdited' | null;
 }
 
 /** From the notice until the item's vote opens, but not during a closed session. */

@@ -109,7 +109,7 @@ const sendForm = fieldForm({
   },
   fields: ({ lang }, { offered }) => ({ seen: ask.hidden(), enclosures: enclosuresField(offered, lang) }),
   form: ({ lang }, { draft, offered }) => ({
-    values: { enclosures: offered.filter((one) => !one.needsReview) },
+    values: { enclosures: offered.filter((one) => !one.warning) },
     path: addressOf(draft, '/convocation'),
     hidden: { seen: frozenAgenda(draft).sha256 },
     button: convocationWords.send[lang],

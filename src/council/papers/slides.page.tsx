@@ -106,7 +106,7 @@ export async function slidesControl(visit: Visit, state: SlidesState): Promise<V
     sitting.assembly.organisationId,
   );
   if (!prepares || !(await findSlides(visit.ctx.db, item.id))) return null;
-  const slides = { kind: 'slides', itemId: item.id, rank: item.rank, needsReview: false } as const;
+  const slides = { kind: 'slides', itemId: item.id, rank: item.rank, warning: null } as const;
   return (
     <section class="stack" aria-labelledby="slides">
       <h2 id="slides">{w.slides[visit.lang]}</h2>

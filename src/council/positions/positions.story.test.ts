@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { accepted } from '../../../test/harness/own-council.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -78,4 +79,33 @@ story('a debate in closed session gives neither speeches nor positions', async (
   const path = `/conseil/deliberations/${slug}`;
   (await clerk.get(path)).lacks(memberName(2), memberName(3), w.edit);
   assert.equal((await clerk.post(`${path}/positions`, {})).status, 404);
+});
+
+story('a substitute who speaks is named, even once the member has arrived', async (world) => {
+  const name = 'Léa Fauvarque';
+  const beforeAgenda = async (clerk: Visitor): Promise<void> => {
+    await sqlOn(world, "update council.assembly set profile = 'community'");
+    await accepted(clerk, '/conseil/membres/3/suppleant', {
+      name,
+      email: 'lea@exemple.invalid',
+      starts: '2026-11-20',
+    });
+  };
+  const { clerk, base } = await clerkCouncil(world, { members: 5, items: 1, beforeAgenda });
+  const post = (path: string, fields?: Record<string, string>) => accepted(clerk, base + path, fields);
+  for (const seat of '124') await post('/presences', { arrived: seat });
+  await post('/presences', { substitute: '3' });
+  await post('/ouverture');
+  await post('/points/1/ouverture');
+  await post('/points/1/interventions', { seat: '3' });
+  const { id } = await storedRow(world, 'council.intervention', { speaker: 'Siège 3' });
+  await post(`/interventions/${id}/depart`);
+  (await clerk.get(`${base}/ecran`)).shows(name).lacks(memberName(3));
+  world.at('2026-11-29T17:35:00Z');
+  await post(`/interventions/${id}/fin`);
+  await post('/presences', { arrived: '3' });
+  await post('/points/1/prise-acte');
+  (await clerk.get(`${base}/proces-verbal`)).shows(`${name} (Littoral)`);
+  const path = `/conseil/deliberations/${base.split('/').at(-1)}-point-1`;
+  (await world.visitor().get(path)).shows(name);
 });

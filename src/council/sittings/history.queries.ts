@@ -6,18 +6,25 @@ import type { CouncilTables } from '../model/sitting.tables.ts';
 import type { HeldSitting, SittingPast } from './history.rules.ts';
 import { readSitting } from './sitting.queries.ts';
 
+export function readPresenceLog(
+  db: ReadDb<CouncilTables>,
+  sittingId: string,
+): Promise<SittingPast['presences']> {
+  return db
+    .selectFrom('council.presence_event')
+    .select(['seat_id as seatId', 'kind', 'at', 'substitute_id as substituteId'])
+    .where('sitting_id', '=', sittingId)
+    .orderBy('seat_id')
+    .orderBy('number')
+    .execute();
+}
+
 /** Arrivals, departures, declarations, chairs, terms, what was decided of nominations: each in the order it happened. */
 export async function readSittingPast(
   db: ReadDb<CouncilTables>,
   sitting: { readonly id: string; readonly assemblyId: string },
 ): Promise<SittingPast> {
-  const presences = await db
-    .selectFrom('council.presence_event')
-    .select(['seat_id as seatId', 'kind', 'at', 'substitute_id as substituteId'])
-    .where('sitting_id', '=', sitting.id)
-    .orderBy('seat_id')
-    .orderBy('number')
-    .execute();
+  const presences = await readPresenceLog(db, sitting.id);
   const declarations = await db
     .selectFrom('council.recusal as recusal')
     .innerJoin('council.item as item', 'item.id', 'recusal.item_id')

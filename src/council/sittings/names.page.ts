@@ -1,7 +1,10 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { hiddenFromDemo, personCards } from '#people/public.ts';
 import type { councilPermissions } from '../core/permissions.ts';
-import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import type { InterventionNow, ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
+import { readPresenceLog } from './history.queries.ts';
+import { sitsAt } from './history.rules.ts';
 import { amendmentName } from './item.rules.ts';
 import { ownSittingOf } from './request.page.ts';
 
@@ -19,6 +22,15 @@ export async function withNames(visit: Visit, sitting: SittingNow): Promise<Sitt
     name: nameOf(seat.personId),
     substitute: seat.substitute && { ...seat.substitute, name: nameOf(seat.substitute.personId) },
   }));
+  const presences = seats.some((seat) => seat.substitute)
+    ? await readPresenceLog(visit.ctx.db.withTables<CouncilTables>(), sitting.id)
+    : [];
+  const speakerName = ({ seatId, events }: InterventionNow): string | undefined => {
+    const seat = seats.find(({ id }) => id === seatId);
+    if (!seat) return undefined;
+    const sits = events[0] ? sitsAt(presences, seat.id, events[0].at) : seat.sits;
+    return sits === 'substitute' ? seat.substitute?.name : seat.name;
+  };
   const named = (item: ItemNow): ItemNow => {
     const { amends } = item;
     const author = seats.find((seat) => seat.number === amends?.authorSeatNumber)?.name;
@@ -28,7 +40,7 @@ export async function withNames(visit: Visit, sitting: SittingNow): Promise<Sitt
       title: title ? { fr: `${title.fr}, ${author}`, en: `${title.en}, ${author}` } : item.title,
       interventions: item.interventions.map((one) => ({
         ...one,
-        speaker: seats.find((seat) => seat.id === one.seatId)?.name ?? one.speaker,
+        speaker: speakerName(one) ?? one.speaker,
       })),
       amendments: item.amendments.map(named),
     };

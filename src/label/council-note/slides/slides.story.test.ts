@@ -97,3 +97,28 @@ story(
     assert.equal((await storedRow(world, 'council.item_slides'))['is_public'], false);
   },
 );
+
+for (const isPublic of [true, false])
+  story(
+    `a second notice keeps the slides and the draft ${isPublic ? 'public' : 'private'}`,
+    async (world) => {
+      const { clerk, base } = await taken(world, await world.enter('mandate/territory-lead'), true);
+      await convene(clerk, base);
+      if (!isPublic) {
+        const { item_id } = await storedRow(world, 'council.item_slides');
+        await accepted(clerk, `${base}/textes/${item_id}`, { articles: 'Brouillon privé' });
+        await accepted(clerk, `${base}/points/1/diapositives`, { shown: 'no' });
+      }
+      await laterOn(world, '2026-11-29T17:30:00Z');
+      await accepted(clerk, `${base}/defaut-de-quorum`);
+      const draft = await clerk.submit(await clerk.get(`${base}/seconde-convocation`), 'Créer le brouillon', {
+        'Jour de la séance': '2026-12-04',
+        Heure: '18h30',
+      });
+      const second = draft.path.replace(/\/preparation.*/, '');
+      (await convene(clerk, second)).withStatus(200);
+      const visitor = world.visitor();
+      (await visitor.get(`${second}/points/1/textes`))[isPublic ? 'lacks' : 'shows'](w.noDraft);
+      assert.equal((await visitor.raw(`${second}/points/1/diapositives/2`)).status, isPublic ? 200 : 404);
+    },
+  );
