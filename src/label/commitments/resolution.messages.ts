@@ -6,4 +6,15 @@ export const resolutionWords = {
   },
   presumed: { fr: '(déduite du nom de l’assemblée)', en: '(inferred from the council’s name)' },
   voted: { fr: 'Voté', en: 'Voted' },
+  awaited: {
+    fr: 'Proposé à l’assemblée, vote non confirmé',
+    en: 'Proposed to the council, vote not confirmed',
+  },
+  notVoted: { fr: 'Non voté : ni compté, ni déposé', en: 'Not voted: neither counted nor submitted' },
+  unconfirmed: {
+    fr: (councils: string) =>
+      `Des engagements ont été proposés à ces collectivités, sans vote favorable confirmé : ${councils}.`,
+    en: (councils: string) =>
+      `Some commitments were proposed to these authorities, and no vote in favour is confirmed: ${councils}.`,
+  },
 } as const;

@@ -165,8 +165,8 @@ export const noteRefusals = {
     en: 'The application already has a commitment from this authority with the same wording or amount. If it is the same one, clear its row: the note will include it. Otherwise, tick this box.',
   },
   OWNER_DOUBTFUL: {
-    fr: 'Le dossier a des engagements qui sont peut-être ceux de cette assemblée. Répondez d’abord sous « Engagements enregistrés sous un autre nom ».',
-    en: 'The application has commitments that may be this council’s. First answer under “Commitments recorded under another name”.',
+    fr: 'Le dossier a des engagements qui sont peut-être ceux de cette assemblée. Répondez d’abord sous « Un engagement de cette collectivité manque dans la note ? ».',
+    en: 'The application has commitments that may be this council’s. First answer under “Is one of this authority’s commitments missing from the note?”',
   },
   PLEDGE_TWICE: {
     fr: 'Le même engagement est saisi deux fois.',

@@ -31,6 +31,8 @@ export async function showNote(visit: Visit): Promise<Response> {
   const voted = await loadVote(visit);
   const { vote, isOwnVote } = voted;
   const path = notePath(candidature.slug, note.id);
+  const owners = note.otherOwners.length > 0 && <ownersForm.Form visit={visit} thing={sendable} />;
+  const hasDoubt = note.otherOwners.some(({ answer }) => answer === 'doubtful');
   return page(visit, {
     title: w.noteFor(note.council),
     crumbs: [
@@ -42,7 +44,7 @@ export async function showNote(visit: Visit): Promise<Response> {
     body: (
       <>
         <NoteChanges lang={visit.lang} note={note} facts={facts} />
-        {note.otherOwners.length > 0 && <ownersForm.Form visit={visit} thing={sendable} />}
+        {hasDoubt && owners}
         <AfterVote visit={visit} voted={voted} />
         {!(isOwnVote && vote?.outcome === 'adopted') && (
           <section class="stack" data-gap="small">
@@ -68,6 +70,7 @@ export async function showNote(visit: Visit): Promise<Response> {
             {slideWords.download[visit.lang]}
           </a>
         </p>
+        {!hasDoubt && owners}
         <div class="council-papers">
           {documentNames.map((name) => (
             <section key={name} class="stack" data-gap="small">

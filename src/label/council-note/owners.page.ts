@@ -6,7 +6,6 @@ import { answerOwners } from './actions.ts';
 import { pledgeText } from './documents.component.ts';
 import { type DossierNote, loadNote } from './edit.page.tsx';
 import { noteRefusals } from './messages.ts';
-import { isUnanswered } from './owners.rules.ts';
 import { ownerWords as w } from './pledges.messages.ts';
 import { type CouncilNote, notePath, type OtherOwner } from './rules.ts';
 
@@ -42,8 +41,7 @@ export const ownersForm: DeclaredForm<DossierNote> = fieldForm({
     listed: ask.hidden(),
   }),
   form: ({ lang }, { candidature, note }) => {
-    const isAsked =
-      doubtful(note).length > 0 || (note.pledges.length === 0 && note.otherOwners.some(isUnanswered));
+    const isAsked = doubtful(note).length > 0;
     return {
       path: `${notePath(candidature.slug, note.id)}/noms`,
       ...(isAsked ? { intro: w.title[lang] } : { folded: w.title[lang] }),

@@ -28,7 +28,10 @@ export const changeWords = {
 } as const;
 
 export const ownerWords = {
-  title: { fr: 'Engagements enregistrés sous un autre nom', en: 'Commitments recorded under another name' },
+  title: {
+    fr: 'Un engagement de cette collectivité manque dans la note ?',
+    en: 'Is one of this authority’s commitments missing from the note?',
+  },
   question: {
     fr: (owner: string, council: string) => `« ${owner} » désigne-t-il « ${council} » ?`,
     en: (owner: string, council: string) => `Is “${owner}” the same authority as “${council}”?`,
@@ -56,8 +59,8 @@ export const awaitedWords = {
     en: (council: string) => `Review the commitments that were not voted: ${council}`,
   },
   stillCounted: {
-    fr: 'Ces engagements n’ont pas été votés. Le dossier les compte tant que vous ne les retirez pas.',
-    en: 'These commitments were not voted. The application counts them until you withdraw them.',
+    fr: 'Ces engagements n’ont pas été votés. Ceux que vous avez créés dans la note ne sont ni comptés, ni déposés. Le dossier compte les autres, et ceux déjà publiés, tant que vous ne les retirez pas.',
+    en: 'These commitments were not voted. Those that you created in the note are neither counted nor submitted. The application counts the others, and any already published, until you withdraw them.',
   },
   changed: {
     fr: (council: string) => `Les engagements ont changé depuis l’envoi de la note : ${council}`,

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { writeAnswer } from '../../../test/harness/dossier-steps.ts';
+import { bringToAdvice } from '../../../test/harness/decision-steps.ts';
+import { gatherPledge, writeAnswer } from '../../../test/harness/dossier-steps.ts';
+import { addLabelled, addPromise } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { enterPledge, recordResolution } from '../../../test/harness/pledge-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -10,6 +13,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
+import { engagementWords } from '../follow-up/messages.ts';
 import { noteRefusals, noteWords as w } from './messages.ts';
 import { awaitedWords, changeWords, ownerWords } from './pledges.messages.ts';
 import { councilNotes } from './queries.ts';
@@ -179,4 +183,53 @@ story('a figure that has changed since the note was written is flagged', async (
     `update label.figure_choice set figure_id = null, blank_reason = 'Inconnu' where indicator = 'entreprises'`,
   );
   (await team.get(note.path)).shows(changeWords.sinceWritten, changeWords.removed);
+});
+
+story('a new note does not ask about a company that pledged by letter', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await gatherPledge(world, team, base);
+  const { root } = await create(team);
+  assert.equal(root.querySelector('input[name=same]')?.closest('details')?.hasAttribute('open'), false);
+});
+
+story('a pledge typed on a note is filed as proposed, with its resolution, or not at all', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const note = await create(team, { ...row(1, post.wording, '70000'), ...row(2, 'Payer la foire', '1234') });
+  (await team.get(`${base}/depot`)).shows(post.wording, resolutionWords.awaited);
+  (await team.get(`${base}/dossier/engagements`)).shows('71 234');
+
+  await recordResolution(team, base, {
+    assembly: council,
+    number: 'D-1',
+    date: '2026-10-01',
+    outcome: 'rejected',
+  });
+  (await team.get(`${base}/depot`)).lacks(post.wording);
+  (await team.get(`${base}/dossier/engagements`)).shows(resolutionWords.notVoted).lacks('71 234');
+
+  await recordResolution(team, base, { assembly: council, number: 'D-2' });
+  const page = await team.get(note.path);
+  const first = String(page.root.querySelector('input[name=voted]')?.getAttribute('value'));
+  await team.send(page.form(w.settle), { voted: [first] });
+  await bringToAdvice(world);
+  await sqlOn(world, 'update evidence.commitment_resolution set resolution_id = null');
+  const filed = pdfText(await team.download(`${base}/depots/1/dossier.pdf`));
+  assert.match(filed, /Financer le poste.{0,30}D-2/);
+  assert.doesNotMatch(filed, /Payer la foire/);
+});
+
+story('a pledge that waits for its vote is not published with the others', async (world) => {
+  const { subject } = await addLabelled(world, 'essai');
+  await addPromise(world, subject, { key: 'Prêter une salle', owner: 'Banque du Port', cents: 100 });
+  const lead = await world.enter('mandate/essai-lead');
+  await lead.send((await lead.get(notePath('essai'))).form(w.create), {
+    council,
+    project: 'Une halle.',
+    ...row(1, post.wording),
+  });
+  const page = (await lead.get('/candidatures/essai/engagements')).shows(
+    filled(resolutionWords.unconfirmed, council),
+  );
+  await lead.send(page.form(engagementWords.publish), {});
+  (await world.visitor().get(page.path)).shows('Prêter une salle').lacks(post.wording);
 });

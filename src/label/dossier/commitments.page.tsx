@@ -26,7 +26,9 @@ import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
+import { countedPledges, type Proposed, proposedPledges } from '../commitments/proposed.queries.ts';
 import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { adoptedVotes, citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
@@ -40,16 +42,23 @@ interface CardProps {
   readonly visit: Visit;
   readonly commitment: Commitment;
   readonly resolutions: Resolutions | undefined;
+  readonly proposed?: Proposed | undefined;
   readonly level?: 2;
 }
 
-function CardWithResolution({ resolutions, ...card }: CardProps): VNode {
+function CardWithResolution({ resolutions, proposed, ...card }: CardProps): VNode {
   const { visit, commitment } = card;
   const resolution = resolutions?.get(commitment.id);
+  const proposal = proposed?.get(commitment.id);
   const isVoted = resolution?.isConfirmed && commitment.now.state === 'pledged';
   return (
     <CommitmentCard {...card} linked={false} badge={isVoted ? <VotedBadge lang={visit.lang} /> : undefined}>
       <ResolutionLine visit={visit} resolution={resolution} />
+      {proposal && (
+        <p>
+          <strong>{resolutionWords[proposal][visit.lang]}</strong>
+        </p>
+      )}
     </CommitmentCard>
   );
 }
@@ -61,19 +70,26 @@ export function CommitmentList({
   path,
   mayCorrect,
   resolutions,
+  proposed,
 }: {
   visit: Visit;
   commitments: readonly Commitment[];
   path: string | null;
   mayCorrect?: (commitment: Commitment) => boolean;
   resolutions?: Resolutions;
+  proposed?: Proposed;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
     <div class="columns">
       {commitments.map((commitment) => (
         <div class="stack" data-gap="small" key={commitment.id}>
-          <CardWithResolution visit={visit} commitment={commitment} resolutions={resolutions} />
+          <CardWithResolution
+            visit={visit}
+            commitment={commitment}
+            resolutions={resolutions}
+            proposed={proposed}
+          />
           {path !== null && (
             <p class="row">
               <a href={visit.href(`${path}/${commitment.id}`)}>
@@ -153,6 +169,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const own = await candidatureFor(ctx, visit.viewer, 'commitment.manage', slug);
   const candidature = found(await findCandidature(ctx, slug));
   const commitments = await commitmentsOf(ctx, `label/candidature/${own.id}`);
+  const proposed = await proposedPledges(ctx, candidature, commitments);
   const promising = await uncountedPledges(ctx, own.id);
   const path = commitmentsPath(slug);
   const mayCorrect = (one: Commitment): boolean => mayCorrectCommitment(candidature, one);
@@ -171,12 +188,13 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         ) : (
           <>
             {await lowTargetWarnings(visit, candidature, commitments)}
-            <CommitmentTotals visit={visit} commitments={commitments} />
+            <CommitmentTotals visit={visit} commitments={countedPledges(commitments, proposed)} />
             <CommitmentList
               visit={visit}
               commitments={commitments}
               path={path}
               mayCorrect={mayCorrect}
+              proposed={proposed}
               resolutions={await citedResolutions(ctx, candidature, commitments)}
             />
             <MarksKey visit={visit} />
@@ -235,7 +253,13 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     heading: { kicker: w.title, text: w.followTitle },
     body: (
       <>
-        <CardWithResolution visit={visit} commitment={commitment} level={2} resolutions={resolutions} />
+        <CardWithResolution
+          visit={visit}
+          commitment={commitment}
+          level={2}
+          proposed={await proposedPledges(ctx, candidature, [commitment])}
+          resolutions={resolutions}
+        />
         {mayCorrectCommitment(candidature, commitment) && (
           <p>
             <CorrectionLink

@@ -10,6 +10,7 @@ import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { lowerBoundWords } from '#register/public.ts';
+import { votesText } from '../commitments/resolution.component.tsx';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
@@ -260,7 +261,9 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
   const cents = ({ amountCents }: DepositCommitment): bigint | null =>
     amountCents === null ? null : BigInt(amountCents);
   const rows = commitments.map((one) => [
-    (one.wording[lang] ?? one.wording.fr) + (one.target ? `\n${targetText(one.target, lang)}` : ''),
+    (one.wording[lang] ?? one.wording.fr) +
+      (one.target ? `\n${targetText(one.target, lang)}` : '') +
+      (one.votes ? `\n${votesText(one.votes, lang)}` : ''),
     one.owner,
     amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due, lang),

@@ -62,7 +62,7 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     ],
     questionnaire: await readQuestionnaire(ctx, dossier),
     governance: content.governance ? { ...content.governance, seats: [...content.governance.seats] } : null,
-    commitments: content.commitments.map((one) => ({
+    commitments: content.commitments.map(({ votes: _, ...one }) => ({
       ...one,
       kind: one.kind as CommitmentKind,
       target: one.target ?? null,

@@ -16,6 +16,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { votesText } from '../commitments/resolution.component.tsx';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { embedWords } from '../dossier/embeds/messages.ts';
@@ -23,7 +24,12 @@ import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx
 import { DeclaredGovernance } from '../dossier/governance/governance.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { slotName } from '../model/completeness.rules.ts';
-import { type Filled, type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
+import {
+  type DepositCommitment,
+  type Filled,
+  type Frozen,
+  frozenPart,
+} from '../model/deposit-content.rules.ts';
 import {
   type Changed,
   compareVersions,
@@ -173,14 +179,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
         {commitments.map((one) => (
           <article key={one.key}>
             <h3>{(one.after ?? one.before)?.wording.fr}</h3>
-            <Both
-              visit={visit}
-              change={one}
-              say={({ owner, amountCents, due, target }) =>
-                `${owner}, ${formatAmount(amountCents === null ? null : BigInt(amountCents), lang)}, ${formatPartialDate(due, lang)}` +
-                (target ? `. ${targetText(target, lang)}` : '')
-              }
-            />
+            <Both visit={visit} change={one} say={(commitment) => commitmentTerms(commitment, lang)} />
           </article>
         ))}
       </Kind>
@@ -206,6 +205,17 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
         )}
       </Kind>
     </>
+  );
+}
+
+function commitmentTerms(
+  { owner, amountCents, due, target, votes }: DepositCommitment,
+  lang: Visit['lang'],
+): string {
+  return (
+    `${owner}, ${formatAmount(amountCents === null ? null : BigInt(amountCents), lang)}, ${formatPartialDate(due, lang)}` +
+    (target ? `. ${targetText(target, lang)}` : '') +
+    (votes ? `. ${votesText(votes, lang)}` : '')
   );
 }
 

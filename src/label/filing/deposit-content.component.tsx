@@ -10,6 +10,7 @@ import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
+import { votesText } from '../commitments/resolution.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
@@ -255,6 +256,7 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
                 {one.owner}. {w.amount}{' '}
                 {formatAmount(one.amountCents === null ? null : BigInt(one.amountCents), lang)}. {w.due}{' '}
                 {formatPartialDate(one.due, lang)}.{one.target && ` ${targetText(one.target, lang)}.`}
+                {one.votes && ` ${votesText(one.votes, lang)}.`}
               </dd>
             </div>
           ))}

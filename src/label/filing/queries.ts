@@ -14,6 +14,8 @@ import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
+import { countedPledges, proposedPledges } from '../commitments/proposed.queries.ts';
+import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
@@ -24,6 +26,7 @@ import type {
   DepositCommitment,
   DepositFigure,
   DepositRecommendation,
+  DepositVote,
   DraftToFreeze,
 } from '../model/deposit-content.rules.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
@@ -79,7 +82,6 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
   const slugs = chosen.map((one) => one.indicator.slug);
   const recorded = territory && slugs.length > 0 ? await figuresOf({ ...ctx, territory }, slugs) : [];
   const letters = await lettersInForce(ctx, candidature.id);
-  const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
   const { slug, version, content } = candidature.call;
   return {
@@ -109,7 +111,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
         signedAt: signedAt.toISOString(),
         sha256,
       })),
-      commitments: commitments.map(frozenCommitment),
+      commitments: await filedCommitments(ctx, candidature),
       questionnaire: draft.questionnaire ? filedQuestionnaire(draft.questionnaire) : null,
       recommendations: await openRecommendations(ctx, candidature.id),
       governance: governance !== null && isDeclared(governance) ? governance : null,
@@ -143,6 +145,29 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     mark,
     ...(figure.definition && { definition: figure.definition }),
   };
+}
+
+async function filedCommitments(ctx: Ctx, candidature: Candidature): Promise<DepositCommitment[]> {
+  const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
+  const proposed = await proposedPledges(ctx, candidature, commitments);
+  const resolutions = await citedResolutions(
+    ctx,
+    candidature,
+    commitments.filter((one) => [one, ...one.events].some(({ resolutionId }) => resolutionId)),
+  );
+  return countedPledges(commitments, proposed).map((one) => {
+    const frozen = frozenCommitment(one);
+    if (proposed.has(one.id)) return { ...frozen, votes: [] };
+    // An amount that was set later may have its own resolution.
+    const amount = one.events.findLast(({ kind }) => kind === 'amount_set');
+    const cited = [resolutions.get(one.id), amount && resolutions.get(amount.id)];
+    const votes = [...new Set(cited.flatMap((each) => (each?.isConfirmed ? each.vote : [])))];
+    return votes.length > 0 ? { ...frozen, votes: votes.map(frozenVote) } : frozen;
+  });
+}
+
+function frozenVote({ number, assembly, date }: DepositVote): DepositVote {
+  return { number: number && { text: number.text }, assembly: { name: assembly.name }, date };
 }
 
 function frozenCommitment({ id, wording, owner, kind, now, target }: Commitment): DepositCommitment {

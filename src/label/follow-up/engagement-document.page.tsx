@@ -27,10 +27,10 @@ import { sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { pledgeWords } from '../letters/pledge.messages.ts';
-import { unnamedPledges } from '../letters/pledge.queries.ts';
 import { publishEngagements } from './actions.ts';
 import { isFollowed } from './follow-up-form.rules.ts';
 import { engagementRefusals, engagementWords } from './messages.ts';
+import { type Withheld, withheldByDefault } from './withheld.component.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -103,31 +103,24 @@ function Due({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
 
 const refusals: typeof engagementRefusals = { ...engagementRefusals, ALL_WITHHELD: pledgeWords.allWithheld };
 
-interface Publication {
+interface Publication extends Withheld {
   readonly slug: string;
   readonly all: readonly Commitment[];
-  /** Those that wait, and that would name a supporter who has not agreed. */
-  readonly unnamed: readonly Commitment[];
 }
 
-async function publicationOf(
-  { ctx, viewer }: Visit,
-  { id, slug, organisationId }: Candidature,
-): Promise<Publication> {
+async function publicationOf({ ctx, viewer }: Visit, candidature: Candidature): Promise<Publication> {
+  const { id, slug, organisationId } = candidature;
   const all = await commitmentsWithRenewals(ctx, id);
   const isLead = may(viewer, labelPermissions, 'candidature.file', organisationId);
-  return {
-    slug,
-    all,
-    unnamed: await unnamedPledges(
-      ctx,
-      all.filter((one) => isLead && one.publishedAt === null),
-    ),
-  };
+  const waiting = all.filter((one) => isLead && one.publishedAt === null);
+  return { slug, all, ...(await withheldByDefault(ctx, candidature, waiting)) };
 }
 
-function withheldField(lang: Visit['lang'], among: readonly Commitment[]): FormField<readonly Commitment[]> {
-  const hint = pledgeWords.unnamed[lang](among.map((one) => one.owner).join(', '));
+function withheldField(
+  lang: Visit['lang'],
+  among: readonly Commitment[],
+  hint: string,
+): FormField<readonly Commitment[]> {
   return ask.several(
     pledgeWords.withheld,
     among,
@@ -138,15 +131,15 @@ function withheldField(lang: Visit['lang'], among: readonly Commitment[]): FormF
 
 export const publication: DeclaredForm<Publication> = fieldForm({
   load: async (visit) => publicationOf(visit, await knownCandidature(visit)),
-  fields: ({ lang }: Visit, { all, unnamed }: Publication) => ({
-    withheld: withheldField(lang, all)
-      .askedAs(withheldField(lang, unnamed))
+  fields: ({ lang }: Visit, { all, withheld, reason }: Publication) => ({
+    withheld: withheldField(lang, all, reason[lang])
+      .askedAs(withheldField(lang, withheld, reason[lang]))
       .or<readonly Commitment[]>([])
-      .askedIf(unnamed.length > 0),
+      .askedIf(withheld.length > 0),
   }),
-  form: ({ lang }, { slug, unnamed }) => ({
+  form: ({ lang }, { slug, withheld }) => ({
     path: `/candidatures/${slug}/engagements`,
-    values: { withheld: unnamed },
+    values: { withheld },
     button: engagementWords.publish[lang],
   }),
   act: async ({ ctx, viewer }, { slug, all }, { values, once }) => {

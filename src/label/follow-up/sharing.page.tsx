@@ -10,15 +10,13 @@ import { ownDossier } from '../candidatures/access.page.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { pledgeWords } from '../letters/pledge.messages.ts';
-import { unnamedPledges } from '../letters/pledge.queries.ts';
 import { shareCommitments } from './sharing.actions.ts';
 import { sharingWords } from './sharing.messages.ts';
+import { type Withheld, withheldByDefault } from './withheld.component.ts';
 
-interface Sharing {
+interface Sharing extends Withheld {
   readonly candidature: Candidature;
   readonly commitments: readonly Commitment[];
-  readonly unnamed: readonly Commitment[];
   /** Null until the lead has chosen. */
   readonly shared: readonly Commitment[] | null;
 }
@@ -32,7 +30,7 @@ async function sharingOf({ ctx }: Visit, candidature: Candidature): Promise<Shar
   return {
     candidature,
     commitments,
-    unnamed: await unnamedPledges(ctx, commitments),
+    ...(await withheldByDefault(ctx, candidature, commitments)),
     shared: ids && commitments.filter((one) => ids.includes(one.id)),
   };
 }
@@ -49,13 +47,13 @@ export const sharingForm = fieldForm({
       )
       .ifBlank<readonly Commitment[]>([]),
   }),
-  form: ({ lang }, { candidature, commitments, shared, unnamed }) => ({
-    intro: unnamed.length > 0 && pledgeWords.unnamed[lang](unnamed.map((one) => one.owner).join(', ')),
+  form: ({ lang }, { candidature, commitments, shared, withheld, reason }) => ({
+    intro: withheld.length > 0 && reason[lang],
     path: `/candidatures/${candidature.slug}/externe`,
     hidden: { act: 'share' },
     ...(shared
       ? { saved: { shared } }
-      : { values: { shared: commitments.filter((one) => !unnamed.includes(one)) } }),
+      : { values: { shared: commitments.filter((one) => !withheld.includes(one)) } }),
     button: { label: sharingWords[shared ? 'save' : 'publish'][lang], kind: 'secondary' },
   }),
   act: ({ ctx }, { candidature }, { values, key }) =>

@@ -97,6 +97,14 @@ export interface DepositCommitment {
   readonly amountCents: string | null;
   readonly due: PartialDate | null;
   readonly target?: Target;
+  /** Its confirmed resolutions; empty while it is only proposed to a council. No version has it before release 0.9. */
+  readonly votes?: readonly DepositVote[];
+}
+
+export interface DepositVote {
+  readonly number: { readonly text: string } | null;
+  readonly assembly: { readonly name: string };
+  readonly date: PartialDate | null;
 }
 
 /** `how`: said in words, or corrected in this version; null while the team has not answered, which no deposit may hold. */

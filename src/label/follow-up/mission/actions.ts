@@ -46,8 +46,12 @@ export function saveMission(
   });
 }
 
+/** The name stays where a namesake belongs to the territory's team. */
 export async function eraseLeaderName(tx: Tx, person: ErasedPerson): Promise<void> {
-  await sql`update label.local_team set leader_name = null where ${mentionsPerson(sql`leader_name`, person)}`.execute(
+  const isNamesakes = sql`candidature_id in (
+    select c.id from label.candidature as c join people.mandate as m using (organisation_id)
+    join people.person as p on p.id = m.person_id where p.email = any(${person.namesakes}::text[]))`;
+  await sql`update label.local_team set leader_name = null where ${mentionsPerson(sql`leader_name`, person, isNamesakes)}`.execute(
     tx,
   );
 }

@@ -74,3 +74,21 @@ story('the team links a pledge to its resolution, which others see once it is pu
   (await world.visitor().get(`${base}/suivi`)).shows('80 000', filled(resolutionWords.numbered, 'D-7'));
   assert.ok((await lead.get('/candidatures')).root.querySelector(`nav a[href="${base}/suivi"]`));
 });
+
+story('a leader keeps their name when a namesake from another territory is erased', async (world) => {
+  await addLabelled(world, 'essai');
+  const leaderName = 'Camille Kerbrat';
+  const namesake = exampleId('person/territory-editor');
+  const { person_id } = await storedRow(world, 'people.mandate', { id: exampleId('mandate/essai-lead') });
+  const lead = await world.enter('mandate/essai-lead');
+  for (const id of [namesake, person_id])
+    await sqlOn(world, 'update people.person set name = $1, email = $2 where id = $3', [
+      leaderName,
+      `${id}@exemple.invalid`,
+      id,
+    ]);
+  await lead.send((await lead.get('/candidatures/essai/suivi/mission')).form(w.save), { leaderName });
+  await eraseAddress(world, `${namesake}@exemple.invalid`);
+  assert.equal((await storedRow(world, 'people.person', { id: namesake }))['name'], null);
+  (await world.visitor().get('/candidatures/essai/suivi')).shows(leaderName);
+});
