@@ -102,6 +102,7 @@ onPeople(
     assert.equal((await outbox(world, { body: 'Plus que trois jours.' })).length, 2 * 48);
 
     const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Atelier 3' });
+    assert.match((await lead.get(`${letters}/${id}/adresse`)).body, /Merci à \{organisation\}/);
     await lead.send(list.form(requestWords.withdraw), { withdrawn: [String(id)] });
     (await visitor.get(await mailedLink(world, contactAddress(3)))).withStatus(410);
   },

@@ -112,7 +112,7 @@ export function requestLetters(
         .filter((request) => invitations.some((one) => isReplacedBy(request, one)))
         .map((request) => request.invitationId);
       for (const id of replaced) await storeRevocation(tx, viewer, id, at);
-      await storeModel(tx, candidature.id, model);
+      await storeModel(tx, candidature.id, { ...model, message: mailing?.message });
       await storeInvitations(tx, viewer, candidature.id, invitations, at);
       const addressed = invitations.flatMap(({ email, ...one }) => (email === null ? [] : { ...one, email }));
       if (mailing) await mailRequests(tx, candidature.id, addressed, mailing, at);

@@ -17,6 +17,7 @@ import { letterCrumbs } from '../access.page.ts';
 import { remindLetter, revokeLetter } from '../invitation.actions.ts';
 import { carryLetterLink } from '../link-cookie.page.ts';
 import { letterRefusals, letterWords } from '../messages.ts';
+import { readModel } from '../model/queries.ts';
 import { lettersPath } from '../paths.rules.ts';
 import { otherContacts } from '../recipient.queries.ts';
 import { loadRequests, mailingOf, messageField, type Requests } from './forms.page.ts';
@@ -85,6 +86,7 @@ interface Readdressed {
   readonly candidature: Requests['candidature'];
   readonly request: TeamLetter;
   readonly contacts: readonly string[];
+  readonly message: string | undefined;
 }
 
 /** Sends a request to a corrected address, or to somebody else. */
@@ -94,7 +96,8 @@ export const addressForm: ActScreens = fieldScreens({
     const request = found(letters.find((one) => one.invitationId === visit.params['id']));
     const contacts = await otherContacts(visit.ctx, request.invitationId);
     const hidden = await uninvitableAmong(visit, contacts);
-    return { candidature, request, contacts: contacts.filter((one) => !hidden.includes(one)) };
+    const { message } = await readModel(visit.ctx, candidature);
+    return { candidature, request, message, contacts: contacts.filter((one) => !hidden.includes(one)) };
   },
   fields: ({ lang }: Visit, { contacts }: Readdressed) => ({
     email: ask.email(letterWords.email, {
@@ -106,7 +109,7 @@ export const addressForm: ActScreens = fieldScreens({
     }),
     message: messageField,
   }),
-  page: (visit, { candidature, request, contacts }) => {
+  page: (visit, { candidature, request, contacts, message }) => {
     const w = inLang(requestWords, visit.lang);
     const successor = contacts.length === 1 ? contacts[0] : null;
     return {
@@ -114,7 +117,7 @@ export const addressForm: ActScreens = fieldScreens({
       kicker: request.structureName,
       lead: w.otherAddressLead,
       crumbs: letterCrumbs(visit, candidature),
-      values: { email: request.lacksRecipient ? successor : request.email },
+      values: { message, email: request.lacksRecipient ? successor : request.email },
       button: w.sendNow,
     };
   },
