@@ -281,6 +281,12 @@ onPeople(
     await withdraw('gamma');
     // A file does not bring back a withdrawn figure.
     await addFact(lead, 'gamma', 'turnover', { date: '2025', value: '8000000', title: 'Comptes 2025' });
+    // The team's choice covers the year, until it publishes the value.
+    assert.match(await frozen(), masked);
+    const correction = (await lead.get('/acteurs/gamma/faits/gestion')).root.querySelector(
+      'a[href*=remplace]',
+    );
+    await saveForm(lead, correction?.getAttribute('href') ?? '', { confidential: false });
     assert.match(await frozen(), /Rang ?3.*8 000 000 €/);
   },
 );
