@@ -2,10 +2,11 @@ import { type CitedDeliberation, type RecordedVotes, recordedVotes } from '#coun
 import type { Ctx } from '#kit/context/ctx.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { civilDayIn } from '#kit/dates/instant.ts';
-import { answeredCall, type Call } from '../calls/queries.ts';
+import { answeredCall, type Call, lastEdition } from '../calls/queries.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { contentForJury } from '../dossier/questionnaire/queries.ts';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
 import type { RuleAnswer } from '../model/call-content.rules.ts';
 import type { DepositContent, Frozen } from '../model/deposit-content.rules.ts';
@@ -17,12 +18,24 @@ export interface DossierVersion {
   readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call'>;
   /** Null for the draft. */
   readonly deposit: Deposit | null;
+  /** The variant of the stored files, where experts have their own. */
+  readonly expertVariant?: string;
 }
 
-/** A filed version as an expert reads it: without the steering body. */
-export function expertVersion(candidature: Candidature, deposit: Deposit): DossierVersion {
-  const { governance: _governance, ...content } = deposit.content;
-  return { candidature, content, deposit };
+export const forExperts = 'expert';
+
+/** A filed version as an expert reads it: without the steering body, or the answers that are hidden from the jury. */
+export async function expertVersion(
+  ctx: Ctx,
+  candidature: Candidature,
+  deposit: Deposit,
+): Promise<DossierVersion> {
+  const { governance, ...content } = await contentForJury(ctx, deposit.content);
+  const version = { candidature, content, deposit };
+  // A later version of the call may hide another answer.
+  const last = content.questionnaire && (await lastEdition(ctx, content.call.slug));
+  if (last) return { ...version, expertVariant: `${forExperts}-${last.version}` };
+  return governance ? { ...version, expertVariant: forExperts } : version;
 }
 
 export interface PrintedDossier extends DossierVersion {

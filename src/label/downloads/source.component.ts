@@ -12,7 +12,13 @@ import { filedVersion } from '../filing/filed-version.queries.ts';
 import type { Frozen } from '../model/deposit-content.rules.ts';
 import { filesOf, type Look } from '../model/rich-answer.rules.ts';
 import { dossierDocument, plainDocument } from './document.component.ts';
-import { type DossierVersion, expertVersion, type PrintedDossier, readPrintedDossier } from './queries.ts';
+import {
+  type DossierVersion,
+  expertVersion,
+  forExperts,
+  type PrintedDossier,
+  readPrintedDossier,
+} from './queries.ts';
 
 /** A version's look, with the pictures that were made for it and are not stored. */
 export interface Pictures {
@@ -65,7 +71,9 @@ async function signatoryErasedAt(ctx: Ctx, { deposit, letters }: PrintedDossier)
   return at && !(await issuedBefore09(ctx, at)) ? at : undefined;
 }
 
-const forExperts = 'expert';
+/** SQL: the last version of the call, for a deposit that has a questionnaire. */
+const lastCallVersion = `select max(version) from label.edition
+  where slug = deposit.content -> 'call' ->> 'slug' and jsonb_typeof(deposit.content -> 'questionnaire') = 'object'`;
 
 /** SQL: a hash of what `coverFacts` reads from an outside call's record, which the team can correct. */
 const outsideCover = `select md5(jsonb_build_array(outside.organiser,
@@ -73,17 +81,17 @@ const outsideCover = `select md5(jsonb_build_array(outside.organiser,
   from label.external_call as outside join label.candidature on candidature.id = outside.candidature_id
   where outside.candidature_id = deposit.candidature_id and known_from = 'never'`;
 
-/** Without a steering body, experts get the same files as the others. An outside dossier has no experts, and one variant at a time. */
-export function variantOf({ candidature, content, deposit }: DossierVersion): { variant?: string } {
-  if (deposit?.content.governance && !content.governance) return { variant: forExperts };
+/** Without a steering body or a questionnaire, experts get the same files as the others. An outside dossier has no experts, and one variant at a time. */
+export function variantOf({ candidature, expertVariant }: DossierVersion): { variant?: string } {
+  if (expertVariant) return { variant: expertVariant };
   return candidature.isExternal ? {} : { variant: '' };
 }
 
 export const filedDossier: IssuedKind = {
   name: 'label.dossier',
   issued: `select id::text, coalesce((${outsideCover}), ''), at from label.deposit
-    union all select id::text, '${forExperts}', at from label.deposit
-    where jsonb_typeof(content -> 'governance') = 'object'
+    union all select id::text, concat_ws('-', '${forExperts}', (${lastCallVersion})), at from label.deposit
+    where 'object' in (jsonb_typeof(content -> 'governance'), jsonb_typeof(content -> 'questionnaire'))
       and exists (select from label.assignment where candidature_id = deposit.candidature_id)`,
   formats: ['pdf', 'docx'],
   isLarge: true,
@@ -92,8 +100,9 @@ export const filedDossier: IssuedKind = {
     const filed = await filedVersion(ctx, record);
     if (!filed) return null;
     const { candidature, deposit } = filed;
-    const version =
-      variant === forExperts ? expertVersion(candidature, deposit) : { ...filed, content: deposit.content };
+    const version = variant.startsWith(forExperts)
+      ? await expertVersion(ctx, candidature, deposit)
+      : { ...filed, content: deposit.content };
     return dossierSource(ctx, await readPrintedDossier(ctx, version), filedPictures(deposit), lang);
   },
 };

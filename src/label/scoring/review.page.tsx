@@ -101,5 +101,5 @@ export const downloadEntrustedPiece: Screen = async (visit) => {
 /** The version that this expert reads, to download. As on their page, it leaves out the steering body. */
 export async function entrustedVersion(visit: Visit): Promise<DossierVersion> {
   const { candidature, deposit } = await entrustedFile(visit);
-  return expertVersion(candidature, found(deposit));
+  return expertVersion(visit.ctx, candidature, found(deposit));
 }

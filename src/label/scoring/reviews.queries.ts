@@ -1,9 +1,7 @@
 import { type ReviewState, reviewLines, reviewState, type SavedLine, wholeKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { juryAnswers, juryQuestionnaire } from '#kit/questionnaire/reading/for-jury.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
-import { questionnaireVersions } from '../dossier/questionnaire/queries.ts';
-import type { DepositContent } from '../model/deposit-content.rules.ts';
+import { contentForJury } from '../dossier/questionnaire/queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
 
@@ -116,12 +114,4 @@ export async function entrustedDeposit(ctx: Pick<Ctx, 'db'>, candidatureId: stri
   const number = proposal?.details.deposit ?? (await listDeposits(ctx, candidatureId)).at(-1)?.number ?? null;
   const deposit = number === null ? null : await findDeposit(ctx, candidatureId, number);
   return deposit && { ...deposit, content: await contentForJury(ctx, deposit.content) };
-}
-
-async function contentForJury(ctx: Pick<Ctx, 'db'>, content: DepositContent): Promise<DepositContent> {
-  const { questionnaire, call } = content;
-  if (!questionnaire) return content;
-  const asked = juryQuestionnaire(questionnaire.asked, await questionnaireVersions(ctx, call.slug));
-  const answers = juryAnswers(asked, questionnaire.answers);
-  return { ...content, questionnaire: { ...questionnaire, asked, answers } };
 }

@@ -2,6 +2,8 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import { juryAnswers, juryQuestionnaire } from '#kit/questionnaire/reading/for-jury.ts';
+import type { DepositContent } from '../../model/deposit-content.rules.ts';
 import type { DraftQuestionnaire } from '../../model/questionnaire.rules.ts';
 
 /** Until its first deposit, a dossier answers the call's latest version. It then keeps the questions of that deposit. Null without any. */
@@ -48,4 +50,13 @@ export async function questionnaireVersions(ctx: Pick<Ctx, 'db'>, slug: string):
     ctx.db,
   );
   return rows.flatMap(({ asked }) => asked ?? []);
+}
+
+/** Without the answers that any version of the call hides from the jury. */
+export async function contentForJury(ctx: Pick<Ctx, 'db'>, content: DepositContent): Promise<DepositContent> {
+  const { questionnaire, call } = content;
+  if (!questionnaire) return content;
+  const asked = juryQuestionnaire(questionnaire.asked, await questionnaireVersions(ctx, call.slug));
+  const answers = juryAnswers(asked, questionnaire.answers);
+  return { ...content, questionnaire: { ...questionnaire, asked, answers } };
 }
