@@ -41,6 +41,11 @@ function callText({ candidature, organiser }: NoteFacts): string {
   return `l’appel ${quoted(candidature.call.name.fr)}${organiser ? ` (${organiser})` : ''}`;
 }
 
+/** Where the call has several labels. */
+function labelText({ draft: { label } }: NoteFacts): string {
+  return label ? ` pour le label ${quoted(label.name.fr)}` : '';
+}
+
 function costText({ kind, amountCents }: CommitmentDraft): string | null {
   const amount = amountCents === null ? null : formatAmount(amountCents, 'fr');
   if (kind === 'in_kind')
@@ -97,7 +102,7 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   const { candidature, at } = facts;
   const { cards, sources } = figureBlocks(facts);
   const closing = facts.closes ? ` Clôture de l’appel\u00a0: ${formatPartialDate(facts.closes, 'fr')}.` : '';
-  const purpose = `La candidature ${quoted(candidature.title.fr)}, portée par ${candidature.carrier}, répond à ${callText(facts)}.`;
+  const purpose = `La candidature ${quoted(candidature.title.fr)}, portée par ${candidature.carrier}, répond à ${callText(facts)}${labelText(facts)}.`;
   return {
     standard: 'ua-1',
     lang: 'fr',
@@ -131,7 +136,7 @@ function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers[
     'la note explicative de synthèse',
   ];
   const recitals = [
-    `que la candidature ${title}, portée par ${candidature.carrier}, répond à cet appel`,
+    `que la candidature ${title}, portée par ${candidature.carrier}, répond à cet appel${labelText(facts)}`,
     ...(supporters.count > 0 ? [`qu’elle a reçu ${receivedText(supporters)}`] : []),
     'l’intérêt de cette candidature pour le développement économique du territoire',
   ];

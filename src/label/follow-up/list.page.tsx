@@ -19,6 +19,7 @@ import { type Candidature, listCandidatures } from '../candidatures/queries.ts';
 import { standingOn, withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { commitmentsPath } from '../commitments/forms.page.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
 import {
@@ -136,6 +137,8 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
       details: (
         <p>
           <StateBadge visit={visit} candidature={candidature} />
+          {candidature.grantedLabel &&
+            ` ${labelRequestWords.grantedIs[lang](candidature.grantedLabel.name[lang])}`}
         </p>
       ),
     },

@@ -1,6 +1,7 @@
 import { shortened } from '#champions/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Slide, SlideDeck } from '#kit/pdf/slides.ts';
+import { labelRequestWords } from '../../core/label-request.messages.ts';
 import { coverAmong, readAssets } from '../../dossier/embeds/queries.ts';
 import { findBlock } from '../../dossier/embeds/resolve.queries.ts';
 import type { Cover } from '../../model/rich-answer.rules.ts';
@@ -18,12 +19,13 @@ import {
 
 const titleMax = 120;
 
-function coverSlide(note: NoteContent, { candidature }: NoteFacts, cover: Cover | undefined): Slide {
+function coverSlide(note: NoteContent, { candidature, draft }: NoteFacts, cover: Cover | undefined): Slide {
   return {
     kind: 'cover',
     title: shortened(candidature.title.fr, titleMax),
     lines: [
       `Candidature à l’appel «\u00a0${candidature.call.name.fr}\u00a0»`,
+      ...(draft.label ? [labelRequestWords.askedIs.fr(draft.label.name.fr)] : []),
       `Portée par ${candidature.carrier}`,
       `Présentation à l’assemblée\u00a0: ${note.council}`,
     ],
