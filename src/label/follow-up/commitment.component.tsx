@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { CommitmentCard, Mark, meansFirst, ReportedFact, SourceLine, Worded } from '#evidence/parts.tsx';
-import { pledgedAmount } from '#evidence/public.ts';
+import { pledgedAmount, targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -9,6 +9,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
+import { downloadWords } from '../downloads/messages.ts';
 import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
 import { engagementWords, followUpWords, standingNames, standingTones } from './messages.ts';
@@ -48,6 +49,7 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3, isTea
         {slippage !== null && slipSaid(visit, slippage)}
         {isTeamOnly && <span class="badge">{w.unpublished}</span>}
       </p>
+      {commitment.target && <p>{targetText(commitment.target, lang)}</p>}
       <CommitmentTerms visit={visit} followed={followed} />
       <ResolutionLine visit={visit} resolution={resolutions?.get(commitment.id)} />
       {facts.length === 0 ? (
@@ -80,7 +82,10 @@ function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 
     <dl class="facts">
       <Fact term={w.by}>{commitment.owner}</Fact>
       {hasAmount && (
-        <Fact term={engagementWords.amount[lang]}>{formatAmount(pledgedAmount(commitment), lang)}</Fact>
+        <Fact term={engagementWords.amount[lang]}>
+          {formatAmount(pledgedAmount(commitment), lang)}
+          {commitment.kind === 'in_kind' && ` (${downloadWords.inKind[lang]})`}
+        </Fact>
       )}
       <Fact term={w.firstDue}>
         <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
