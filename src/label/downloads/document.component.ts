@@ -102,6 +102,10 @@ function chapters<Block>(
   const { content, call, deposit } = dossier;
   const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
   return [
+    ...chapter<PdfBlock>(
+      w.territory,
+      content.territory ? [{ kind: 'paragraph', text: content.territory.join(', ') }] : [],
+    ),
     ...chapter(
       fillingWords.questionnaire[lang],
       content.questionnaire
@@ -112,6 +116,7 @@ function chapters<Block>(
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
         ...answerBlocks(content, criterion, lang, written),
         ...figures.ofCriterion(criterion.key),
+        ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
         ...missingFigures(dossier, criterion, lang),
       ]),
     ),

@@ -78,6 +78,18 @@ export class PrintedFigures {
     return [{ kind: 'table', caption: w.figures, head, rows }, ...notes, ...series, ...comparisons];
   }
 
+  /** A line for each of a criterion's figures that is second-hand or not established. */
+  cautions(key: string): PdfBlock[] {
+    const w = inLang(downloadWords, this.#lang);
+    return this.#given
+      .filter(({ indicator, figure }) => indicator.criterion === key && ['P', '?'].includes(figure.mark))
+      .map(({ indicator, figure }) => ({
+        kind: 'paragraph',
+        text: `${indicator.name[this.#lang]}. ${figure.mark === 'P' ? w.secondHand : w.unconfirmed}`,
+        muted: true,
+      }));
+  }
+
   sources(): PdfBlock[] {
     return this.#sources.map((text, rank) => ({
       kind: 'paragraph',

@@ -39,6 +39,12 @@ export const downloadWords = {
     en: (total: string) => `Seats by member category (${total} in total)`,
   },
   composition: { fr: 'Composition', en: 'Members' },
+  territory: { fr: 'Territoire', en: 'Territory' },
+  secondHand: {
+    fr: 'Chiffre rapporté par la presse ou par un tiers.',
+    en: 'Figure reported by the press or a third party.',
+  },
+  unconfirmed: { fr: 'Chiffre non établi.', en: 'Figure not established.' },
   resolutions: { fr: 'Délibérations', en: 'Council resolutions' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
   commitmentsCaption: {

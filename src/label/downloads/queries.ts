@@ -15,7 +15,7 @@ import { labelRequestOf } from '../model/label-request.rules.ts';
 /** A version of an application, cut down to what its reader may see. */
 export interface DossierVersion {
   readonly candidature: Candidature;
-  readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call'>;
+  readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call' | 'territory'>;
   /** Null for the draft. */
   readonly deposit: Deposit | null;
   /** The variant of the stored files, where experts have their own. */
@@ -45,8 +45,18 @@ export interface PrintedDossier extends DossierVersion {
   readonly deliberations: readonly CitedDeliberation[];
   readonly votes: RecordedVotes;
   readonly at: Date;
+  readonly isBefore09: boolean;
   /** Empty for an outside call, and for a version that was filed before release 0.9. */
   readonly rules: readonly RuleAnswer[];
+}
+
+export function votesHeldBy(
+  { cited }: RecordedVotes,
+  at: Date,
+  timeZone?: Deposit['timeZone'],
+): CitedDeliberation[] {
+  const day = civilDayIn(at, timeZone);
+  return cited.filter(({ date }) => date === null || date <= day);
 }
 
 /** Adds what the version only refers to: its questions, the texts of its letters, and the council votes recorded by then. */
@@ -57,19 +67,20 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
   for (const { id } of content.letters)
     letters.push(...(await letterVersions(ctx, id)).filter((one) => one.id === id));
   const votes = await recordedVotes(ctx, `label/candidature/${candidature.id}`, deposit?.at);
-  const day = civilDayIn(at, deposit?.timeZone);
   const call = await answeredCall(ctx, content.call);
   // An expert's version has no steering body, but has the rules' results.
   const { label, governance } = deposit?.content ?? content;
-  const omitsRules = candidature.isExternal || (deposit !== null && (await issuedBefore09(ctx, deposit.at)));
+  const isBefore09 = deposit !== null && (await issuedBefore09(ctx, deposit.at));
+  const omitsRules = candidature.isExternal || isBefore09;
   return {
     ...version,
     call,
     rules: omitsRules ? [] : labelRequestOf(call.content, label?.key, governance).rules,
     external: candidature.isExternal ? await externalCall(ctx, candidature.id) : null,
     letters,
-    deliberations: votes.cited.filter(({ date }) => date === null || date <= day),
+    deliberations: votesHeldBy(votes, at, deposit?.timeZone),
     votes,
+    isBefore09,
     at,
   };
 }

@@ -25,6 +25,7 @@ import { ReceiptLink } from './deposit-list.component.tsx';
 import { nameAsFiled } from './filed-version.queries.ts';
 import { laterVotes } from './later-votes.component.tsx';
 import { comparisonWords, filingWords } from './messages.ts';
+import { territoryAndVotes } from './territory-and-votes.component.tsx';
 
 /** The submitted version at this address, for its team and for those who examine it. */
 export async function readableDeposit(
@@ -77,6 +78,7 @@ export const showDeposit: Screen = async (visit) => {
           </>
         )}
         {await originNotice(visit, candidature, deposit.at)}
+        {await territoryAndVotes(visit, candidature.id, deposit)}
         {await laterVotes(visit, candidature.id, deposit.at)}
         <VersionLabelAndRules
           lang={lang}

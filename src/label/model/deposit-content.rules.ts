@@ -31,6 +31,8 @@ export interface DepositContent {
   readonly call: { readonly slug: string; readonly version: number };
   readonly carrier: string;
   readonly title: Said;
+  /** The places that it covers, by name and code. Absent before release 0.9, and where it names none. */
+  readonly territory?: readonly string[];
   /** By key of the call, in its order. Persons are not named: the journal knows who wrote. */
   readonly answers: readonly {
     readonly question: string;
@@ -117,10 +119,11 @@ export interface DepositRecommendation {
 
 /** The version that filing this draft makes, at this moment; `attests` is the sentence its depositor agreed to. */
 export function depositOf(draft: DraftToFreeze, number: number, at: Date, attests: string): DepositContent {
-  const { candidature, carrier, title, call } = draft;
+  const { candidature, carrier, title, call, territory = [] } = draft;
   return {
     ...{ format: 'totem-deposit-1', candidature, number, at: at.toISOString() },
     ...{ call: { slug: call.slug, version: call.version }, carrier, title },
+    ...(territory.length > 0 && { territory }),
     ...frozenPart(draft),
     attests,
   };
@@ -141,6 +144,7 @@ export interface DraftToFreeze {
   readonly candidature: string;
   readonly carrier: string;
   readonly title: Said;
+  readonly territory?: readonly string[];
   readonly call: { readonly slug: string; readonly version: number; readonly content: CallContent };
   readonly answers: readonly {
     question: string;

@@ -8,6 +8,7 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { type DossierVersion, expertVersion } from '../downloads/queries.ts';
 import { laterVotes } from '../filing/later-votes.component.tsx';
+import { territoryAndVotes } from '../filing/territory-and-votes.component.tsx';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -59,6 +60,7 @@ async function draw(visit: Visit, file: ReviewedFile): Promise<Response> {
     body: (
       <>
         {file.deposit && <DownloadLinks visit={visit} folder={`/expertise/${file.review.assignmentId}`} />}
+        {file.deposit && (await territoryAndVotes(visit, file.candidature.id, file.deposit))}
         {file.deposit && (await laterVotes(visit, file.candidature.id, file.deposit.at))}
         <ReviewPage visit={visit} file={file} form={<grid.Form visit={visit} thing={file} />} />
       </>

@@ -1,0 +1,36 @@
+import type { VNode } from 'preact';
+import { recordedVotes } from '#council/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import type { Deposit } from '../candidatures/deposits.queries.ts';
+import { downloadWords } from '../downloads/messages.ts';
+import { votesHeldBy } from '../downloads/queries.ts';
+
+/** A filed version's territory and council votes, as its files print them. */
+export async function territoryAndVotes(
+  { ctx, lang }: Visit,
+  candidatureId: string,
+  { at, timeZone, content: { territory } }: Deposit,
+): Promise<VNode | null> {
+  const w = inLang(downloadWords, lang);
+  const votes = votesHeldBy(await recordedVotes(ctx, `label/candidature/${candidatureId}`, at), at, timeZone);
+  if (!territory && votes.length === 0) return null;
+  return (
+    <dl class="facts">
+      {territory && <Fact term={w.territory}>{territory.join(', ')}</Fact>}
+      {votes.length > 0 && (
+        <Fact term={w.resolutions}>
+          {votes.map(({ id, assembly, date, title, wording }) => (
+            <p key={id}>
+              {assembly.name}, {formatPartialDate(date, lang)}
+              <br />
+              {title[lang]} – {wording[lang]}
+            </p>
+          ))}
+        </Fact>
+      )}
+    </dl>
+  );
+}
