@@ -104,7 +104,7 @@ function chapters<Block>(
   return [
     ...chapter<PdfBlock>(
       w.territory,
-      content.territory ? [{ kind: 'paragraph', text: content.territory.join(', ') }] : [],
+      content.territory?.length ? [{ kind: 'paragraph', text: content.territory.join(', ') }] : [],
     ),
     ...chapter(
       fillingWords.questionnaire[lang],

@@ -33,8 +33,12 @@ export async function draftVersion(visit: Visit): Promise<DossierVersion> {
   const candidature = await ownDossier(visit);
   if (candidature.standing === 'historical') throw new Stop('NOT_FOUND');
   const { toFreeze } = await readFiling(visit.ctx, candidature);
-  const { title, carrier, call } = toFreeze;
-  return { candidature, deposit: null, content: { ...frozenPart(toFreeze), title, carrier, call } };
+  const { title, carrier, call, territory = [] } = toFreeze;
+  return {
+    candidature,
+    deposit: null,
+    content: { ...frozenPart(toFreeze), title, carrier, call, territory },
+  };
 }
 
 export async function submittedVersion(visit: Visit): Promise<DossierVersion> {

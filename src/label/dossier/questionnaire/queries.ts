@@ -44,7 +44,7 @@ export async function questionnaireAt(
 }
 
 /** Those of all the versions of a call that have one, oldest first. */
-export async function questionnaireVersions(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Questionnaire[]> {
+async function questionnaireVersions(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Questionnaire[]> {
   const { rows } = await sql<{ asked: Questionnaire | null }>`
     select content -> 'questionnaire' as asked from label.edition where slug = ${slug} order by version`.execute(
     ctx.db,
