@@ -1,0 +1,59 @@
+// Who needs each kind of value in an application for a label, and why the others do without it.
+import type { Audience } from '../marks.ts';
+
+const groups = {
+  council: ['councillorLink', 'councillorPdf'],
+  slides: ['slides'],
+  office: ['officePage'],
+  filed: ['filedPdf', 'filedZip'],
+  expert: ['expertPage', 'expertPdf', 'expertZip'],
+  committee: ['briefingPage', 'briefingPdf'],
+  decision: ['act', 'actMail'],
+  mission: ['missionPage'],
+} as const;
+
+type Group = keyof typeof groups;
+export type Reader = (typeof groups)[Group][number];
+type Readers = Audience<Reader>;
+
+export const readers: readonly Reader[] = Object.values(groups).flat();
+
+const usualReasons: Readonly<Record<Group, string>> = {
+  council:
+    'A council’s papers are public and in French. They give the note, the key figures and its own pledges.',
+  slides: 'The slides summarise the note, in French.',
+  office: 'The office examines the filed version, of which this is no part.',
+  filed: 'It is no part of the filed version.',
+  expert: 'Experts score the filed version, of which this is no part.',
+  committee: 'The briefing compares labels, figures, rules and scores. The rest is in the dossier.',
+  decision: 'A decision names the applicant and the label, and gives the authority’s own reasons.',
+  mission: 'The mission’s page is public. It gives the leader, the building and the published pledges.',
+};
+
+/** These groups or single readers need the value. The others do without, for `reason` or for their usual one. */
+export function only(needing: readonly (Group | Reader)[], reason?: string): Readers {
+  const entries = (Object.keys(groups) as Group[]).flatMap((group) =>
+    groups[group].map((reader) => [
+      reader,
+      needing.includes(group) || needing.includes(reader) || (reason ?? usualReasons[group]),
+    ]),
+  );
+  return Object.fromEntries(entries);
+}
+
+/** Those who read the whole dossier, and these too. */
+export function examinersAnd(...others: readonly (Group | Reader)[]): Readers {
+  return only(['office', 'filed', 'expert', ...others]);
+}
+
+export const examiners: Readers = examinersAnd();
+export const compared: Readers = examinersAnd('committee');
+export const keyFigure: Readers = examinersAnd('committee', 'council', 'slides');
+export const pledge: Readers = examinersAnd('mission');
+export const councilPledge: Readers = examinersAnd('mission', 'council', 'slides');
+export const mission: Readers = only(['mission'], 'The mission is set up after the decision.');
+export const seat: Readers = only(
+  ['office', 'filed'],
+  'Only the office reads the steering body. The jury gets each rule’s result.',
+);
+export const teamOnly: Readers = only([], 'It is the team’s own work or correspondence.');

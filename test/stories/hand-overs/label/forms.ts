@@ -1,0 +1,260 @@
+// Each field that a team fills, with its marked value and its readers.
+import { pictureFile } from '../../../harness/rich-answer-steps.ts';
+import { signedPdf } from '../../../harness/support-steps.ts';
+import { type MarkedForm, marked, unmarked } from '../marks.ts';
+import {
+  compared,
+  councilPledge,
+  examiners,
+  examinersAnd,
+  keyFigure,
+  mission,
+  only,
+  pledge,
+  type Reader,
+  seat,
+  teamOnly,
+} from './audiences.ts';
+
+const dossier = '/candidatures/:slug/dossier';
+export const council = 'Pays de Valbrune';
+export const building = 'Halle Zéphyr';
+
+function pdfNamed(name: string): File {
+  return new File([signedPdf(name)], name);
+}
+
+const citation = only(
+  [],
+  'A source is cited by its publisher, French title and address, beside the figure’s own date.',
+);
+const publicText = only([], 'It is written for the application’s public page.');
+
+export const forms = {
+  opening: {
+    route: '/candidatures/nouvelle',
+    fields: {
+      titleFr: marked('Cap Albatros', examinersAnd('council', 'slides', 'committee', 'decision', 'mission')),
+      titleEn: marked('Cape Petrel', examinersAnd('committee', 'actMail', 'mission')),
+      carrier: marked('Association Bruyère', examinersAnd('council', 'slides', 'committee', 'act')),
+      variant: marked(
+        'capitale',
+        examinersAnd('council', 'slides', 'committee', 'decision', 'mission'),
+        /(?<!porte la |the )Capitale/,
+      ),
+      territory: marked('80021', examiners, /Amiens|\b80021\b/),
+      aboutFr: marked('Présentation Cormoran', publicText),
+      aboutEn: marked('About Puffin', publicText),
+    },
+  },
+  cover: {
+    route: `${dossier}/couverture`,
+    fields: {
+      files: unmarked('A picture has no text. Its credit is printed with it.', await pictureFile()),
+      altFr: unmarked('A PDF’s alternative texts are not in its text.', 'Le port'),
+      altEn: unmarked('A PDF’s alternative texts are not in its text.', 'The port'),
+      credit: marked(
+        'Studio Dauphin',
+        only(
+          ['filed', 'expertPdf', 'expertZip', 'slides'],
+          'Only the dossier’s files and the slides have a cover.',
+        ),
+      ),
+    },
+  },
+  answer: {
+    route: `${dossier}/questions/:key`,
+    fields: {
+      text: marked('Réponse Églantine', examiners),
+      ready: unmarked('It tells the team that the answer is finished.', true),
+    },
+  },
+  blankAnswer: {
+    route: `${dossier}/questions/:key`,
+    fields: { reason: marked('Raison Fougère', examiners) },
+  },
+  comment: {
+    route: `${dossier}/questions/:key/commentaires`,
+    fields: { said: marked('Commentaire Genêt', teamOnly) },
+  },
+  questionnaire: {
+    route: `${dossier}/questionnaire`,
+    fields: {
+      reply1: marked('Devise Hermine', examiners),
+      reply2: marked('18 642', compared),
+      reply3: marked(
+        'hermine@exemple.invalid',
+        only(['office', 'filed'], 'Only the office reads contact details.'),
+      ),
+    },
+  },
+  figure: {
+    route: `${dossier}/chiffres/:key`,
+    fields: {
+      value: marked('41 273', keyFigure),
+      precision: marked('more_than', keyFigure, 'plus de 41 273'),
+      asOf: marked('2024-03', keyFigure, 'mars 2024'),
+      perimeterFr: marked('Bassin Iris', keyFigure),
+      perimeterEn: marked('Otter basin', compared),
+      ownUnitFr: marked('échoppes', keyFigure),
+      ownUnitEn: marked('stalls', compared),
+      sourceTitleFr: marked('Enquête Jonquille', examinersAnd('committee', 'council')),
+      sourceTitleEn: marked('Badger survey', citation),
+      sourcePublisher: marked('Institut Kermès', examinersAnd('committee', 'council')),
+      sourceUrl: marked('https://lilas.invalid/', examinersAnd('council')),
+      sourcePublished: marked('2025-02', citation, 'février 2025'),
+      mark: marked('P', examiners, /Jonquille rapporté|acteurs\. Chiffre rapporté/),
+      standing: marked(
+        'minority',
+        only([], 'It ranks competing values. A dossier gives only the one that the team chose.'),
+        'minorité de sources',
+      ),
+      noteFr: marked('Remarque Myrtille', examiners),
+      noteEn: marked('Heron remark', examiners),
+      aboveHundred: unmarked('It lifts a check on the value.'),
+    },
+  },
+  figureInWords: {
+    route: `${dossier}/chiffres/:key`,
+    fields: {
+      valueTextFr: marked('Quelques Narcisses', compared),
+      valueTextEn: marked('Several Wrens', compared),
+      sourceTitleFr: marked('Bilan Olivier', compared),
+      source: unmarked('It reuses a source that is already entered.'),
+      dateUnknown: unmarked('It allows an empty date.', true),
+    },
+  },
+  blankFigure: {
+    route: `${dossier}/chiffres/:key`,
+    fields: {
+      figure: unmarked('It chooses between a figure and a reason.', 'none'),
+      reason: marked('Raison Pervenche', compared),
+    },
+  },
+  document: { route: `${dossier}/pieces`, fields: { file: marked(pdfNamed('quenouille.pdf'), examiners) } },
+  missingDocument: {
+    route: `${dossier}/pieces/absences`,
+    fields: { 'reason-budget': marked('Raison Romarin', examiners) },
+  },
+  governance: {
+    route: `${dossier}/gouvernance`,
+    fields: {
+      'college-0': marked('Collège Sureau', seat),
+      'holder-0': marked('academic', seat, /recherche ou enseignement/i),
+      'capacity-0': marked('Doyenne Tilleul', seat),
+      'name-0': marked('Ursule Verveine', seat),
+      'byRight-0': marked('oui', seat, /Tilleul.{0,60}de droit/),
+      'presides-0': marked(true, seat, /Tilleul.{0,40}préside/i),
+      'seats-0': unmarked('A named member has one seat. The next row marks this field.', '1'),
+      'college-1': marked('Collège Aubépine', seat),
+      'seats-1': marked('37', compared, /dirigeants de start-?up\.\D{0,20}37\b/),
+      'laureates-1': marked('23', compared, /lauréat du programme\.\D{0,20}23\b/),
+      legalPerson: marked('non', compared, /porte la Capitale\. non respectée/i),
+      fullTimeStaff: marked('17,5', compared, '17,5 ETP'),
+      startups: marked('7 319', compared),
+      champions: marked('1 487', compared),
+      memberHours: marked('13,5', compared, '13,5 h'),
+      presidentHours: marked('29,5', compared, '29,5 h'),
+    },
+  },
+  councilPledge: {
+    route: `${dossier}/engagements`,
+    fields: {
+      wording: marked('Prêter le Belvédère', councilPledge),
+      wording_en: marked('Lend the Lookout', pledge),
+      owner: marked(
+        council,
+        only(
+          ['office', 'filed', 'expert', 'mission', 'slides'],
+          'Its own papers call it « l’assemblée ». The briefing and the decision list no pledge.',
+        ),
+      ),
+      kind: marked('in_kind', councilPledge, /Belvédère.{0,150}en nature/),
+      amount: marked('52 817', councilPledge),
+      due: marked('2028-04', councilPledge, 'avril 2028'),
+    },
+  },
+  target: {
+    route: `${dossier}/engagements`,
+    fields: {
+      wording: marked('Objectif Camélia', pledge),
+      owner: marked('Club Dahlia', pledge),
+      kind: unmarked('Only a result has a target.', 'result'),
+      target_indicator: marked('emplois', pledge, '63 941 (emplois)'),
+      target_value: marked('63 941', pledge),
+    },
+  },
+  invitation: {
+    route: `${dossier}/lettres`,
+    fields: {
+      structure: marked('Atelier Érable', only([], 'An organisation that has not signed is no supporter.')),
+      email: marked('erable@exemple.invalid', teamOnly),
+      message: marked('Message Frêne', teamOnly),
+      lang: unmarked('It chooses the invitation’s language.'),
+      actor: unmarked('It links the letter to a page of the directory.'),
+    },
+  },
+  letter: {
+    route: `${dossier}/lettres/ajout`,
+    fields: {
+      structure: marked('Banque Glycine', examinersAnd('council', 'slides', 'mission')),
+      name: marked('Hortense Jasmin', examiners),
+      capacity: marked('Gérante Lavande', examiners),
+      email: marked('glycine@exemple.invalid', teamOnly),
+      copy: unmarked('It sends the signatory a copy.'),
+      listed: unmarked('It allows the organisation’s name in public.', true),
+      promise: unmarked('Money is shown by its amount.', 'cash'),
+      promise_wording: marked('Doter le fonds Mimosa', pledge),
+      promise_amount: marked('74 359', pledge),
+      due: marked('2029-05', pledge, 'mai 2029'),
+      files: marked(
+        pdfNamed('noisetier.pdf'),
+        only(
+          ['filedZip', 'expertZip'],
+          'A signed letter is a file of its own, under the organisation’s name.',
+        ),
+      ),
+    },
+  },
+  note: {
+    route: `${dossier}/notes`,
+    fields: {
+      council: unmarked('It is the owner of the council’s pledge, which is marked.', council),
+      project: marked('Projet Orchidée', only(['council', 'slides'])),
+      'pledges-1-wording': marked('Financer le salon Pivoine', councilPledge),
+      'pledges-1-kind': unmarked('Money is shown by its amount.', 'cash'),
+      'pledges-1-amount': marked('85 463', councilPledge),
+      'pledges-1-due': marked('2030-06', councilPledge, 'juin 2030'),
+    },
+  },
+  outsideVote: {
+    route: `${dossier}/deliberations`,
+    fields: {
+      assembly: marked('Commune de Roseval', pledge),
+      date: marked('2026-09-17', pledge, '17 septembre 2026'),
+      number: marked('DEL77Z', pledge),
+      object: marked('Soutien Sauge', examiners),
+      outcome: marked('adopted', examiners, /Sauge.{0,120}adoptée/i),
+      for: marked('61', examiners, /pour ?: 61/),
+      against: marked('19', examiners, /contre ?: 19/),
+      abstain: marked('11', examiners, /abstentions ?: 11/),
+      files: marked(pdfNamed('tamaris.pdf'), examiners),
+    },
+  },
+  filing: {
+    route: '/candidatures/:slug/depot',
+    fields: { attests: unmarked('Nothing is filed without it.', true) },
+  },
+  mission: {
+    route: '/candidatures/:slug/suivi/mission',
+    fields: {
+      leaderName: marked('Violette Yucca', mission),
+      leaderTitle: marked('Déléguée Acacia', mission),
+      leaderSince: marked('2026-07', mission, 'juillet 2026'),
+      source: marked('Communiqué Bouleau', mission),
+      url: marked('https://cedre.invalid/', mission),
+      building: marked('halle-zephyr', mission, building),
+      'resolution-:id': unmarked('It brings the outside vote’s marked values to the mission’s page.'),
+    },
+  },
+} satisfies Record<string, MarkedForm<Reader>>;
