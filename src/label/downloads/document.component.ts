@@ -103,7 +103,7 @@ function chapters<Block>(
   const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
   return [
     ...chapter<PdfBlock>(
-      w.territory,
+      filingWords.territory[lang],
       content.territory?.length ? [{ kind: 'paragraph', text: content.territory.join(', ') }] : [],
     ),
     ...chapter(
@@ -123,7 +123,7 @@ function chapters<Block>(
     ...chapter(w.governance, governanceBlocks(content, lang)),
     ...chapter(labelRequestWords.rules[lang], ruleBlocks(dossier.rules, lang)),
     ...chapter(w.commitments, [...commitmentBlocks(dossier, lang), ...pledgeBlocks(dossier, lang)]),
-    ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
+    ...chapter(filingWords.resolutions[lang], resolutionBlocks(dossier, lang)),
     ...chapter(w.letters, letterBlocks(dossier, lang)),
     ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
     ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
@@ -238,7 +238,7 @@ function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
 
 function amountText(kind: string, cents: bigint | null, lang: Lang): string {
   const w = inLang(downloadWords, lang);
-  if (kind === 'in_kind') return `${formatAmount(cents, lang)} (${w.inKind})`;
+  if (kind === 'in_kind') return `${formatAmount(cents, lang)} (${filingWords.inKind[lang]})`;
   return kind === 'cash' ? formatAmount(cents, lang) : w.notApplicable;
 }
 

@@ -39,13 +39,11 @@ export const downloadWords = {
     en: (total: string) => `Seats by member category (${total} in total)`,
   },
   composition: { fr: 'Composition', en: 'Members' },
-  territory: { fr: 'Territoire', en: 'Territory' },
   secondHand: {
     fr: 'Chiffre rapporté par la presse ou par un tiers.',
     en: 'Figure reported by the press or a third party.',
   },
   unconfirmed: { fr: 'Chiffre non établi.', en: 'Figure not established.' },
-  resolutions: { fr: 'Délibérations', en: 'Council resolutions' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
   commitmentsCaption: {
     fr: 'Engagements pris pour cette candidature',
@@ -65,7 +63,6 @@ export const downloadWords = {
   owner: { fr: 'Qui s’engage', en: 'Committed by' },
   amount: { fr: 'Montant', en: 'Amount' },
   due: { fr: 'Échéance', en: 'Due date' },
-  inKind: { fr: 'en nature', en: 'in kind' },
   notApplicable: { fr: 'sans objet', en: 'not applicable' },
   cashByPartner: { fr: 'Apports financiers par partenaire', en: 'Cash contributions by partner' },
   letters: { fr: 'Lettres de soutien', en: 'Letters of support' },

@@ -1,12 +1,12 @@
 import { type CitedDeliberation, type RecordedVotes, recordedVotes } from '#council/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
-import { civilDayIn } from '#kit/dates/instant.ts';
 import { answeredCall, type Call, lastEdition } from '../calls/queries.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { contentForJury } from '../dossier/questionnaire/queries.ts';
+import { votesHeldBy } from '../filing/filed-version.queries.ts';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
 import type { RuleAnswer } from '../model/call-content.rules.ts';
 import type { DepositContent, Frozen } from '../model/deposit-content.rules.ts';
@@ -48,15 +48,6 @@ export interface PrintedDossier extends DossierVersion {
   readonly isBefore09: boolean;
   /** Empty for an outside call, and for a version that was filed before release 0.9. */
   readonly rules: readonly RuleAnswer[];
-}
-
-export function votesHeldBy(
-  { cited }: RecordedVotes,
-  at: Date,
-  timeZone?: Deposit['timeZone'],
-): CitedDeliberation[] {
-  const day = civilDayIn(at, timeZone);
-  return cited.filter(({ date }) => date === null || date <= day);
 }
 
 /** Adds what the version only refers to: its questions, the texts of its letters, and the council votes recorded by then. */

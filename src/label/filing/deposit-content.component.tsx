@@ -15,7 +15,6 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
-import { downloadWords } from '../downloads/messages.ts';
 import type { CallContent, CallCriterion, CallIndicator } from '../model/call-content.rules.ts';
 import { slotName } from '../model/completeness.rules.ts';
 import type { DepositContent, DepositFigure, Filled } from '../model/deposit-content.rules.ts';
@@ -256,8 +255,8 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
               <dd>
                 {one.owner}. {w.amount}{' '}
                 {formatAmount(one.amountCents === null ? null : BigInt(one.amountCents), lang)}
-                {one.kind === 'in_kind' && ` (${downloadWords.inKind[lang]})`}. {w.due}{' '}
-                {formatPartialDate(one.due, lang)}.{one.target && ` ${targetText(one.target, lang)}.`}
+                {one.kind === 'in_kind' && ` (${w.inKind})`}. {w.due} {formatPartialDate(one.due, lang)}.
+                {one.target && ` ${targetText(one.target, lang)}.`}
                 {one.votes && ` ${votesText(one.votes, lang)}.`}
               </dd>
             </div>

@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
+import type { CitedDeliberation, RecordedVotes } from '#council/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
+import { civilDayIn } from '#kit/dates/instant.ts';
 import { formerNames, personName } from '#people/public.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
@@ -37,4 +39,13 @@ export async function depositorErasedAt(
     where id = ${personId} and name is null and erased_at is not null`.execute(ctx.db);
   const at = rows[0]?.at;
   return at && !(await issuedBefore09(ctx, at)) ? at : undefined;
+}
+
+export function votesHeldBy(
+  { cited }: RecordedVotes,
+  at: Date,
+  timeZone?: Deposit['timeZone'],
+): CitedDeliberation[] {
+  const day = civilDayIn(at, timeZone);
+  return cited.filter(({ date }) => date === null || date <= day);
 }

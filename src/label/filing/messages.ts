@@ -5,6 +5,9 @@ import { timeZoneName } from '#kit/dates/instant.ts';
 
 /** What filing says: the summary before it, the frozen version after it. */
 export const filingWords = {
+  territory: { fr: 'Territoire', en: 'Territory' },
+  resolutions: { fr: 'Délibérations', en: 'Council resolutions' },
+  inKind: { fr: 'en nature', en: 'in kind' },
   title: { fr: 'Déposer le dossier', en: 'Submit the application' },
   again: { fr: 'Déposer une nouvelle version', en: 'Submit a new version' },
   lead: {

@@ -5,8 +5,8 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
-import { downloadWords } from '../downloads/messages.ts';
-import { votesHeldBy } from '../downloads/queries.ts';
+import { votesHeldBy } from './filed-version.queries.ts';
+import { filingWords } from './messages.ts';
 
 /** A filed version's territory and council votes, as its files print them. */
 export async function territoryAndVotes(
@@ -14,7 +14,7 @@ export async function territoryAndVotes(
   candidatureId: string,
   { at, timeZone, content: { territory } }: Deposit,
 ): Promise<VNode | null> {
-  const w = inLang(downloadWords, lang);
+  const w = inLang(filingWords, lang);
   const votes = votesHeldBy(await recordedVotes(ctx, `label/candidature/${candidatureId}`, at), at, timeZone);
   if (!territory && votes.length === 0) return null;
   return (

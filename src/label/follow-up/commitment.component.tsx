@@ -9,7 +9,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
-import { downloadWords } from '../downloads/messages.ts';
+import { filingWords } from '../filing/messages.ts';
 import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
 import { engagementWords, followUpWords, standingNames, standingTones } from './messages.ts';
@@ -84,7 +84,7 @@ function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 
       {hasAmount && (
         <Fact term={engagementWords.amount[lang]}>
           {formatAmount(pledgedAmount(commitment), lang)}
-          {commitment.kind === 'in_kind' && ` (${downloadWords.inKind[lang]})`}
+          {commitment.kind === 'in_kind' && ` (${filingWords.inKind[lang]})`}
         </Fact>
       )}
       <Fact term={w.firstDue}>
