@@ -1,8 +1,10 @@
 // One application, from its opening to its mission.
+
 import { papersWords } from '#council/papers/messages.ts';
 import { noteWords } from '#label/council-note/messages.ts';
 import { decisionWords, writeDecisionWords } from '#label/decisions/messages.ts';
 import { engagementWords } from '#label/follow-up/messages.ts';
+import { missionWords } from '#label/follow-up/mission/messages.ts';
 import { saveForm } from '../../../harness/actor-steps.ts';
 import { convene, draftSitting } from '../../../harness/convocation-steps.ts';
 import { gridOf } from '../../../harness/jury-rows.ts';
@@ -11,11 +13,12 @@ import { type Applicant, recordOpinions } from '../../../harness/label-round.ts'
 import { sqlOn } from '../../../harness/other-file.ts';
 import { seatAssembly } from '../../../harness/own-council.ts';
 import { ownProgramme } from '../../../harness/own-programme.ts';
-import { outbox, storedRow } from '../../../harness/stored.ts';
+import { recordResolution } from '../../../harness/pledge-steps.ts';
+import { outbox, storedRow, storedRows } from '../../../harness/stored.ts';
 import type { Visitor } from '../../../harness/visitor.ts';
 import type { World } from '../../../harness/world.ts';
 import type { FormFiller } from '../form-filler.ts';
-import { building, type forms } from './forms.ts';
+import { building, council, forms } from './forms.ts';
 
 type Filler = FormFiller<keyof typeof forms>;
 
@@ -62,8 +65,8 @@ export async function conveneCouncil(
   );
   const sitting = await draftSitting(clerk, { day: '2026-12-31' });
   const note = await filler.fill(lead, 'note', `${path}/dossier/notes`);
-  const council = note.root.querySelector('input[name=council]')?.getAttribute('value') ?? '';
-  (await lead.send(note.form(noteWords.send), { council, slides: true })).withStatus(200);
+  const recipient = note.root.querySelector('input[name=council]')?.getAttribute('value') ?? '';
+  (await lead.send(note.form(noteWords.send), { council: recipient, slides: true })).withStatus(200);
   (await clerk.send((await clerk.get(`${sitting}/preparation`)).form(papersWords.add))).withStatus(200);
   (await convene(clerk, sitting)).withStatus(200);
   return sitting;
@@ -93,9 +96,17 @@ export async function setUpMission(world: World, filler: Filler, { lead, path }:
   (
     await saveForm(lead, '/acteurs/nouveau', { name: building, kind: 'place', visibility: 'public' })
   ).withStatus(200);
-  (await lead.send((await lead.get(`${path}/engagements`)).form(engagementWords.publish))).withStatus(200);
+  const earlier = String((await storedRow(world, 'council.outside_vote'))['id']);
+  // What a note asks of a council is published only once the team has linked it to that council's vote.
+  await recordResolution(lead, path, { assembly: council, number: 'D-2', date: '2026-11-23' });
+  const votes = await storedRows(world, 'council.outside_vote');
+  const own = String(votes.find(({ id }) => id !== earlier)?.['id']);
   const page = await lead.get(`${path}/suivi/mission`);
-  const field = page.root.querySelector('[name^=resolution-]')?.getAttribute('name') ?? '';
-  const { id } = await storedRow(world, 'council.outside_vote');
-  await filler.fill(lead, 'mission', page.path, { answers: { [field]: String(id) } });
+  const form = page.form(missionWords.save);
+  const answers = {
+    [form.named(String(forms.councilPledge.fields.wording.value))]: earlier,
+    [form.named(String(forms.note.fields['pledges-1-wording'].value))]: own,
+  };
+  await filler.fill(lead, 'mission', page.path, { answers });
+  (await lead.send((await lead.get(`${path}/engagements`)).form(engagementWords.publish))).withStatus(200);
 }
