@@ -11,7 +11,6 @@ export const followUpData: DataDeclaration = {
       text: 'leader_title source',
       erasedText: 'leader_name',
       merge: { building_slug: 'survivor' },
-      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/suivi'",
     },
     'label.delivery': {
       plain: 'outcome happened',
