@@ -348,11 +348,23 @@ async function refusalsBeforeWrite<Thing, Done>(
   }
 }
 
+/** The form's fields. A label that several of them share is preceded by that of its group. */
+function distinctlyLabelled(questions: readonly Question[], lang: Lang): Question[] {
+  const byLabel = Map.groupBy(fieldsOf(questions, lang), (one) => one.label);
+  return questions.flatMap((question) =>
+    fieldsOf([question], lang).map((field) =>
+      question.kind === 'group' && byLabel.get(field.label)?.length !== 1
+        ? { ...field, label: `${question.label}, ${field.label}` }
+        : field,
+    ),
+  );
+}
+
 /** The form with the other person's changes, and what they are. Null when saving it undoes none. */
 function mergedWithSaved(spec: FormSpec, form: Form, version: string, lang: Lang): FormState | null {
   if (!spec.saved || version === '') return null;
   const saved = asTexts(spec.saved);
-  const fields = fieldsOf(spec.questions, lang);
+  const fields = distinctlyLabelled(spec.questions ?? [], lang);
   const names = fields.map((one) => one.name);
   const conflict = conflictOf(names, { version, saved, typed: typedTexts(form, fields) });
   if (!conflict) return null;

@@ -50,13 +50,18 @@ export function affinityOf(
 const places = {
   elsewhere: { fr: 'Autre région.', en: 'Another region.' },
   same: { fr: 'Même région.', en: 'Same region.' },
-  unknown: { fr: 'Territoire non connu.', en: 'Territory not known.' },
+  dossierUnknown: { fr: 'Territoire du dossier non connu.', en: 'The application’s territory is not known.' },
+  expertUnknown: {
+    fr: 'Le profil de l’expert n’indique pas de territoire.',
+    en: 'The expert’s profile gives no territory.',
+  },
 } as const;
 
-function distance(one: readonly string[], other: readonly string[]): keyof typeof places {
+function distance(expert: readonly string[], dossier: readonly string[]): keyof typeof places {
   const regions = (codes: readonly string[]) => codes.flatMap((code) => [...(placeOf(code)?.regions ?? [])]);
-  const [here, there] = [regions(one), regions(other)];
-  if (here.length === 0 || there.length === 0) return 'unknown';
+  const [here, there] = [regions(expert), regions(dossier)];
+  if (there.length === 0) return 'dossierUnknown';
+  if (here.length === 0) return 'expertUnknown';
   return here.some((region) => there.includes(region)) ? 'same' : 'elsewhere';
 }
 

@@ -1,5 +1,6 @@
 import { listRequests } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { findTerritory, perimeterText } from '#register/public.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
@@ -28,4 +29,12 @@ export async function territoryCodes(ctx: Pick<Ctx, 'db'>, candidatureId: string
     .orderBy('code')
     .execute();
   return rows.map((one) => one.code);
+}
+
+/** The same places, each by name and code. */
+export async function territoryNames(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<string[]> {
+  return (await territoryCodes(ctx, candidatureId)).map((code) => {
+    const place = findTerritory(code);
+    return place ? perimeterText([place]) : code;
+  });
 }

@@ -1,10 +1,10 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOf, addressesOfRole, teamOf } from '#people/public.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, type Message } from '#people/writes.ts';
 import type { FileNow } from './progress.queries.ts';
 
-export interface MailSaid {
+export interface MailSaid extends Pick<Message, 'from'> {
   readonly subject: string;
   readonly body: string;
 }

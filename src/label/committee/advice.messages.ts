@@ -61,8 +61,8 @@ export const adviceWords = {
   outcome: { fr: 'Avis', en: 'Opinion' },
   synthesis: { fr: 'Synthèse des débats', en: 'Summary of the discussion' },
   synthesisHint: {
-    fr: 'L’équipe candidate lira ce texte avec la décision. N’y nommez aucun expert.',
-    en: 'The applicant will read this with the decision. Do not name any expert.',
+    fr: 'L’équipe candidate lira ce texte avec la décision. Il sera proposé, avec les motifs de chaque critère, pour motiver la décision publique. N’y nommez aucun expert.',
+    en: 'The applicant will read this with the decision. This text and the reasons for each criterion will be proposed as the grounds of the public decision. Do not name any expert.',
   },
   reason: { fr: 'Motifs', en: 'Reasons' },
   reasonFor: {

@@ -22,7 +22,7 @@ export const outsideAdviceForm = actScreens({
     const opinion: Question[] = [
       { kind: 'day', name: 'heldOn', label: w.heldOn },
       { kind: 'choice', name: 'outcome', label: w.outcome, choices: choicesOf(outcomes) },
-      { kind: 'long', name: 'synthesis', label: w.synthesis },
+      { kind: 'long', name: 'synthesis', label: w.synthesis, hint: w.synthesisHint },
       { kind: 'text', name: 'minutes', label: w.minutes },
     ];
     const folded: Question = {

@@ -107,7 +107,6 @@ export async function showConflicts(visit: Visit): Promise<Response> {
   const path = pathOf(visit);
   const ids = desk.dossiers.map((one) => one.candidatureId);
   const identities = await candidatureIdentities(visit.ctx, ids);
-  const unknown = unknownDossiers(visit, desk, identities);
   return page(visit, {
     title: w.title,
     crumbs: [
@@ -118,7 +117,9 @@ export async function showConflicts(visit: Visit): Promise<Response> {
     heading: { lead: w.lead },
     body: (
       <>
-        {unknown !== '' && <Notice kind="warning" text={w.unknownPlace(unknown)} />}
+        {searchWarnings(visit, desk, identities).map((text) => (
+          <Notice key={text} kind="warning" text={text} />
+        ))}
         <SimilarNames
           lang={lang}
           jurors={desk.experts.map(({ expert }) => expert)}
@@ -152,20 +153,23 @@ function choicesOf({ dossiers, experts }: SessionDesk) {
   };
 }
 
-/** The dossiers of which the territory or the SIREN is not known: silence there is no proof. */
-function unknownDossiers(
-  visit: Visit,
-  { dossiers }: SessionDesk,
+/** What the search for conflicts lacks, and from whom. */
+function searchWarnings(
+  { lang }: Visit,
+  { dossiers, experts }: SessionDesk,
   identities: ReadonlyMap<string, CandidatureIdentity>,
-): string {
-  const isBare = (id: string) => {
-    const identity = identities.get(id);
-    return !identity || identity.sirens.length === 0 || identity.territories.length === 0;
-  };
-  return dossiers
-    .filter((one) => isBare(one.candidatureId))
-    .map((one) => one.title[visit.lang])
-    .join(', ');
+): string[] {
+  const w = inLang(conflictWords, lang);
+  const without = (key: 'sirens' | 'territories'): string[] =>
+    dossiers.filter((one) => !identities.get(one.candidatureId)?.[key].length).map((one) => one.title[lang]);
+  const unplaced = experts
+    .filter(({ state, expert }) => ['invited', 'accepted'].includes(state) && expert.territories.length === 0)
+    .map(({ expert }) => expert.name ?? '–');
+  return [
+    { names: without('territories'), warning: w.unknownPlace },
+    { names: without('sirens'), warning: w.unknownSiren },
+    { names: unplaced, warning: w.unknownExpertPlace },
+  ].flatMap(({ names, warning }) => (names.length > 0 ? warning(names.join(', ')) : []));
 }
 
 function unmetOf(visit: Visit, { dossiers, experts }: SessionDesk) {

@@ -17,9 +17,21 @@ export const conflictWords = {
   },
   unknownPlace: {
     fr: (titles: string) =>
-      `La recherche des conflits est incomplète pour ces dossiers (territoire ou SIREN non connu) : ${titles}.`,
+      `La recherche des conflits est incomplète pour ces dossiers (territoire non connu) : ${titles}.`,
     en: (titles: string) =>
-      `The conflict check is incomplete for these applications (territory or SIREN not known): ${titles}.`,
+      `The conflict check is incomplete for these applications (territory not known): ${titles}.`,
+  },
+  unknownSiren: {
+    fr: (titles: string) =>
+      `La recherche des conflits est incomplète pour ces dossiers (SIREN à saisir depuis la page de la séance)\u00a0: ${titles}.`,
+    en: (titles: string) =>
+      `The conflict check is incomplete for these applications (enter their SIREN from the meeting’s page): ${titles}.`,
+  },
+  unknownExpertPlace: {
+    fr: (names: string) =>
+      `La recherche des conflits est incomplète pour ces experts (aucun territoire dans leur profil)\u00a0: ${names}.`,
+    en: (names: string) =>
+      `The conflict check is incomplete for these experts (no territory in their profile): ${names}.`,
   },
   names: { fr: 'a indiqué', en: 'named' },
   expert: { fr: 'Expert', en: 'Expert' },

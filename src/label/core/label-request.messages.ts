@@ -1,5 +1,6 @@
 export const labelRequestWords = {
   asked: { fr: 'Label demandé', en: 'Label applied for' },
+  territory: { fr: 'Territoire', en: 'Territory' },
   granted: { fr: 'Label attribué', en: 'Label awarded' },
   askedIs: {
     fr: (name: string) => `Label demandé\u00a0: ${name}.`,

@@ -9,9 +9,13 @@ export const outsideAdviceWords = {
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
   synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the opinion' },
+  synthesisHint: {
+    fr: 'Ces motifs seront proposés pour motiver la décision publique.',
+    en: 'These reasons will be proposed as the grounds of the public decision.',
+  },
   meetingReasons: {
-    fr: 'L’équipe candidate lira ces motifs avec la décision. N’y désignez aucun expert. Un nom complet y sera remplacé par « […] ».',
-    en: 'The applicant will read these reasons with the decision. Do not identify any expert. A full name will be replaced by “[…]”.',
+    fr: 'L’équipe candidate lira ces motifs avec la décision. Ils seront proposés pour motiver la décision publique. N’y désignez aucun expert. Un nom complet y sera remplacé par « […] ».',
+    en: 'The applicant will read these reasons with the decision. They will be proposed as the grounds of the public decision. Do not identify any expert. A full name will be replaced by “[…]”.',
   },
   minutes: { fr: 'Référence du compte rendu', en: 'Minutes reference' },
   meeting: { fr: 'Réunion du jury', en: 'Meeting record' },

@@ -7,10 +7,12 @@ import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toTeam, toTeamAndContact } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
+import { LabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import type { CallItem } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
@@ -116,6 +118,7 @@ export async function showCheck(visit: Visit): Promise<Response> {
             </a>
           </p>
         )}
+        <LabelAndRules lang={lang} request={await findLabelRequest(visit.ctx, file.id)} />
         {possible ? (
           <>
             <section aria-labelledby="missing">

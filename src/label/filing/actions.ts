@@ -163,12 +163,10 @@ export async function fileCandidature(
       );
       await tellPeople(tx, ctx.now(), contact ? [contact] : askers, mail);
       const version = input.linkTo(`/candidatures/${candidature.slug}/depots/${content.number}`);
-      await tellTeam(
-        tx,
-        ctx.now(),
-        candidature,
-        receiptMail(candidature.title, content.number, received, version),
-      );
+      await tellTeam(tx, ctx.now(), candidature, {
+        ...receiptMail(candidature.title, content.number, received, version),
+        from: { role: 'programme_office' },
+      });
       return ok(filed);
     },
   });

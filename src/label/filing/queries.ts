@@ -9,11 +9,10 @@ import {
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findScope } from '#people/public.ts';
-import { findTerritory, perimeterText } from '#register/public.ts';
 import { withLateFiling } from '../calls/late-filing.queries.ts';
 import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { territoryCodes } from '../candidatures/corrections.queries.ts';
+import { territoryNames } from '../candidatures/corrections.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { countedPledges, proposedPledges } from '../commitments/proposed.queries.ts';
@@ -92,7 +91,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       candidature: candidature.slug,
       carrier: candidature.carrier,
       title: candidature.title,
-      territory: (await territoryCodes(ctx, candidature.id)).map(placeName),
+      territory: await territoryNames(ctx, candidature.id),
       call: { slug, version, content },
       answers: await withEmbeds(ctx, candidature, draft.answers),
       cover: coverAmong(await readAssets(ctx, candidature.id)),
@@ -121,11 +120,6 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       label: chosenLabel(content, candidature.variant),
     },
   };
-}
-
-function placeName(code: string): string {
-  const place = findTerritory(code);
-  return place ? perimeterText([place]) : code;
 }
 
 function withEarlierValues(cited: CitedFigure, recorded: readonly IndicatorFigures[]): DepositFigure {

@@ -64,6 +64,7 @@ export const juryWords = {
   apartFrom: { fr: 'Experts en conflit', en: 'Experts with a conflict of interest' },
   act: { fr: 'Action', en: 'Action' },
   correct: { fr: 'Modifier', en: 'Edit' },
+  advised: { fr: 'Dossiers dont l’avis est rendu', en: 'Applications with a final opinion' },
   noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No applications for this meeting' },
   noDossierHint: {
     fr: 'Vous pouvez ajouter les candidatures proposées par la Mission. Elles sont listées ci-dessous.',

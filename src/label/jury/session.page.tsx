@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { addressRefusals, InvitedNotice, invitedQuery, jurorsField, sharedJuryWords } from '#jury/parts.tsx';
 import { type Invited, meetingPath, type PastedAddresses } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -38,18 +39,20 @@ import {
 } from './session-detail.queries.ts';
 import { briefingPath, meetingKind } from './session-slug.rules.ts';
 import { removeDossier } from './sessions.actions.ts';
-import { findSession } from './sessions.queries.ts';
+import { findJury, findSession, type JuryDossier } from './sessions.queries.ts';
 
 /** What a session looks at, then what waits for one. `path`: `/jury/:session`. */
 export function SessionDossiers({
   visit,
   path,
   dossiers,
+  advised,
   awaiting,
 }: {
   visit: Visit;
   path: string;
   dossiers: SessionDesk['dossiers'];
+  advised: readonly JuryDossier[];
   awaiting: Awaited<ReturnType<typeof awaitingSession>>;
 }) {
   const { lang } = visit;
@@ -57,14 +60,14 @@ export function SessionDossiers({
   return (
     <section>
       <h2 id="dossiers">{w.dossiers}</h2>
-      {dossiers.length === 0 ? (
+      {dossiers.length + advised.length === 0 && (
         <div class="empty">
           <h3>{w.noDossier}</h3>
           <p>{w.noDossierHint}</p>
         </div>
-      ) : (
-        <DossierTable visit={visit} path={path} dossiers={dossiers} />
       )}
+      {dossiers.length > 0 && <DossierTable visit={visit} path={path} dossiers={dossiers} />}
+      {advised.length > 0 && <AdvisedDossiers visit={visit} dossiers={advised} />}
       <h3>{w.awaiting}</h3>
       {awaiting.length === 0 ? (
         <p>{w.noneAwaiting}</p>
@@ -100,6 +103,21 @@ export function SessionDossiers({
         </p>
       )}
     </section>
+  );
+}
+
+function AdvisedDossiers({ visit, dossiers }: { visit: Visit; dossiers: readonly JuryDossier[] }): VNode {
+  return (
+    <>
+      <h3>{juryWords.advised[visit.lang]}</h3>
+      <ul>
+        {dossiers.map(({ slug, title }) => (
+          <li key={slug}>
+            <a href={visit.href(`/candidatures/${slug}`)}>{title[visit.lang]}</a>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 
@@ -256,6 +274,9 @@ export async function showSession(visit: Visit): Promise<Response> {
   const awaiting = (await awaitingSession(visit.ctx, session.standing)).filter(
     (one) => !conflicts.has(one.slug),
   );
+  const advised = found(await findJury(visit.ctx, 'id', session.id)).dossiers.filter(
+    ({ id }) => !desk.dossiers.some((one) => one.candidatureId === id),
+  );
   const path = `/jury/${session.slug}`;
   return page(visit, {
     title: session.title[lang],
@@ -284,27 +305,39 @@ export async function showSession(visit: Visit): Promise<Response> {
           visit={visit}
           jurors={desk.experts.map(({ expert }) => ({ id: expert.id, label: expert.name ?? '–' }))}
         />
-        <Progress visit={visit} desk={desk} />
-        <SessionDossiers visit={visit} path={path} dossiers={desk.dossiers} awaiting={awaiting} />
+        <Progress visit={visit} desk={desk} advised={advised.length} />
+        <SessionDossiers
+          visit={visit}
+          path={path}
+          dossiers={desk.dossiers}
+          advised={advised}
+          awaiting={awaiting}
+        />
         <SessionExperts visit={visit} path={path} experts={desk.experts} />
       </>
     ),
   });
 }
 
-function Progress({ visit, desk }: { visit: Visit; desk: SessionDesk }) {
+function Progress({ visit, desk, advised }: { visit: Visit; desk: SessionDesk; advised: number }) {
   const w = inLang(juryWords, visit.lang);
   const asked = desk.experts.filter((one) => one.state !== 'free').length;
+  // Conflicts, assignments and reviews are counted only for dossiers that await an opinion.
+  const isOver = advised > 0 && desk.dossiers.length === 0;
   const accepted = desk.experts.filter((one) => one.state === 'accepted').length;
   return (
     <section aria-labelledby="progress">
       <h2 id="progress">{w.progress}</h2>
       <dl class="facts">
-        <Fact term={w.dossiers}>{desk.dossiers.length}</Fact>
+        <Fact term={w.dossiers}>{desk.dossiers.length + advised}</Fact>
         <Fact term={w.accepted}>{w.outOf(accepted, asked)}</Fact>
-        <Fact term={w.conflicts}>{desk.conflicts.length}</Fact>
-        <Fact term={w.assignments}>{desk.assignments}</Fact>
-        <Fact term={w.given}>{w.outOf(desk.given, desk.assignments)}</Fact>
+        {!isOver && (
+          <>
+            <Fact term={w.conflicts}>{desk.conflicts.length}</Fact>
+            <Fact term={w.assignments}>{desk.assignments}</Fact>
+            <Fact term={w.given}>{w.outOf(desk.given, desk.assignments)}</Fact>
+          </>
+        )}
       </dl>
     </section>
   );

@@ -14,7 +14,7 @@ import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { acceptedExperts } from './jury.queries.ts';
 import { juryRefusals, juryWords } from './messages.ts';
 import { createSession } from './sessions.actions.ts';
-import { type JurySession, listSessions, sessionDossiers } from './sessions.queries.ts';
+import { findJury, type JurySession, listSessions } from './sessions.queries.ts';
 
 export const sessionEntry = declareForm<readonly Choice[], string, string>({
   load: callChoices,
@@ -75,7 +75,7 @@ export async function showSessions(visit: Visit): Promise<Response> {
     sessions.map(async (session) => ({
       session,
       conflict: conflicts.get(session.slug),
-      dossiers: (await sessionDossiers(visit.ctx, session.id)).length,
+      dossiers: (await findJury(visit.ctx, 'id', session.id))?.dossiers.length ?? 0,
       experts: (await acceptedExperts(visit.ctx, session.id)).length,
     })),
   );

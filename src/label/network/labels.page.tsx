@@ -82,6 +82,6 @@ export const showLabels: Screen = async (visit) => {
 export const showLabelsJson: Screen = async (visit) => {
   const day = dayAsked(visit);
   if (day === null) return json({ code: 'DAY_INVALID', why: labelsWords.dayInvalid }, 400);
-  const labels = (await labelsOn(visit.ctx, day)).map(({ ended: _, ...row }) => row);
+  const labels = (await labelsOn(visit.ctx, day)).map(({ ended: _, kindEn: _en, ...row }) => row);
   return json({ day, labels });
 };

@@ -46,6 +46,8 @@ export interface LabelRow {
   readonly sources: readonly SourceRef[];
   /** As granted or recorded, or else the variant that it applied for among several. */
   readonly kind?: string;
+  /** For the page: the same in English, where the call gives it. */
+  readonly kindEn?: string;
 }
 
 interface Row {
@@ -59,7 +61,7 @@ interface Row {
   readonly name_en: string;
   readonly historical: boolean;
   readonly fictitious: boolean;
-  readonly variant: string | null;
+  readonly variant: Said | null;
   readonly renews: string | null;
   readonly granted: boolean;
   readonly abroad: PlaceAbroad | null;
@@ -85,10 +87,9 @@ export async function labelsOn(
     const standing = labelOn(row.dated, day, row.parameters);
     const told = row.steps.findLast((step) => step.to === standing.state);
     const granted = row.dated.findLast((step) => step.label && step.at && civilDay(step.at) <= day)?.label;
-    const kind =
-      granted?.name.fr ??
-      row.steps.findLast((step) => step.details.labelKind)?.details.labelKind ??
-      row.variant;
+    const recorded = row.steps.findLast((step) => step.details.labelKind)?.details.labelKind;
+    const name = granted?.name ?? (recorded ? null : row.variant);
+    const kind = name?.fr ?? recorded;
     return {
       slug: row.slug,
       title: { fr: row.title_fr, en: row.title_en },
@@ -104,6 +105,7 @@ export async function labelsOn(
       abroad: row.abroad,
       sources: told?.sources ?? [],
       ...(kind && { kind }),
+      ...(name && { kindEn: name.en }),
     };
   });
 }
@@ -124,7 +126,7 @@ export async function readCandidatures(
     select c.id, c.organisation_id, c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
       c.standing = 'historical' as historical, c.state = 'closed' and ${isGrantedRenewal('c')} as granted,
       c.standing = 'rehearsal' as fictitious,
-      (select v #>> '{name,fr}' from jsonb_array_elements(e.variants) as v
+      (select v -> 'name' from jsonb_array_elements(e.variants) as v
         where v ->> 'key' = c.variant and jsonb_array_length(e.variants) > 1 limit 1) as variant,
       (select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
         where renewal.candidature_id = c.id) as renews,

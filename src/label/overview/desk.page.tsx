@@ -6,11 +6,13 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
+import { territoryNames } from '../candidatures/corrections.queries.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
 import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toTeamAndContact } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { takesOutsideAdvice } from '../committee/advice.queries.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
@@ -95,7 +97,12 @@ export const showDesk: Screen = async (visit) => {
             </a>
           </p>
         )}
-        <Facts visit={visit} file={file} contact={names.get(file.contactId ?? '') ?? null} />
+        <Facts
+          visit={visit}
+          file={file}
+          contact={names.get(file.contactId ?? '') ?? null}
+          places={await territoryNames(ctx, file.id)}
+        />
         {mayInstruct(viewer) && file.contactId !== null && (
           <contactChange.Form visit={visit} thing={{ slug: file.slug, people: office }} />
         )}
@@ -141,7 +148,14 @@ function Possible({ visit, file }: { visit: Visit; file: FileNow }) {
   );
 }
 
-function Facts({ visit, file, contact }: { visit: Visit; file: FileNow; contact: string | null }) {
+interface FactsProps {
+  readonly visit: Visit;
+  readonly file: FileNow;
+  readonly contact: string | null;
+  readonly places: readonly string[];
+}
+
+function Facts({ visit, file, contact, places }: FactsProps) {
   const { lang } = visit;
   const w = inLang(instructionWords, lang);
   return (
@@ -155,6 +169,7 @@ function Facts({ visit, file, contact }: { visit: Visit; file: FileNow; contact:
           {file.since === null ? w.sinceUnknown : w.since(formatDay(file.since, lang))}
         </Fact>
         <Fact term={w.carrier}>{file.carrier === '' ? <Unknown text={w.unknown} /> : file.carrier}</Fact>
+        {places.length > 0 && <Fact term={labelRequestWords.territory[lang]}>{places.join(', ')}</Fact>}
         <Fact term={w.open}>
           <a href={visit.href(`/instruction/${file.slug}/demandes`)}>{file.open}</a>
         </Fact>

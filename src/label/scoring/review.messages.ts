@@ -32,8 +32,8 @@ export const reviewWords = {
   noOpinionShort: { fr: 'ne se prononce pas', en: 'no opinion' },
   reason: { fr: 'Justification', en: 'Reasons' },
   whoReads: {
-    fr: 'Le candidat et le comité pourront lire vos justifications sur chaque critère, sans votre nom.',
-    en: 'The applicant and the committee may read your reasons for each criterion, without your name.',
+    fr: 'Le comité lira vos justifications, sans votre nom. S’il les reprend dans son avis, le candidat les lira et la décision publique pourra les citer.',
+    en: 'The committee will read your reasons, without your name. If it uses them in its opinion, the applicant will read them and the public decision may quote them.',
   },
   whole: { fr: 'Votre avis d’ensemble', en: 'Your overall review' },
   wholeLabel: { fr: 'Commentaire pour le comité', en: 'Comment for the committee' },

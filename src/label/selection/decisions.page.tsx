@@ -204,7 +204,7 @@ function ToWriteTable({ visit, rows }: { visit: Visit; rows: readonly ToWrite[] 
 async function decisionForm(
   visit: Visit,
   rows: readonly ToWrite[],
-): Promise<Pick<Step['page'], 'questions' | 'values'>> {
+): Promise<Pick<Step['page'], 'questions' | 'values' | 'saved'>> {
   const { lang } = visit;
   const w = inLang(selectionWords, lang);
   const shown = rows.find((one) => one.candidature.renews === null) ?? rows[0];
@@ -221,7 +221,8 @@ async function decisionForm(
       ...grounds.map((one) => ({ ...one, when })),
       ...(await letterQuestions(visit)),
     ],
-    values: { outcome: ownOutcome, ...each.texts('', rows.map(proposedAnswers), lang) },
+    values: { outcome: ownOutcome },
+    saved: each.texts('', rows.map(proposedAnswers), lang),
   };
 }
 

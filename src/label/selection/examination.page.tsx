@@ -126,7 +126,12 @@ export async function adviceStep(visit: Visit, selected: readonly Candidature[])
       ]}
     />
   );
-  const reasons = { kind: 'long', name: 'synthesis', label: w.commonReasons } as const;
+  const reasons = {
+    kind: 'long',
+    name: 'synthesis',
+    label: w.commonReasons,
+    hint: advice.synthesisHint,
+  } as const;
   return {
     visit,
     ready,

@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { unzipSync } from 'fflate';
 import { present } from '#kit/base/result.ts';
+import { formWords } from '#kit/forms/messages.ts';
+import { issueCredentials } from '#proof/credentials/actions.ts';
+import { holderPath } from '#proof/credentials/addresses.rules.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { gridOf } from '../../../test/harness/jury-rows.ts';
 import { enterExpert, expertId, session } from '../../../test/harness/jury-steps.ts';
@@ -24,6 +27,7 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { actNames } from '../audits/renewal.messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { stepPath } from '../candidatures/selection.component.ts';
+import { conflictWords } from '../conflicts/messages.ts';
 import { labelRequestWords as w } from '../core/label-request.messages.ts';
 import { overallKey } from '../decisions/decision.rules.ts';
 import { grantedLabels } from '../decisions/grants.queries.ts';
@@ -35,8 +39,9 @@ import {
 } from '../decisions/messages.ts';
 import { presentText, readDecisions } from '../decisions/queries.ts';
 import { filedDossier } from '../downloads/source.component.ts';
+import { juryWords } from '../jury/messages.ts';
 import { labelsOn } from '../network/labels.queries.ts';
-import { callWinners, publicApplications } from '../public.ts';
+import { callWinners, labelHolder, publicApplications } from '../public.ts';
 import { selectionRefusals, selectionWords } from './messages.ts';
 
 const community = 'Communauté, en France';
@@ -77,10 +82,16 @@ onPeople(
   'the label asked for and the result of each rule reach the office, the experts and the ranking',
   async (world) => {
     const { office, lille, douai, arras } = await round(world);
+    for (const path of [`/instruction/${lille.slug}`, `${session}/synthese`])
+      (await office.get(path)).shows('Amiens (80021)');
     const expert = await enterExpert(world, 2);
     const reviewOf = async ({ id }: Applicant): Promise<string> =>
       `/expertise/${(await storedRow(world, 'label.assignment', { candidature_id: id, expert_id: expertId(2) }))['id']}`;
-    for (const path of [`${lille.path}/depots/1`, `/instruction/${lille.slug}`])
+    for (const path of [
+      `${lille.path}/depots/1`,
+      `/instruction/${lille.slug}`,
+      `/instruction/${lille.slug}/completude`,
+    ])
       showsStaff(await office.get(path), '1', 'broken');
     showsStaff((await expert.get(await reviewOf(lille))).lacks(president), '1', 'broken');
     // Douai declared a figure, and no seat.
@@ -104,6 +115,7 @@ onPeople(
     }
     const ranking = await office.get(`${session}/resultats`);
     assert.deepEqual(rowNames(ranking), ['Douai', 'Lille', 'Arras'], 'grouped by label');
+    assert.equal(ranking.root.querySelectorAll('summary [data-tone=error]').length, 1);
     assert.deepEqual(
       (await exported(office, ranking)).map((row) => [
         row['Dossier'],
@@ -161,6 +173,12 @@ onPeople('each draft of a selection starts from its opinion, and may grant anoth
   for (const path of [lille.path, '/candidatures'])
     (await world.visitor().get(path)).shows(filled(w.grantedIs, community));
   (await world.visitor().get('/labels')).shows(`Lille (${community})`, 'Douai (Capitale)');
+  (await world.visitor().get('/programme')).shows(`1 label « ${community} »`);
+  (await world.visitor().get('/en/programme'))
+    .shows(`1 “${threeLabels.variants[1].name.en}” label`)
+    .lacks(community);
+  await issueCredentials(world.ctx, 'http://localhost');
+  (await world.visitor().get(holderPath(labelHolder(lille.slug)))).shows(filled(w.grantedIs, community));
   assert.deepEqual(rowNames(await office.get('/instruction?label-attribue=capitale')), ['Douai']);
   const mails = await outbox(world, { to: 'lille-lead@exemple.invalid' });
   assert.ok(mails.some(({ body }) => body.includes(community) && body.includes(w.askedIs.fr('Capitale'))));
@@ -172,6 +190,51 @@ onPeople('each draft of a selection starts from its opinion, and may grant anoth
   if (!canReadPdf()) return;
   const act = await lille.lead.download(`${lille.path}/decisions/1/acte.pdf`);
   assert.match(pdfText(act), /« Communauté, en France » est accordé.*« Capitale », n’est pas accordé/);
+});
+
+onPeople(
+  'a selection keeps the label that a colleague saved meanwhile, and names its application',
+  async (world) => {
+    const played = await round(world);
+    const { office, lille, douai } = played;
+    await advise(played);
+    (await office.get(session)).shows(juryWords.advised, 'Lille').lacks(juryWords.noDossier);
+    const form = (await office.get(`${stepPath('decision')}?selection=tout`)).form(writeDecisionWords.handOn);
+    const colleague = await world.enter('mandate/programme-office');
+    const own = (await colleague.get(`/decisions/${lille.slug}/projet`)).form(writeDecisionWords.save);
+    (await colleague.send(own, { label: 'communaute' })).withStatus(200);
+
+    const warned = await office.send(form, { [`overall-${douai.slug}`]: 'Un motif revu.' });
+    warned.withStatus(409).shows('Lille, Label', formWords.theirsTaken);
+    (await office.send(warned.form(writeDecisionWords.handOn))).withStatus(200);
+    for (const [{ id }, expected] of [
+      [lille, { label: { key: 'communaute' } }],
+      [douai, { reasons: [{ text: 'Un motif revu.' }] }],
+    ] as const) {
+      const [draft] = await readDecisions(world.ctx, [id]);
+      assert.partialDeepStrictEqual(presentText(present(draft, id)), expected);
+    }
+  },
+);
+
+onPeople('the receipt is from the office, and the conflict search says what it lacks', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  await publishLabelCall(office, 1, {}, threeLabels);
+  const lille = await applyFor(world, 'Lille', 'capitale');
+  assert.partialDeepStrictEqual(
+    await storedRow(world, 'people.outbox_message', { recipient: 'lille-lead@exemple.invalid' }),
+    { mandate_id: null, office_role: 'programme_office' },
+  );
+  await sendToExperts(world, office, [lille]);
+  const profile = (await office.get(`/jury/experts/${expertId(2)}`)).form('Enregistrer le profil');
+  (await office.send(profile, { territories: '' })).withStatus(200);
+  const { name } = await storedRow(world, 'people.person', { id: expertId(2) });
+  (await office.get(`${session}/conflits`))
+    .shows(
+      filled(conflictWords.unknownSiren, 'Lille'),
+      filled(conflictWords.unknownExpertPlace, String(name)),
+    )
+    .lacks(filled(conflictWords.unknownPlace, 'Lille'));
 });
 
 /** The office sends the draft as its form proposes it, but for these fields, and the authority signs. */

@@ -9,7 +9,7 @@ export type Done = Promise<Result<unknown, FormRefusal<string>>>;
 export interface Step {
   /** The request under the mandate that takes the step. */
   readonly visit: Visit;
-  readonly page: Pick<ActPage, 'lead' | 'intro' | 'questions' | 'values' | 'button' | 'mails'>;
+  readonly page: Pick<ActPage, 'lead' | 'intro' | 'questions' | 'values' | 'saved' | 'button' | 'mails'>;
   /** By slug, those that can take it now. */
   readonly ready: ReadonlyMap<string, Ready>;
 }

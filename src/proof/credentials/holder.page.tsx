@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { cohortPath, findCohort } from '#champions/public.ts';
 import { keyRing } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -11,7 +11,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { grantedLabels } from '#label/public.ts';
+import { cachedLabelsOn, grantedLabels } from '#label/public.ts';
 import { holderOf } from '#register/public.ts';
 import { textIn } from '../format/credential.rules.ts';
 import { phaseNames } from '../verifier/messages.ts';
@@ -78,7 +78,11 @@ export const showHolder: Screen = async (visit) => {
   return page(visit, {
     title,
     crumbs: [{ path: checkPath, label: w.title }],
-    heading: { kicker: shown && w.number(shown.number), text: title },
+    heading: {
+      kicker: shown && w.number(shown.number),
+      text: title,
+      lead: shown && (await grantedKind(visit, shown)),
+    },
     body: (
       <>
         {info}
@@ -88,6 +92,15 @@ export const showHolder: Screen = async (visit) => {
     ),
   });
 };
+
+/** Which of its call's labels was held when the credential took effect. The signed document does not say. */
+async function grantedKind({ ctx, lang }: Visit, issued: Issued): Promise<string | undefined> {
+  const holder = found(readHolder(issued.holder));
+  if (holder.kind !== 'label') return undefined;
+  const labels = await cachedLabelsOn(ctx, civilDay(new Date(issued.credential.validFrom)));
+  const label = labels.find((one) => one.slug === holder.source);
+  return label?.kind && words.granted[lang]((lang === 'en' && label.kindEn) || label.kind);
+}
 
 /** Whether a credential is due and not signed yet. */
 async function isPending({ ctx }: Visit, name: string, issued: readonly Issued[]): Promise<boolean> {

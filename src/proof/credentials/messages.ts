@@ -1,4 +1,8 @@
 export const words = {
+  granted: {
+    fr: (name: string) => `Label attribué\u00a0: ${name}.`,
+    en: (name: string) => `Label awarded: ${name}.`,
+  },
   title: { fr: 'Vérifier une attestation', en: 'Check a credential' },
   lead: {
     fr: 'Un label ou une place dans une promotion donne droit à une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',

@@ -30,6 +30,8 @@ const overseasDepartments = ['971', '972', '973', '974', '976'];
 const inset = { widthMin: 96, height: 84, caption: 18 };
 /** On a narrower map, a name at the end of a line would lie over another region. */
 const leadersFromWidth = 480;
+/** Without lines, a name must be plainly nearer to its own dot than to any other. */
+const narrowClearance = 10;
 
 /** France by department. Under it, the overseas departments, and the collectivities that hold one of the places. */
 export function franceLayout(places: readonly FrancePlace[], width: number): FranceLayout {
@@ -75,6 +77,7 @@ export function franceLayout(places: readonly FrancePlace[], width: number): Fra
       reserved: [],
       townsMax: 0,
       withoutLeaders: width < leadersFromWidth,
+      clearance: width < leadersFromWidth ? narrowClearance : 0,
     }),
   };
 }

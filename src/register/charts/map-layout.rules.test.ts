@@ -149,3 +149,22 @@ test('on a narrow map of France, a name touches its point or is left out', () =>
     assert.ok(gap < wish.radius + 5, text);
   }
 });
+
+test('on a narrow France, a long name that would run past other dots is left out', () => {
+  const towns = {
+    Angers: '49',
+    Rennes: '35',
+    Nantes: '44',
+    Vendée: '85',
+    Dijon: '21',
+    Limoges: '87',
+    Lille: '59',
+  };
+  const places = Object.entries(towns).map(([town, department]) => ({
+    name: `Projet ${town} Tech`,
+    department,
+  }));
+  const shown = franceLayout(places, 288).names.map((one) => one.text);
+  assert.ok(!shown.includes('Projet Angers Tech'));
+  assert.ok(shown.includes('Projet Lille Tech'));
+});

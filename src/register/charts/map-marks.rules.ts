@@ -143,6 +143,8 @@ export function placeNames(
     reserved: readonly Box[];
     townsMax: number;
     withoutLeaders?: boolean;
+    /** The room between a name and every disc but its own, in pixels. */
+    clearance?: number;
   },
 ): Name[] {
   const discs = wishes.filter(({ radius }) => radius > 0);
@@ -155,10 +157,15 @@ export function placeNames(
     box.bottom <= picture.height - 2 &&
     !taken.some((other) => overlap(box, other)) &&
     !discs.some((disc) => touches(box, disc));
+  const { clearance = 0 } = picture;
+  const isNearAnother = (box: Box, own: NameWish): boolean =>
+    clearance > 0 &&
+    discs.some((disc) => disc !== own && touches(box, { ...disc, radius: disc.radius + clearance }));
   let towns = 0;
   for (const wish of wishes) {
     if (wish.kind === 'town' && (towns >= picture.townsMax || !isFree(around(wish, 9)))) continue;
-    const fits = ({ box, way }: Candidate) => isFree(box) && way.every((step) => isFree(around(step, 1)));
+    const fits = ({ box, way }: Candidate) =>
+      isFree(box) && !isNearAnother(box, wish) && way.every((step) => isFree(around(step, 1)));
     let name: Candidate | undefined;
     const distances = reaches[wish.kind].slice(0, picture.withoutLeaders ? 1 : undefined);
     for (const reach of distances) name ??= placesOf(wish, reach).find(fits);

@@ -73,7 +73,11 @@ export interface Figure {
   /** For the proceeds of sales: what the shares had cost. */
   readonly cost?: number;
   /** For the labelled territories: how many have each kind of label. */
-  readonly kinds?: readonly { readonly kind: string; readonly count: number }[];
+  readonly kinds?: readonly {
+    readonly kind: string;
+    readonly kindEn?: string | undefined;
+    readonly count: number;
+  }[];
   /** Pages and documents show a fuller figure in its place. */
   readonly isOnlyInFiles?: boolean;
   /** For a target. */

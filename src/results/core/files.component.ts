@@ -24,7 +24,7 @@ export function fileFigures(visit: Visit, { day }: Period, figures: readonly Fig
     date: one.date === undefined ? day : one.date,
     source: one.source ?? figureWords[one.key].source,
     url: fullUrl(visit, one.href),
-    ...(one.kinds?.length && { kinds: [...one.kinds] }),
+    ...(one.kinds?.length && { kinds: one.kinds.map(({ kind, count }) => ({ kind, count })) }),
   }));
 }
 

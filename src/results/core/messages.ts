@@ -16,6 +16,10 @@ export const resultWords = {
     fr: (percent: string) => `${percent}\u00a0% du budget versés`,
     en: (percent: string) => `${percent}% of the budget paid`,
   },
+  ofKind: {
+    fr: (count: number, kind: string) => `${counted(count, 'fr', 'label')} «\u00a0${kind}\u00a0»`,
+    en: (count: number, kind: string) => counted(count, 'en', `“${kind}” label`, `“${kind}” labels`),
+  },
   boughtFor: { fr: (cost: string) => `achetées ${cost}`, en: (cost: string) => `bought for ${cost}` },
   restated: { fr: 'départ recalculé', en: 'baseline restated' },
   afterLabel: {

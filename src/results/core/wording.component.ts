@@ -52,7 +52,7 @@ function kindText(kind: string, count: number, lang: Lang): string {
   const [, word, rest = ''] = /^(\p{L}\p{Ll}+[eé])( French Tech)?$/u.exec(kind) ?? [];
   return word && lang === 'fr'
     ? counted(count, lang, word.toLowerCase()) + rest
-    : `${formatNumber(count, lang)} ${kind}`;
+    : w.ofKind[lang](count, kind);
 }
 
 /** Its years, its coverage, and whether a target is reached. */
@@ -61,7 +61,9 @@ export function coverageText(figure: Figure, lang: Lang): string {
   const reached = verdict && verdictText(verdict, lang, figure.hasTimeLeft);
   return [
     years,
-    ...(figure.kinds ?? []).map(({ kind, count }) => kindText(kind, count, lang)),
+    ...(figure.kinds ?? []).map(({ kind, kindEn, count }) =>
+      kindText((lang === 'en' && kindEn) || kind, count, lang),
+    ),
     figure.cost && w.boughtFor[lang](valueText({ ...figure, value: figure.cost }, lang)),
     figure.isRestated && w.restated[lang],
     declaredText(figure, lang),

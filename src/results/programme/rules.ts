@@ -59,9 +59,13 @@ function labelFigures({ labels, period, starts }: Records): Figure[] {
     .filter(({ label, start }) => isInForce(labelStatus(label)) && !hasSuccessor(start ?? {}, period.day))
     .sort((a, b) => (a.start?.since ?? '').localeCompare(b.start?.since ?? ''));
   const holders = [...Map.groupBy(inForce, ({ label, start }) => start?.territoryId ?? label.slug).values()];
-  const latestKinds = holders.flatMap((own) => own.findLast(({ label }) => label.kind)?.label.kind ?? []);
-  const kinds = [...Map.groupBy(latestKinds, plainWords).values()]
-    .map((same) => ({ kind: same[0] ?? '', count: same.length }))
+  const latestKinds = holders.flatMap((own) => own.findLast(({ label }) => label.kind)?.label ?? []);
+  const kinds = [...Map.groupBy(latestKinds, ({ kind = '' }) => plainWords(kind)).values()]
+    .map((same) => ({
+      kind: same[0]?.kind ?? '',
+      kindEn: same.find((one) => one.kindEn)?.kindEn,
+      count: same.length,
+    }))
     .sort((a, b) => b.count - a.count || a.kind.localeCompare(b.kind));
   const held: Figure = { key: 'labelled', value: holders.length, href, kinds };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };

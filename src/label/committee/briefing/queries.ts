@@ -2,6 +2,7 @@ import { type MissedMark, missedMarks } from '#jury/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { answeredCall } from '../../calls/queries.ts';
+import { territoryNames } from '../../candidatures/corrections.queries.ts';
 import type { ReviewedJurySession } from '../../jury/sessions.queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
@@ -24,6 +25,7 @@ export interface FiledFigures extends Pick<DepositContent, 'number' | 'carrier' 
 
 export interface BriefingDossier extends RankingRow {
   readonly request: LabelRequest;
+  readonly places: readonly string[];
   readonly filed: FiledFigures | null;
   readonly missed: readonly MissedMark[];
   readonly reasons: readonly CriterionReasons[];
@@ -49,6 +51,7 @@ export async function readBriefing(ctx: Ctx, jury: ReviewedJurySession): Promise
     dossiers.push({
       ...row,
       request: present(requests.get(row.id), 'a ranked dossier has its request'),
+      places: await territoryNames(ctx, row.id),
       filed: await filedFigures(ctx, row.id),
       missed: missedMarks(row, passMarksOf(jury.content)),
       reasons: given.length > 0 ? reasonsAmong({ jury, reviews, names }, row.id) : [],

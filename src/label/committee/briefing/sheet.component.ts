@@ -16,10 +16,19 @@ export function meanText({ mean, scored }: RankingRow, maxScore: number, lang: L
   return mean === null ? w.noScore : w.score(scoreText(mean, lang), maxScore, scored);
 }
 
+/** A territory may list hundreds of communes. */
+const placesShown = 5;
+
+function placesText(places: readonly string[]): string {
+  const others = places.length - placesShown;
+  return places.slice(0, placesShown).join(', ') + (others > 0 ? ` +${others}` : '');
+}
+
 function factsOf(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfFact[] {
   const w = inLang(briefingWords, lang);
   const awaited = dossier.assigned - dossier.reviews.length;
   return [
+    { label: labelRequestWords.territory[lang], value: placesText(dossier.places) },
     { label: labelRequestWords.asked[lang], value: dossier.request.label?.name[lang] ?? '' },
     { label: w.mean, value: meanText(dossier, maxScore, lang) },
     {

@@ -49,7 +49,14 @@ export function FoldedRules({ lang, rules }: { lang: Lang; rules: readonly RuleA
   if (rules.length === 0) return null;
   return (
     <details>
-      <summary>{rulesSummary(rules, lang)}</summary>
+      <summary>
+        {rules.some((one) => one.verdict === 'broken') && (
+          <span class="badge" data-tone={tones.broken}>
+            {labelRequestWords.broken[lang]}
+          </span>
+        )}{' '}
+        {rulesSummary(rules, lang)}
+      </summary>
       <ul>
         {rules.map((one) => (
           <li key={one.rule.key}>

@@ -42,7 +42,7 @@ export const forms = {
         examinersAnd('council', 'slides', 'committee', 'decision', 'mission'),
         /(?<!porte la |the )Capitale/,
       ),
-      territory: marked('80021', examiners, /Amiens|\b80021\b/),
+      territory: marked('80021', compared, /Amiens|\b80021\b/),
       aboutFr: marked('Présentation Cormoran', publicText),
       aboutEn: marked('About Puffin', publicText),
     },
