@@ -26,6 +26,8 @@ import {
 } from './item-forms.page.tsx';
 import { saveDraftItem } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
+import { itemPapersWords } from './papers.messages.ts';
+import { findSlides } from './papers.queries.ts';
 import {
   type Dossiers,
   dossierChoices,
@@ -111,6 +113,16 @@ export function itemScreens(dossiers: Dossiers): ItemScreens {
             </Notice>
           )}
           <DraftNote visit={visit} draft={draft} item={item} refused={from.path.endsWith('/note')} />
+          {(await findSlides(visit.ctx.db, item.id)) && (
+            <p>
+              <a
+                href={visit.href(`/conseil/seances/${draft.slug}/textes/${item.id}/diapositives.pdf`)}
+                data-turbo="false"
+              >
+                {itemPapersWords.slidesPdf[visit.lang]}
+              </a>
+            </p>
+          )}
           <DraftPieces visit={visit} draft={draft} item={item} />
         </>
       ),

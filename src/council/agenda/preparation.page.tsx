@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -19,12 +19,31 @@ import { readBroadcast } from '../sittings/sitting.queries.ts';
 import { videoWords } from '../video/messages.ts';
 import { SemesterNotice } from '../video/semester.component.tsx';
 import { findSemester } from '../video/semester.queries.ts';
+import { offeredEnclosures } from './enclosures.component.tsx';
 import { moveDraftItem, removeDraftItem } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
+import { itemPapersWords } from './papers.messages.ts';
+import type { Enclosure } from './papers.rules.ts';
 import { draftOf, preparationPath } from './request.page.ts';
 
+interface AgendaProps {
+  readonly visit: Visit;
+  readonly draft: Draft;
+  readonly enclosures: readonly Enclosure[];
+}
+
+/** An item's draft resolution, slides and attachments. */
+function papersText(lang: Lang, item: DraftItem, enclosures: readonly Enclosure[]): string {
+  const papers = enclosures
+    .filter(({ itemId }) => itemId === item.id)
+    .map(({ kind }) => itemPapersWords[kind === 'text' ? 'draft' : 'slides'][lang].toLowerCase());
+  if (papers.length === 0 || item.pieces.length > 0)
+    papers.push(preparationWords.pieceCount[lang](item.pieces.length));
+  return papers.join(', ');
+}
+
 /** The agenda being prepared, in order: what each item still lacks, and how to move it. */
-export function DraftAgenda({ visit, draft }: { visit: Visit; draft: Draft }) {
+export function DraftAgenda({ visit, draft, enclosures }: AgendaProps) {
   const w = inLang(preparationWords, visit.lang);
   const drafted = draft.state === 'drafted';
   const add = visit.href(`/conseil/seances/${draft.slug}/preparation/points/nouveau`);
@@ -47,7 +66,7 @@ export function DraftAgenda({ visit, draft }: { visit: Visit; draft: Draft }) {
     <>
       <ol class="agenda">
         {draft.items.map((item) => (
-          <DraftLine key={item.id} visit={visit} draft={draft} item={item} />
+          <DraftLine key={item.id} visit={visit} draft={draft} item={item} enclosures={enclosures} />
         ))}
       </ol>
       {drafted && (
@@ -61,7 +80,7 @@ export function DraftAgenda({ visit, draft }: { visit: Visit; draft: Draft }) {
   );
 }
 
-function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: DraftItem }) {
+function DraftLine({ visit, draft, item, enclosures }: AgendaProps & { readonly item: DraftItem }) {
   const w = inLang(preparationWords, visit.lang);
   const base = `/conseil/seances/${draft.slug}/preparation/points/${item.id}`;
   const written = noteOf(item) !== null;
@@ -77,7 +96,7 @@ function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: D
       </p>
       <p class="agenda-meta">
         {item.rapporteur && `${w.rapporteur}${visit.lang === 'fr' ? ' : ' : ': '}${item.rapporteur}, `}
-        {w.pieceCount(item.pieces.length)}
+        {papersText(visit.lang, item, enclosures)}
         {kind !== 'deliberation' && (
           <>
             <br />
@@ -209,7 +228,7 @@ export async function showPreparation(visit: Visit, proposals: Proposals): Promi
         <section class="stack" id="ordre-du-jour" aria-labelledby="agenda">
           <h2 id="agenda">{w.agenda}</h2>
           {drafted && (await proposals(visit, draft))}
-          <DraftAgenda visit={visit} draft={draft} />
+          <DraftAgenda visit={visit} draft={draft} enclosures={await offeredEnclosures(visit.ctx, draft)} />
         </section>
       </>
     ),

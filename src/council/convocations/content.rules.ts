@@ -110,6 +110,7 @@ function secondSaid(draft: Draft): string[] {
 
 /** What a reader of `FrozenAgenda.text` needs of it. */
 export interface FrozenContent {
+  readonly assembly: string;
   readonly sitting: { readonly fr: string; readonly en: string | null };
   readonly items: readonly (Pick<Draft['items'][number], 'rank' | 'carriedFrom'> & {
     readonly title: { readonly fr: string; readonly en: string | null };

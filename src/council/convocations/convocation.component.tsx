@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -176,6 +177,19 @@ function LateBudget({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
   );
 }
 
+export function WhenAndWhere({ lang, convocation }: { lang: Lang; convocation: Convocation }): VNode {
+  const w = inLang(convocationWords, lang);
+  return (
+    <>
+      <Fact term={w.when}>{formatInstant(convocation.plannedAt, lang)}</Fact>
+      <Fact term={w.place}>
+        {convocation.place}
+        {convocation.venue === 'video' && ` (${w.byVideo})`}
+      </Fact>
+    </>
+  );
+}
+
 interface ConvocationFactsProps {
   readonly visit: Visit;
   readonly slug: string;
@@ -197,11 +211,7 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
       <p>{w.convened(w[convocation.notice], formatInstant(convocation.sentAt, lang))}.</p>
       {convocation.notice === 'second' && <Notice kind="info" text={w.notNeeded} />}
       <dl class="facts">
-        <Fact term={w.when}>{formatInstant(convocation.plannedAt, lang)}</Fact>
-        <Fact term={w.place}>
-          {convocation.place}
-          {convocation.venue === 'video' && ` (${w.byVideo})`}
-        </Fact>
+        <WhenAndWhere lang={lang} convocation={convocation} />
         <Fact term={w.clearDays}>
           {w.daysOf(convocation.clearDays, convocation.requiredDays)} ({citation(convocation.article, lang)})
         </Fact>

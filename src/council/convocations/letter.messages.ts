@@ -4,6 +4,7 @@ export const letterWords = {
   title: { fr: 'Convocation', en: 'Meeting notice' },
   second: { fr: 'Seconde convocation', en: 'Second notice' },
   urgent: { fr: 'Convocation en urgence', en: 'Urgent notice' },
+  assembly: { fr: 'Assemblée', en: 'Assembly' },
   when: { fr: 'Date', en: 'Date' },
   place: { fr: 'Lieu', en: 'Place' },
   byVideo: { fr: 'en visioconférence', en: 'by video' },

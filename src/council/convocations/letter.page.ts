@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
@@ -12,17 +13,22 @@ import { profiles } from '../law/profiles.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { FrozenContent } from './content.rules.ts';
 import { letterWords } from './letter.messages.ts';
+import { conveningPresident } from './president.queries.ts';
 import { type Convocation, findConvocation } from './queries.ts';
 
 export const sentConvocation: IssuedKind = {
   name: 'council.convocation',
   issued: `select sitting_id::text, '', sent_at from council.convocation`,
   formats: ['pdf'],
+  stillNamed: 'select id from people.person where name is not null',
   describe: async (ctx, { record, lang }) => {
     const convocation = await findConvocation(ctx, record);
     if (!convocation) return null;
     const head = await letterheadAt(ctx, convocation.organisationId, convocation.sentAt);
-    return { document: convocationLetter(convocation, lang), head };
+    const isBefore09 = await issuedBefore09(ctx, convocation.sentAt);
+    const president = isBefore09 ? null : await conveningPresident(ctx, record);
+    const document = convocationLetter(convocation, lang, { isBefore09, signer: president?.name ?? '' });
+    return { document, head, nameIds: president ? [president.id] : [] };
   },
 };
 
@@ -33,7 +39,11 @@ export const downloadConvocation: Screen = async (visit) => {
   return issuedDownload(visit.ctx, sentConvocation, asked, `convocation-${draft.slug}`);
 };
 
-function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
+function convocationLetter(
+  convocation: Convocation,
+  lang: Lang,
+  { isBefore09, signer }: { readonly isBefore09: boolean; readonly signer: string },
+): PdfDocument {
   const w = inLang(letterWords, lang);
   const { notice, urgencyReason } = convocation;
   const sent: FrozenContent = JSON.parse(convocation.agenda);
@@ -61,6 +71,7 @@ function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
     title: notice === 'first' ? w.title : w[notice],
     subtitle: sent.sitting[lang] || sent.sitting.fr,
     meta: [
+      ...(isBefore09 ? [] : [{ label: w.assembly, value: sent.assembly }]),
       { label: w.when, value: formatInstant(convocation.plannedAt, lang) },
       {
         label: w.place,
@@ -80,7 +91,7 @@ function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
       {
         kind: 'signatures',
         text: w.dated(formatDay(convocation.sentAt, lang)),
-        signers: [{ capacity: w.signer, name: '' }],
+        signers: [{ capacity: w.signer, name: signer }],
       },
       ...notes,
     ],

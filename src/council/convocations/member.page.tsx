@@ -19,7 +19,7 @@ import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { Broadcast } from '../video/broadcast.component.tsx';
 import { CancelledNotice } from './cancellation.component.tsx';
-import { ConvenedItemMore, ConvocationFacts } from './convocation.component.tsx';
+import { ConvenedItemMore, ConvocationFacts, WhenAndWhere } from './convocation.component.tsx';
 import { cancellationWords, convocationRefusals, convocationWords } from './messages.ts';
 import { findConvocation } from './queries.ts';
 import { confirmReading, replyAttendance } from './replies.actions.ts';
@@ -63,7 +63,7 @@ const readingForm = declareForm({
   act: async ({ ctx }, key, { once }) =>
     acceptRepeat(await confirmReading(ctx, { key, once }), 'ALREADY_READ'),
   refusals: convocationRefusals,
-  back: (_visit, key) => baseOf(key),
+  back: (_visit, key) => `${baseOf(key)}#reading`,
 });
 
 const replyForm = declareForm({
@@ -101,7 +101,7 @@ const replyForm = declareForm({
       holderNumber: /^\d{1,4}$/.test(form.text('holder')) ? Number(form.text('holder')) : null,
     }),
   refusals: convocationRefusals,
-  back: (_visit, { key }) => baseOf(key),
+  back: (_visit, { key }) => `${baseOf(key)}#reply`,
 });
 
 /** When it was sent, and the button by which the member says having read it. */
@@ -213,10 +213,14 @@ async function draw(from: Visit): Promise<Response> {
     body: (
       <>
         <CancelledNotice visit={visit} sitting={sitting} />
-        <OwnReading visit={visit} own={own} />
-        <OwnReply visit={visit} own={own} />
-        <Broadcast visit={visit} sitting={sitting} />
-        <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />
+        <dl class="facts">
+          <WhenAndWhere lang={visit.lang} convocation={convocation} />
+        </dl>
+        {sitting.state === 'convened' && (
+          <p>
+            <a href="#reply">{w.replyTitle}</a>
+          </p>
+        )}
         <section class="stack" aria-labelledby="agenda">
           <h2 id="agenda">{w.ownAgenda}</h2>
           {sitting.items.map((item) => (
@@ -236,6 +240,10 @@ async function draw(from: Visit): Promise<Response> {
             </section>
           ))}
         </section>
+        <OwnReading visit={visit} own={own} />
+        <OwnReply visit={visit} own={own} />
+        <Broadcast visit={visit} sitting={sitting} />
+        <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />
       </>
     ),
   });

@@ -316,7 +316,11 @@ const tones = {
 } as const;
 
 /** What each group said, apart from the vote; seats bear their date (GRE-08) and are never added up (GRE-11). */
-export function GroupPositions({ visit, deliberation }: Props) {
+export function GroupPositions({
+  visit,
+  deliberation,
+  hasPledges,
+}: Props & { readonly hasPledges?: boolean }) {
   const w = inLang(deliberationWords, visit.lang);
   const { positions } = deliberation;
   const isPast = deliberation.standing === 'historical';
@@ -348,7 +352,8 @@ export function GroupPositions({ visit, deliberation }: Props) {
                     {one.objection === 'public_money' && (
                       <>
                         <br />
-                        {w.publicMoney}. <a href={visit.href('/engagements')}>{w.followMoney}</a>
+                        {w.publicMoney}.{' '}
+                        {hasPledges && <a href={visit.href('/engagements')}>{w.followMoney}</a>}
                       </>
                     )}
                   </>

@@ -160,7 +160,7 @@ export const showDeliberation =
           )}
           <Pledges {...shared} promises={promises} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
-          {hasPositions && <GroupPositions {...shared} />}
+          {hasPositions && <GroupPositions {...shared} hasPledges={promises.length > 0} />}
           {held && <PositionsLink visit={visit} {...held} slug={deliberation.slug} />}
           <DeliberationDebate {...shared} />
           {held && (await timedSpeeches(visit, held.sitting, held.item))}

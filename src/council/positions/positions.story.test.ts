@@ -63,6 +63,9 @@ story(
     await save('against', true);
     assert.equal((await clerk.send(stale, {})).status, 409);
     assert.deepEqual(await stored(), [['Littoral', 'against', 'public_money']]);
+    (await world.visitor().get(path))
+      .shows(deliberationWords.publicMoney)
+      .lacks(deliberationWords.followMoney);
     await save('', false);
     assert.deepEqual(await stored(), []);
     await save('reservations', false);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { preparationWords } from '#council/agenda/messages.ts';
 import { itemPapersWords as w } from '#council/agenda/papers.messages.ts';
 import { papersWords } from '#council/papers/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -9,6 +10,7 @@ import { lawful, sevenMembers } from '../../../../test/harness/seven-members.ts'
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../../test/harness/support-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
+import { filled } from '../../../../test/harness/wording.ts';
 import { story, type World } from '../../../../test/harness/world.ts';
 import { noteWords } from '../messages.ts';
 
@@ -36,6 +38,9 @@ story(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const { clerk, base } = await taken(world, lead, true);
+    (await clerk.get(`${base}/preparation`))
+      .shows(w.slides.fr.toLowerCase())
+      .lacks(filled(preparationWords.pieceCount, 0));
     await write(lead, 'Jamais envoyé.');
     await convene(clerk, base);
     const hall = world.visitor();
