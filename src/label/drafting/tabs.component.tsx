@@ -51,7 +51,7 @@ const pages: readonly DossierPage[] = [
 ];
 
 const tabsByPath = pages
-  .flatMap(({ tab, path, covers = [] }) => [path, ...covers].map((root) => ({ tab, root })))
+  .flatMap(({ tab, path, only, covers = [] }) => [path, ...covers].map((root) => ({ tab, root, only })))
   .sort((a, b) => b.root.length - a.root.length);
 
 export function opensPage({ viewer }: Visit, path: string): boolean {
@@ -63,8 +63,9 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
   const base = `/candidatures/${candidature.slug}/`;
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
   const isOpen = mayStillChange(candidature.state);
+  const otherKind = candidature.isExternal ? 'here' : 'external';
   const offered = pages
-    .filter(({ only }) => only !== (candidature.isExternal ? 'here' : 'external'))
+    .filter(({ only }) => only !== otherKind)
     .filter(({ name }) => name !== 'cover' || isOpen)
     .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
@@ -74,7 +75,8 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
     .filter(({ path }) => opensPage(visit, path));
   const groups = Map.groupBy(offered, (one) => one.tab);
   const current =
-    tabsByPath.find(({ root }) => `${visit.path}/`.startsWith(`${base}${root}/`))?.tab ?? 'writing';
+    tabsByPath.find(({ root, only }) => only !== otherKind && `${visit.path}/`.startsWith(`${base}${root}/`))
+      ?.tab ?? 'writing';
   const tabs = [...groups].flatMap(([tab, own]) => {
     // Letters end with the draft, and commitments go on.
     const first = own.find(({ name }) => isOpen || name !== 'letters');

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { DeliberationCard, outsideVoteQuestions, outsideVoteRefusals } from '#council/parts.tsx';
-import { citedOutsideVote, type OutsideVote, outsideVotes } from '#council/public.ts';
+import { type CitedDeliberation, citedOutsideVote, type OutsideVote, outsideVotes } from '#council/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { paperAccept } from '#kit/files/photo-upload.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -10,6 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { dossierVotes } from '../commitments/resolutions.queries.ts';
 import { itemTitle } from '../council-note/documents.component.ts';
 import { notesWithVotes } from '../council-note/vote.queries.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
@@ -22,6 +23,8 @@ const listPath = (slug: string): string => `/candidatures/${slug}/dossier/delibe
 interface Votes {
   readonly candidature: Candidature;
   readonly votes: readonly OutsideVote[];
+  /** Those of the councils of this site. */
+  readonly held: readonly CitedDeliberation[];
   /** The one that the address names. */
   readonly vote: OutsideVote | null;
   /** The councils that have a note, and have not voted. */
@@ -38,6 +41,9 @@ async function loadVotes(visit: Visit): Promise<Votes> {
   return {
     candidature,
     votes,
+    held: (await dossierVotes(visit.ctx, candidature)).filter(
+      (one) => !votes.some((other) => other.id === one.id),
+    ),
     awaited,
     vote: id === undefined ? null : found(votes.find((one) => one.id === id)),
   };
@@ -112,6 +118,7 @@ function Recorded({ visit, thing }: { readonly visit: Visit; readonly thing: Vot
   const w = inLang(outsideVoteWords, visit.lang);
   const { searchParams } = visit.url;
   const inForce = thing.votes.filter((one) => one.state === 'in_force');
+  const hasVotes = inForce.length + thing.held.length > 0;
   const withdrawn = thing.votes.find(
     (one) => one.state === 'withdrawn' && one.id === searchParams.get('retiree'),
   );
@@ -123,7 +130,10 @@ function Recorded({ visit, thing }: { readonly visit: Visit; readonly thing: Vot
           <withdrawal.Form visit={visit} thing={{ ...thing, vote: withdrawn }} />
         </Notice>
       )}
-      {inForce.length > 0 && <h2>{w.recorded}</h2>}
+      {hasVotes && <h2>{w.recorded}</h2>}
+      {thing.held.map((vote) => (
+        <DeliberationCard key={vote.id} visit={visit} deliberation={vote} />
+      ))}
       {inForce.map((vote) => (
         <div key={vote.id} class="stack" data-gap="small">
           <DeliberationCard visit={visit} deliberation={citedOutsideVote(vote)} />
@@ -133,7 +143,7 @@ function Recorded({ visit, thing }: { readonly visit: Visit; readonly thing: Vot
           </div>
         </div>
       ))}
-      {inForce.length > 0 && <h2>{w.title}</h2>}
+      {hasVotes && <h2>{w.title}</h2>}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { CitedDeliberation } from '#council/public.ts';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import type { Scope } from '#kit/context/scope.ts';
 import { may } from '#kit/context/viewer.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -21,10 +22,11 @@ import { followUpWords } from '../messages.ts';
 import { saveMission } from './actions.ts';
 import { missionWords as w } from './messages.ts';
 import { type LocalTeam, readBuilding, readLocalTeam } from './queries.ts';
-import { mayEditMission } from './sections.component.tsx';
+import { directoryLink, mayEditMission } from './sections.component.tsx';
 
 interface Mission {
   readonly candidature: Candidature;
+  readonly territory: Scope | null;
   readonly team: LocalTeam;
   /** Null also when the stored one is no longer public. */
   readonly building: ActorName | null;
@@ -50,7 +52,7 @@ async function loadMission(visit: Visit): Promise<Mission> {
   const all = votes.length > 0 ? await commitmentsOf(ctx, `label/candidature/${id}`) : [];
   const commitments = all.filter(({ publishedAt }) => isTeam || publishedAt !== null);
   const resolutions = await citedResolutions(ctx, candidature, commitments);
-  return { candidature, team, building, buildings, votes, commitments, resolutions };
+  return { candidature, territory, team, building, buildings, votes, commitments, resolutions };
 }
 
 const noResolution = 'none';
@@ -103,16 +105,17 @@ export const missionForm: ActScreens = fieldScreens({
       choices: ask.each(mission.commitments, (one) => resolutionField(lang, mission, one)),
     }),
   }),
-  page: ({ lang }, { candidature, team, building, commitments }) => ({
-    title: w.edit[lang],
+  page: (visit, { candidature, territory, team, building, commitments }) => ({
+    title: w.edit[visit.lang],
     crumbs: [
       ...(candidature.isExternal
-        ? dossierFrame(lang, candidature).crumbs
-        : publicCrumbs(lang, candidature.slug, candidature.title)),
-      { path: followUpPath(candidature.slug), label: followUpWords.title[lang] },
+        ? dossierFrame(visit.lang, candidature).crumbs
+        : publicCrumbs(visit.lang, candidature.slug, candidature.title)),
+      { path: followUpPath(candidature.slug), label: followUpWords.title[visit.lang] },
     ],
+    before: territory && directoryLink(visit, territory, '/acteurs/nouveau', w.addBuilding[visit.lang]),
     saved: { ...team, building, choices: commitments.map(savedChoice) },
-    button: w.save[lang],
+    button: w.save[visit.lang],
   }),
   act: ({ ctx }, { candidature, team, building, commitments }, { values, key }) => {
     const citations = commitments.flatMap((one, index) => {

@@ -20,6 +20,12 @@ export const missionWords = {
     fr: 'Choisissez un lieu public de l’annuaire, après l’y avoir ajouté au besoin. Ses occupants sont les acteurs qui ont un lien « installé à » vers lui.',
     en: 'Choose a public place from the directory, after adding it there if needed. Its occupants are the organisations with a “located at” link to it.',
   },
+  addBuilding: { fr: 'Ajouter un bâtiment à l’annuaire', en: 'Add a building to the directory' },
+  addOccupant: { fr: 'Ajouter un occupant', en: 'Add an occupant' },
+  addOccupantHint: {
+    fr: 'Cochez-le dans le tableau, choisissez « Lier à une organisation », puis « installé à » et ce bâtiment.',
+    en: 'Tick it in the table, choose “Link to an organisation”, then “located at” and this building.',
+  },
   none: { fr: 'Aucun', en: 'None' },
   town: { fr: 'Commune', en: 'Town' },
   opened: { fr: 'Ouverture', en: 'Opened' },

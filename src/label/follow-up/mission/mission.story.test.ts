@@ -29,7 +29,9 @@ story('the mission’s page names its leader and the public occupants of its bui
   );
   const shown = (await anybody.follow(resolution, followUpWords.title))
     .shows(leaderName, resolutionWords.presumed)
-    .lacks(w.edit);
+    .lacks(w.edit, w.addOccupant);
+  (await lead.follow(await lead.get(page), w.addOccupant)).withStatus(200);
+  (await lead.follow(await lead.get(`${page}/mission`), w.addBuilding)).withStatus(200);
   shown.find('region', w.building).shows('Cowork in Grenoble').lacks('Orange');
 
   const hide = (slug: string) =>

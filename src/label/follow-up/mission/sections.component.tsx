@@ -1,12 +1,13 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { scopedPath } from '#kit/context/scope.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
-import type { ActorName } from '#register/public.ts';
+import { type ActorName, registerPermissions } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { mayFollowUp, supportPermissions } from '../../core/permissions.ts';
@@ -22,6 +23,24 @@ export function mayEditMission(
   if (renews !== null || state === 'abandoned') return false;
   if (may(viewer, supportPermissions, 'commitment.manage', organisationId)) return true;
   return !isExternal && labelStates.includes(state) && mayFollowUp(viewer, organisationId);
+}
+
+/** A link to a form of the territory's directory, for those who keep it. */
+export function directoryLink(
+  visit: Visit,
+  territory: Scope,
+  form: string,
+  label: string,
+  hint?: string,
+): VNode | null {
+  const path = scopedPath('territory', territory, form);
+  if (!may(visit.viewer, registerPermissions, 'actor.edit', territory.id) || !isOffered(visit.ctx, { path }))
+    return null;
+  return (
+    <p class="no-print">
+      <a href={visit.href(path)}>{label}</a> {hint && <small class="muted">{hint}</small>}
+    </p>
+  );
 }
 
 interface MissionParts {
@@ -114,6 +133,7 @@ function Premises({ visit, building }: { readonly visit: Visit; readonly buildin
           </ul>
         </>
       )}
+      {directoryLink(visit, territory, '/territoire/acteurs', w.addOccupant, w.addOccupantHint)}
     </>
   );
 }
