@@ -88,6 +88,7 @@ CREATE TABLE evidence.commitment_report (
 CREATE TABLE evidence.commitment_resolution (
   commitment_id uuid NOT NULL,
   resolution_id uuid,
+  terms jsonb,
   PRIMARY KEY (commitment_id),
   FOREIGN KEY (commitment_id) REFERENCES evidence.commitment(id)
 );

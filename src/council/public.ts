@@ -5,6 +5,7 @@ export { insideReader } from './assemblies/closed-doors.rules.ts';
 export type { LegalProfile } from './assemblies/new-assembly.rules.ts';
 export { listAssemblies } from './assemblies/queries.ts';
 export { whoSat } from './attendance/queries.ts';
+export { assembliesToVote } from './deliberations/awaited.queries.ts';
 export { amendmentsOf, failedRecount } from './deliberations/detail.queries.ts';
 export { type PledgeResolution, resolutionsOf } from './deliberations/pledges.rules.ts';
 export { deliberationsOf, findDeliberation, listDeliberations } from './deliberations/queries.ts';

@@ -10,6 +10,7 @@ export type {
   CommitmentKind,
   CommitmentNow,
   Target,
+  VotedTerms,
   Wording,
 } from './core/commitment.rules.ts';
 export {

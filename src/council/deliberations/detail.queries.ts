@@ -8,7 +8,7 @@ import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { readCorrections } from '../sittings/corrections.queries.ts';
-import { resolutionsOf } from './pledges.rules.ts';
+import { asVotedBy, resolutionsOf } from './pledges.rules.ts';
 
 /** An amendment as the record of the deliberation lists it. */
 export interface AmendmentResult {
@@ -67,7 +67,9 @@ export async function promisesOf(ctx: Pick<Ctx, 'db'>, deliberation: Deliberatio
   const cites = (one: Commitment): boolean =>
     voted.has(one.id) || one.events.some((event) => event.resolutionId === id);
   // What a team still prepares is not public: the page of a deliberation must not tell it first.
-  return [...own, ...around.filter(cites)].filter((one) => one.publishedAt !== null);
+  return [...own, ...around.filter(cites)]
+    .filter((one) => one.publishedAt !== null)
+    .map((one) => asVotedBy(one, id));
 }
 
 /** Whether this deliberation had a majority in the room and was not adopted because it failed the recount. */

@@ -21,7 +21,7 @@ export const commitmentsData: DataDeclaration = {
       text: 'words_fr words_en',
       authors: { label: 'added_by' },
     },
-    'evidence.commitment_resolution': { plain: 'resolution_id' },
+    'evidence.commitment_resolution': { plain: 'resolution_id', text: 'terms' },
     'evidence.commitment_publication': { authors: { label: 'published_by' } },
   },
 };

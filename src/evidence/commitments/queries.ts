@@ -56,7 +56,7 @@ async function read(
     .leftJoin('evidence.commitment_publication as p', 'p.commitment_id', 'c.id')
     .leftJoin('evidence.commitment_resolution as r', 'r.commitment_id', 'c.id')
     .selectAll('c')
-    .select(['p.published_at', 'r.resolution_id', 'r.commitment_id as answered_id'])
+    .select(['p.published_at', 'r.resolution_id', 'r.terms', 'r.commitment_id as answered_id'])
     .select(sql<boolean>`c.subject in (select subject from evidence.commitment_report)`.as('has_report'))
     // A withdrawn subject takes its commitments with it.
     .where(
@@ -99,6 +99,7 @@ async function read(
       events: own,
       now: commitmentNow(made, counted),
       ...(reported && { reported }),
+      ...(row.terms && { votedTerms: row.terms }),
       ...(row.answered_id !== null && { resolutionId: row.resolution_id }),
     };
   });

@@ -85,6 +85,11 @@ export interface CommitmentNow {
   readonly slippageMonths: number | null;
 }
 
+/** What a commitment said when its resolution was confirmed. */
+export interface VotedTerms extends Pick<CommitmentMade, 'wording' | 'owner' | 'kind' | 'due' | 'target'> {
+  readonly amountCents: string | null;
+}
+
 export type Commitment = CommitmentMade & {
   readonly events: readonly CommitmentEvent[];
   readonly now: CommitmentNow;
@@ -92,6 +97,7 @@ export type Commitment = CommitmentMade & {
   readonly reported?: ReportedCommitment;
   /** The resolution that voted it. Null if none did, and absent until somebody has said. */
   readonly resolutionId?: string | null;
+  readonly votedTerms?: VotedTerms;
 };
 
 /**

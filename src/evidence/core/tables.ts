@@ -1,5 +1,5 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { CommitmentEventKind, CommitmentKind, Target } from './commitment.rules.ts';
+import type { CommitmentEventKind, CommitmentKind, Target, VotedTerms } from './commitment.rules.ts';
 import type { Mark, Precision, Reading, Standing } from './figure.rules.ts';
 
 /** The tables of the evidence schema. A numeric value comes and goes as text, so that no digit is lost. */
@@ -106,7 +106,11 @@ export type EvidenceTables = {
     added_by: string;
   };
   'evidence.commitment_publication': { commitment_id: string; published_at: Date; published_by: string };
-  'evidence.commitment_resolution': { commitment_id: string; resolution_id: string | null };
+  'evidence.commitment_resolution': {
+    commitment_id: string;
+    resolution_id: string | null;
+    terms: VotedTerms | null;
+  };
   'evidence.commitment_event': {
     id: string;
     /** Given by the database: the order of arrival. */

@@ -1,6 +1,8 @@
 import type { VNode } from 'preact';
 import type { PledgeResolution } from '#council/public.ts';
+import { targetText, type VotedTerms } from '#evidence/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
@@ -12,9 +14,33 @@ export function resolutionName({ number, assembly, date }: DepositVote, lang: La
   return [name, assembly.name, date && formatPartialDate(date, lang)].filter(Boolean).join(', ');
 }
 
+export function changeText(
+  { wording, owner, kind, amountCents, due, target }: VotedTerms,
+  lang: Lang,
+): string {
+  const terms = [
+    wording[lang] ?? wording.fr,
+    owner,
+    amountCents === null ? w.noAmount[lang] : formatAmount(BigInt(amountCents), lang),
+    kind === 'in_kind' && w.inKind[lang],
+    due && formatPartialDate(due, lang),
+    target && targetText(target, lang),
+  ];
+  return `${w.changed[lang]} ${w.votedTerms[lang]} ${terms.filter(Boolean).join(', ')}`;
+}
+
+export function isVoted(resolution: PledgeResolution | undefined): boolean {
+  return resolution?.isConfirmed === true && !resolution.changedFrom;
+}
+
+function voteText(vote: DepositVote, lang: Lang): string {
+  const name = resolutionName(vote, lang);
+  return vote.changedFrom ? `${changeText(vote.changedFrom, lang)} (${name})` : name;
+}
+
 /** What a version says of a commitment's vote. */
 export function votesText(votes: readonly DepositVote[], lang: Lang): string {
-  return votes.length === 0 ? w.awaited[lang] : votes.map((vote) => resolutionName(vote, lang)).join('. ');
+  return votes.length === 0 ? w.awaited[lang] : votes.map((vote) => voteText(vote, lang)).join('. ');
 }
 
 interface Props {
@@ -24,9 +50,10 @@ interface Props {
 
 export function ResolutionLine({ visit, resolution }: Props): VNode | null {
   if (!resolution) return null;
-  const { vote, isConfirmed } = resolution;
+  const { vote, isConfirmed, changedFrom } = resolution;
   return (
     <p>
+      {changedFrom && <strong>{changeText(changedFrom, visit.lang)}. </strong>}
       <AreaLink visit={visit} path={`/conseil/deliberations/${vote.slug}`}>
         {resolutionName(vote, visit.lang)}
       </AreaLink>{' '}

@@ -6,6 +6,10 @@ export const resolutionWords = {
   },
   presumed: { fr: '(déduite du nom de l’assemblée)', en: '(inferred from the council’s name)' },
   voted: { fr: 'Voté', en: 'Voted' },
+  changed: { fr: 'Modifié depuis le vote.', en: 'Changed since the vote.' },
+  votedTerms: { fr: 'Le vote portait sur :', en: 'The vote was on:' },
+  inKind: { fr: 'en nature', en: 'in kind' },
+  noAmount: { fr: 'sans montant', en: 'no amount' },
   awaited: {
     fr: 'Proposé à l’assemblée, vote non confirmé',
     en: 'Proposed to the council, vote not confirmed',

@@ -1,5 +1,4 @@
 import { type RawBuilder, sql } from 'kysely';
-import { citeResolution } from '#evidence/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -15,6 +14,7 @@ import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { isSameOrganisation } from '#register/public.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { confirmResolution } from '../commitments/resolution.actions.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { labelPermissions, supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment } from '../model/support-window.rules.ts';
@@ -249,12 +249,12 @@ export function settlePledges(
     work: async (tx) => {
       if (!mayAddCommitment(await holdCandidature(tx, candidatureId))) return refuse('FILE_CLOSED');
       for (const pledge of found(await findNote({ db: readOnly(tx) }, candidatureId, noteId)).pledges) {
-        if (notVoted.includes(pledge.id)) await citeResolution(tx, pledge.id, null);
+        if (notVoted.includes(pledge.id)) await confirmResolution(tx, pledge.id, null);
         const amount = voted.get(pledge.id);
         if (amount === undefined) continue;
         const amountCents = rowOf(pledge).kind === 'result' ? null : amount;
         await recordPledge(tx, target, { ...pledge, amountCents }, by);
-        await citeResolution(tx, pledge.id, resolutionId);
+        await confirmResolution(tx, pledge.id, resolutionId);
       }
       await sql`update label.council_note set settled_at = ${by.at} where id = ${noteId}`.execute(tx);
       return ok(null);

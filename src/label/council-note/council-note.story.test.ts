@@ -11,6 +11,7 @@ import { uploadLetter } from '../../../test/harness/support-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { voteWarningWords } from '../filing/vote-warnings.messages.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { noteRefusals, noteWords as w } from './messages.ts';
 import { awaitedWords, changeWords } from './pledges.messages.ts';
@@ -44,6 +45,7 @@ story('the clerk takes what the lead sent, and reads nothing else of the note', 
   (await clerk.get(preparation)).lacks('Première version');
 
   await lead.send(note.form(w.send), {});
+  (await lead.get(`/candidatures/${slug}/depot`)).shows(voteWarningWords.title);
   assert.ok(await hasTask(clerk, preparation));
   assert.ok((await outbox(world)).some((one) => one.subject.includes('Digital Grenoble')));
   const changed = await edit(lead, { project: 'Deuxième version' });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { asVotedBy } from '#council/deliberations/pledges.rules.ts';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { bringToAdvice } from '../../../test/harness/decision-steps.ts';
@@ -164,7 +165,7 @@ story('an unpriced pledge cites its resolution, and so does its later amount', a
   const source = String(offered[0].getAttribute('value'));
   await setAmount(team, pledge, { amount: '45000', source });
   assert.equal((await recorded(world))[0].events[0].resolutionId, source);
-  (await team.get(`${base}/suivi`)).shows('45 000', 'D-2', 'D-3');
+  (await team.get(`${base}/suivi`)).shows('45 000', 'D-2', 'D-3').lacks(resolutionWords.changed);
 
   await team.post(`${base}/dossier/deliberations/${pledge.resolutionId}/retrait`, { once: 'withdrawal' });
   (await team.get(`${base}/suivi`)).lacks('D-2');
@@ -232,4 +233,46 @@ story('a pledge that waits for its vote is not published with the others', async
   );
   await lead.send(page.form(engagementWords.publish), {});
   (await world.visitor().get(page.path)).shows('Prêter une salle').lacks(post.wording);
+});
+
+story('a pledge that changes after its vote no longer reads as voted', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const note = await create(team, row(1, post.wording, '50000'));
+  await recordResolution(team, base, { assembly: council, number: 'D-1' });
+  const settle = async (voted: string[]) => team.send((await team.get(note.path)).form(w.settle), { voted });
+  const confirm = async () =>
+    settle([
+      String((await team.get(note.path)).root.querySelector('input[name=voted]')?.getAttribute('value')),
+    ]);
+  const readsAs = async (expected: 'voted' | 'changed') => {
+    for (const page of ['dossier/engagements', 'suivi'])
+      (await team.get(`${base}/${page}`))
+        .shows(resolutionWords[expected])
+        .lacks(resolutionWords[expected === 'voted' ? 'changed' : 'voted']);
+  };
+  await confirm();
+  await readsAs('voted');
+  const [pledge] = await recorded(world);
+  const path = `${base}/dossier/engagements/${pledge.id}/correction`;
+  for (const change of [{ amount: '80000' }, { amount: '' }, { owner: 'Région' }, { kind: 'in_kind' }, {}]) {
+    const page = await team.get(path);
+    const button = String(page.root.querySelector('main form button[type=submit]')?.text);
+    (await team.send(page.form(button), { ...post, kind: 'cash', ...change })).withStatus(200);
+    await readsAs(Object.keys(change).length > 0 ? 'changed' : 'voted');
+  }
+  await edit(team, note, row(1, 'Financer deux postes', '50000'));
+  await settle([]);
+  await readsAs('changed');
+  await confirm();
+  await readsAs('voted');
+
+  await setAmount(team, pledge, { amount: '80000' });
+  await readsAs('changed');
+  assert.equal(
+    asVotedBy((await recorded(world))[0], String(pledge.resolutionId)).now.amountCents,
+    5_000_000n,
+  );
+  (await team.get(`${base}/dossier/verification`)).shows(resolutionWords.changed, '50 000');
+  const printed = pdfText(await team.download(`${base}/dossier.pdf`));
+  assert.match(printed, new RegExp(`${resolutionWords.changed.fr}.{0,100}50\\s?000`));
 });

@@ -10,6 +10,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { commitmentRefusals } from '../commitments/messages.ts';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { settlePledges } from './actions.ts';
 import { pledgeText } from './documents.component.ts';
@@ -36,14 +37,14 @@ function postedKey(pledge: Pledge, among: readonly Pledge[]): string {
 
 export const settlingForm: DeclaredForm<Voted> = fieldForm({
   load: loadVote,
-  fields: ({ lang }, { unconfirmed, isOwnVote }) => ({
+  fields: ({ lang }, { unconfirmed, changed, isOwnVote }) => ({
     voted: ask
       .several(
         w.voted,
         unconfirmed,
         (pledge) => ({
           value: postedKey(pledge, unconfirmed),
-          label: pledgeText(pledge),
+          label: (changed.includes(pledge) ? `${resolutionWords.changed[lang]} ` : '') + pledgeText(pledge),
           hint: pledge.recorded && isRequest(pledge) ? w.replaces[lang] : null,
         }),
         { hint: isOwnVote ? w.votedHint : w.otherName },
@@ -66,11 +67,13 @@ export const settlingForm: DeclaredForm<Voted> = fieldForm({
     values: { voted: certain, amounts: unconfirmed.map((pledge) => pledge.amountCents) },
     button: w.settle[lang],
   }),
-  act: ({ ctx, viewer }, { candidature, note, vote, isOwnVote, unconfirmed }, { values, key }) => {
+  act: ({ ctx, viewer }, { candidature, note, vote, isOwnVote, unconfirmed, changed }, { values, key }) => {
     const voted = new Map(
       values.voted.map((one) => [one.id, values.amounts[unconfirmed.indexOf(one)] ?? null]),
     );
-    const unticked = unconfirmed.filter((one) => !isRequest(one) && !voted.has(one.id));
+    const unticked = unconfirmed.filter(
+      (one) => !isRequest(one) && !voted.has(one.id) && !changed.includes(one),
+    );
     const notVoted = values.listsAll && (isOwnVote || voted.size > 0) ? unticked.map(({ id }) => id) : [];
     const target = { candidatureId: candidature.id, noteId: note.id };
     return settlePledges(ctx, viewer, target, { resolutionId: vote?.id ?? null, voted, notVoted, once: key });

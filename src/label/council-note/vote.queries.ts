@@ -22,6 +22,8 @@ export interface NoteVote {
   readonly unconfirmed: readonly Pledge[];
   /** Those of them that the council read as they stand, and did not amend. */
   readonly certain: readonly Pledge[];
+  /** Those that were confirmed, and changed afterwards. */
+  readonly changed: readonly Pledge[];
   /** Those that the dossier counts although the council did not vote them. */
   readonly notVoted: readonly Pledge[];
 }
@@ -43,6 +45,7 @@ export async function notesWithVotes(ctx: Reader, candidature: Candidature): Pro
       isOwnVote: false,
       unconfirmed: [],
       certain: [],
+      changed: [],
       notVoted: [],
     }));
   const subject = `label/candidature/${candidature.id}`;
@@ -64,9 +67,12 @@ export async function notesWithVotes(ctx: Reader, candidature: Candidature): Pro
     const own = votes.find((one) => isOf(note, one));
     const vote = own ?? unclaimed ?? null;
     const isOpen = note.settledAt === null;
+    const changed = note.pledges.filter(({ id }) => resolutions.get(id)?.changedFrom);
     // Once settled, a commitment that differs from its request is what the council voted.
     const waiting = note.pledges.filter((one) =>
-      one.recorded && isRequest(one) ? isOpen : !resolutions.get(one.id)?.isConfirmed,
+      one.recorded && isRequest(one)
+        ? isOpen
+        : !resolutions.get(one.id)?.isConfirmed || changed.includes(one),
     );
     const unconfirmed = vote?.outcome === 'adopted' && mayAddCommitment(candidature) ? waiting : [];
     const isAsProposed =
@@ -80,6 +86,7 @@ export async function notesWithVotes(ctx: Reader, candidature: Candidature): Pro
       vote,
       isOwnVote: own !== undefined,
       unconfirmed,
+      changed,
       certain: isAsProposed ? unconfirmed.filter((one) => wasProposed(note, one)) : [],
       notVoted: note.pledges.filter(isRefused),
     });

@@ -27,7 +27,7 @@ import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { countedPledges, type Proposed, proposedPledges } from '../commitments/proposed.queries.ts';
-import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
+import { isVoted, ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { adoptedVotes, citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
@@ -50,9 +50,13 @@ function CardWithResolution({ resolutions, proposed, ...card }: CardProps): VNod
   const { visit, commitment } = card;
   const resolution = resolutions?.get(commitment.id);
   const proposal = proposed?.get(commitment.id);
-  const isVoted = resolution?.isConfirmed && commitment.now.state === 'pledged';
+  const showsVoted = isVoted(resolution) && commitment.now.state === 'pledged';
   return (
-    <CommitmentCard {...card} linked={false} badge={isVoted ? <VotedBadge lang={visit.lang} /> : undefined}>
+    <CommitmentCard
+      {...card}
+      linked={false}
+      badge={showsVoted ? <VotedBadge lang={visit.lang} /> : undefined}
+    >
       <ResolutionLine visit={visit} resolution={resolution} />
       {proposal && (
         <p>

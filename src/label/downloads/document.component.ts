@@ -11,6 +11,7 @@ import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { lowerBoundWords } from '#register/public.ts';
 import { votesText } from '../commitments/resolution.component.tsx';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
@@ -293,10 +294,14 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
   ];
 }
 
-function resolutionBlocks({ deliberations }: PrintedDossier, lang: Lang): PdfBlock[] {
+function resolutionBlocks({ deliberations, isBefore09 }: PrintedDossier, lang: Lang): PdfBlock[] {
   const cited = ({ assembly, date, title, wording }: CitedDeliberation): string =>
     `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`;
-  const items = deliberations.map(cited);
+  const items = deliberations.map((vote) =>
+    vote.number && !isBefore09
+      ? `${resolutionWords.numbered[lang](vote.number.text)}, ${cited(vote)}`
+      : cited(vote),
+  );
   return items.length === 0 ? [] : [{ kind: 'list', items }];
 }
 

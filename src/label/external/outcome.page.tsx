@@ -33,6 +33,7 @@ import { MissingList } from '../filing/missing-items.component.tsx';
 import { OldFigures } from '../filing/old-figures.page.tsx';
 import { oldFigures } from '../filing/old-figures.queries.ts';
 import { printWarningList } from '../filing/print-warnings.component.tsx';
+import { voteWarnings } from '../filing/vote-warnings.component.tsx';
 import { showFollowUp } from '../follow-up/list.page.tsx';
 import { sharingForm } from '../follow-up/sharing.page.tsx';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
@@ -80,6 +81,7 @@ export const filingForm: ActScreens = actScreens({
     const { id, slug, call } = external.candidature;
     const warnings = (
       <>
+        {await voteWarnings(visit, external.candidature)}
         {await attachmentWarnings(visit, external.candidature)}
         {await printWarningList(visit, external.candidature)}
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(visit.ctx, external.candidature)} />

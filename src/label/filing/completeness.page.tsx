@@ -17,6 +17,8 @@ import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
 import { printWarningWords } from './print-warnings.messages.ts';
+import { voteWarnings } from './vote-warnings.component.tsx';
+import { voteWarningWords } from './vote-warnings.messages.ts';
 
 /** GET /candidatures/:slug/dossier/verification: everything missing at once, each with the page where it is fixed. */
 export const showCompleteness: Screen = async (visit) => {
@@ -30,8 +32,12 @@ export const showCompleteness: Screen = async (visit) => {
   const old = await oldFigures(ctx, candidature);
   const warnings = await printWarningList(visit, candidature);
   const fileWarnings = await attachmentWarnings(visit, candidature);
-  const isReady = missing.length + old.length === 0 && !warnings && !fileWarnings;
-  const warned = warnings ? printWarningWords.status : fileWarnings && printWarningWords.filesStatus;
+  const votes = await voteWarnings(visit, candidature);
+  const isReady = missing.length + old.length === 0 && !warnings && !fileWarnings && !votes;
+  const warned =
+    (votes && voteWarningWords.status) ??
+    (warnings && printWarningWords.status) ??
+    (fileWarnings && printWarningWords.filesStatus);
   const status =
     missing.length === 0 && old.length > 0
       ? oldFigureWords.count[lang](old.length)
@@ -61,6 +67,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
+        {votes}
         {fileWarnings}
         {warnings}
         <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />

@@ -31,6 +31,7 @@ import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
 import { filingDoor, readFiling } from './queries.ts';
+import { voteWarnings } from './vote-warnings.component.tsx';
 
 /** Files, or shows the summary again, up to date, with every reason at once. */
 export const filing = declareForm({
@@ -93,6 +94,7 @@ export const showFiling: Screen = async (visit) => {
       <>
         <MissingList visit={visit} slug={slug} missing={missing} />
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
+        {await voteWarnings(visit, candidature)}
         {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature)}
         <VersionLabelAndRules lang={lang} call={call.content} content={frozenPart(toFreeze)} />

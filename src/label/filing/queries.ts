@@ -162,7 +162,10 @@ async function filedCommitments(ctx: Ctx, candidature: Candidature): Promise<Dep
     if (proposed.has(one.id)) return { ...frozen, votes: [] };
     // An amount that was set later may have its own resolution.
     const amount = one.events.findLast(({ kind }) => kind === 'amount_set');
-    const cited = [resolutions.get(one.id), amount && resolutions.get(amount.id)];
+    const own = resolutions.get(one.id);
+    if (own?.changedFrom)
+      return { ...frozen, votes: [{ ...frozenVote(own.vote), changedFrom: own.changedFrom }] };
+    const cited = [own, amount?.amountCents === one.now.amountCents ? resolutions.get(amount.id) : undefined];
     const votes = [...new Set(cited.flatMap((each) => (each?.isConfirmed ? each.vote : [])))];
     return votes.length > 0 ? { ...frozen, votes: votes.map(frozenVote) } : frozen;
   });

@@ -6,7 +6,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import { ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
+import { isVoted, ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { filingWords } from '../filing/messages.ts';
@@ -117,9 +117,10 @@ function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 
 
 type ShownStanding = CommitmentStanding | 'voted';
 
-/** On a page, a commitment that a resolution confirms is voted rather than announced. Files keep the released standings. */
+/** On a page, a commitment that a resolution confirms is voted rather than announced or valued. Files keep the released standings. */
 export function shownStanding({ commitment, standing, resolutions }: Followed): ShownStanding {
-  return standing === 'announced' && resolutions?.get(commitment.id)?.isConfirmed ? 'voted' : standing;
+  const isPending = standing === 'announced' || standing === 'valued';
+  return isPending && isVoted(resolutions?.get(commitment.id)) ? 'voted' : standing;
 }
 
 /** Where a commitment stands, as a badge. */

@@ -1,4 +1,4 @@
-import type { Target } from '#evidence/public.ts';
+import type { Target, VotedTerms } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -104,6 +104,8 @@ export interface DepositCommitment {
 }
 
 export interface DepositVote {
+  /** What it voted, if the commitment says something else. */
+  readonly changedFrom?: VotedTerms;
   readonly number: { readonly text: string } | null;
   readonly assembly: { readonly name: string };
   readonly date: PartialDate | null;

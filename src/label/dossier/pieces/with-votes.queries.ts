@@ -3,7 +3,7 @@ import { deliberationsOf, readPublishedExtract } from '#council/public.ts';
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
-import { voteSlot } from '../../model/completeness.rules.ts';
+import { annexSlot, voteSlot } from '../../model/completeness.rules.ts';
 
 /** A dossier's documents, withdrawn ones included, then the extracts that a council of this site published of its votes for it. */
 export async function piecesWithVotes(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Piece[]> {
@@ -17,10 +17,12 @@ export async function piecesWithVotes(ctx: Pick<Ctx, 'db'>, candidatureId: strin
     ctx.db,
   );
   const [dossier] = rows;
-  const slot = dossier && voteSlot(dossier);
-  if (!slot) return pieces;
+  if (!dossier) return pieces;
+  const slot = voteSlot(dossier) ?? annexSlot;
   const uploaded = new Set(
-    pieces.filter((one) => one.slot === slot && !one.withdrawal).map((one) => one.sha256),
+    pieces
+      .filter((one) => (slot === annexSlot || one.slot === slot) && !one.withdrawal)
+      .map((one) => one.sha256),
   );
   for (const { id, standing, corrections } of votes) {
     if (standing === 'rehearsal' && dossier.standing !== 'rehearsal') continue;

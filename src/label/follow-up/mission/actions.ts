@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import { citeResolution } from '#evidence/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,6 +6,7 @@ import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mentionsPerson } from '#kit/db/mentions.ts';
 import { those } from '#kit/http/route-line.ts';
+import { confirmResolution } from '../../commitments/resolution.actions.ts';
 import { lifePermissions } from '../../core/permissions.ts';
 import type { LocalTeam } from './queries.ts';
 
@@ -40,7 +40,7 @@ export function saveMission(
     events: { event: 'local_team.saved', subject: `label/draft/${candidatureId}`, data: { citations } },
     work: async (tx) => {
       await storeLocalTeam(tx, candidatureId, team);
-      for (const { commitment, resolution } of citations) await citeResolution(tx, commitment, resolution);
+      for (const { commitment, resolution } of citations) await confirmResolution(tx, commitment, resolution);
       return ok(null);
     },
   });
