@@ -357,14 +357,19 @@ export async function listAgain(tx: Tx, actorIds: readonly string[]): Promise<vo
     .execute();
 }
 
-/** Takes actors off the list; their addresses still answer. An archived one stays archived. */
-export async function withdrawActors(tx: Tx, actorIds: readonly string[], at: Date): Promise<void> {
+/** Takes actors off the list; their addresses still answer. They leave the archives too, unless `keepsArchived`. */
+export async function withdrawActors(
+  tx: Tx,
+  actorIds: readonly string[],
+  at: Date,
+  { keepsArchived = false }: { readonly keepsArchived?: boolean } = {},
+): Promise<void> {
   if (actorIds.length === 0) return;
   await tx
     .withTables<RegisterTables>()
     .updateTable('register.actor')
-    .set({ state: 'withdrawn', withdrawn_at: at })
+    .set({ state: 'withdrawn', withdrawn_at: at, archive_reason: null })
     .where(among('id', actorIds))
-    .where('archive_reason', 'is', null)
+    .$if(keepsArchived, (query) => query.where('archive_reason', 'is', null))
     .execute();
 }

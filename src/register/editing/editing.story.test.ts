@@ -164,7 +164,9 @@ onPeople(
     assert.equal((await lead.post(`${imported.path}/annulation`, {})).status, 422);
     await lead.post('/acteurs/algolab/archiver', {});
     assert.equal((await lead.post(`${imported.path}/annulation`, {})).status, 200);
-    assert.equal((await lead.post('/acteurs/algolab/restaurer', {})).status, 410, 'its import was undone');
+    assert.deepEqual(await listedNames(lead), []);
+    await lead.post('/acteurs/algolab/restaurer', {});
+    assert.deepEqual(await listedNames(lead), ['Algolab'], 'undoing its import left it in the archives');
   },
 );
 

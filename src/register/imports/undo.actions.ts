@@ -113,7 +113,7 @@ export async function takeBack(
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);
   for (const { id } of (await createdTargets(held.id).execute(tx)).rows) created.push(id);
-  await step(shares.actors, created, (ids) => withdrawActors(tx, ids, at));
+  await step(shares.actors, created, (ids) => withdrawActors(tx, ids, at, { keepsArchived: true }));
   await unlinkWithdrawnMembers(tx, ctx);
   const withOwnValues = await actorsOfRows(tx, held.id, sql`remarks @> '[{"code": "OWN_VALUE"}]'`);
   await step(shares.own, withOwnValues, (ids) => undoOwn(tx, ctx, held, ids, author));
