@@ -141,7 +141,9 @@ async function applyChanges({ lead }, organisations, changes) {
       [`jobs-${key}`]: String(local.low),
       year: String(local.year),
     });
-    one.localJobs = [{ ...local, high: local.low }];
+    // Hiding a year's headcount hides every count of staff for that year.
+    const isHidden = one.staff.some((each) => each.isHidden && each.year === local.year);
+    one.localJobs = [{ ...local, high: local.low, isHidden }];
   }
 }
 
