@@ -5,7 +5,7 @@ import { Plugin, TextSelection } from 'prosemirror-state';
 import { isInTable, handlePaste as pasteCells } from 'prosemirror-tables';
 import type { EditorView } from 'prosemirror-view';
 import { cleanPlainText } from '../formats/clean-text.ts';
-import { isWebAddress, listDepthMax } from '../formats/markdown.ts';
+import { isWebAddress, listDepthMax, markdownTokens } from '../formats/markdown.ts';
 import { literalStarts } from '../formats/plain-text.ts';
 import type { Syntax } from '../formats/rich-text.ts';
 import { pageLang } from '../forms/background.island.ts';
@@ -76,6 +76,12 @@ function readPlain(text: string, syntax: Syntax): Pasted {
   // One line is no list: « - 12 % » keeps its sign.
   const typed = /[\r\n\t]/.test(text.trim()) ? text : literalStarts(text.trim());
   const source = cleanPlainText(typed, syntax);
+  // The usual reading makes paragraphs of the items that are too deep, and would not show them.
+  const items = markdownTokens(source, true).filter(({ type }) => type === 'list_item_open');
+  refuseIf(
+    items.some(({ level }) => level > 2 * listDepthMax),
+    'tooDeep',
+  );
   const blocks = readBlocks(source, syntax);
   const notes = new Set<PasteNote>();
   for (const table of blocks.filter(({ type }) => type === nodes.table)) {
