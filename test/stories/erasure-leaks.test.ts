@@ -88,7 +88,7 @@ story('an erasure closes every link sent to the address and leaves the name in n
   const claim = await newestLink(world.visitor(), 'cea-grenoble');
   await team.submit(await team.get('/mon-compte'), 'Enregistrer', { 'Adresse électronique': email });
   const mailed = await linksMailedTo(world, email);
-  assert.equal(mailed.length, 4);
+  assert.equal(mailed.length, 5, 'the signatory’s copy has its own link');
   assert.ok((await openLinks(world, mailed)).length >= 3, 'the change of address also asks to sign in');
 
   await erase(world, email);
