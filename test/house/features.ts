@@ -16,6 +16,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'jobs',
     'forms',
     'editor',
+    'word',
     'fields',
     'api',
     'lists',

@@ -1,4 +1,5 @@
 import { Parser } from 'saxen';
+import { unescaped } from '../formats/xml-entities.ts';
 import { SheetFault } from './sheet.ts';
 
 /** An attribute by its name as written, or `*:id` for any prefix. Empty when absent. */
@@ -55,16 +56,4 @@ function localName(name: string): string {
 function attributeOf(attributes: Readonly<Record<string, string>>, name: string): string {
   if (!name.startsWith('*')) return attributes[name] ?? '';
   return Object.entries(attributes).find(([key]) => key.endsWith(name.slice(1)))?.[1] ?? '';
-}
-
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
-
-/** The parser's own function cuts characters beyond U+FFFF. */
-function unescaped(text: string): string {
-  if (!text.includes('&')) return text;
-  return text.replace(/&(?:(amp|lt|gt|quot|apos)|#(\d{1,7}|x[\da-fA-F]{1,6}));/g, (all, name, code) => {
-    if (name !== undefined) return entities[name] ?? all;
-    const point = Number(`0${code}`);
-    return point <= 0x10ffff ? String.fromCodePoint(point) : all;
-  });
 }
