@@ -205,21 +205,30 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await lead.reads('Données Sirene enregistrées pour 2 unités légales.');
   const { page } = lead;
   const opened = (name: string) => page.locator('.list-panel h2', { hasText: name }).waitFor();
-  for (const [key, name] of [
-    ['j', 'GRAIN'],
-    ['j', 'Métropole'],
-    ['k', 'GRAIN'],
-  ] as const) {
-    await page.keyboard.press(key);
+  for (const name of ['GRAIN', 'Métropole']) {
+    await page.keyboard.press('j');
     await opened(name);
   }
+  // Turbo shows a frame's content two repaints before it has loaded. Those repaints are held here.
+  await page.locator('turbo-frame[complete]:not([aria-busy]) > .list-panel').waitFor();
+  const repaint = await page.evaluateHandle(() => {
+    const [request, held] = [requestAnimationFrame, [] as FrameRequestCallback[]];
+    window.requestAnimationFrame = (callback) =>
+      document.querySelector('.list-panel h2')?.textContent?.includes('GRAIN')
+        ? held.push(callback)
+        : request(callback);
+    return () => {
+      window.requestAnimationFrame = request;
+      for (const callback of held) request(callback);
+    };
+  });
+  await page.keyboard.press('k');
+  await opened('GRAIN');
   // A key pressed while the panel loads acts afterwards, and the letters that follow it decide nothing.
-  const frame = page.locator('turbo-frame:has(> .list-panel):not([aria-busy])');
-  const loading = await frame.elementHandle();
-  await loading?.evaluate((one) => one.setAttribute('aria-busy', 'true'));
   await page.keyboard.press('m');
   await page.keyboard.press('r');
-  await loading?.evaluate((one) => one.removeAttribute('aria-busy'));
+  await repaint.evaluate((resume) => resume());
+  await page.locator('turbo-frame[complete] > .list-panel').waitFor();
   await page.locator('form[data-inbox="amend"] :focus').waitFor();
   // No key decides in a field, or once the shortcuts are turned off.
   await page.keyboard.press('r');

@@ -13,8 +13,13 @@ export function startPanel(): void {
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape' && !event.defaultPrevented && !document.querySelector('dialog[open]')) close();
   });
+  // Turbo clears `aria-busy` when the response starts, but the focus only moves once the content is drawn.
+  document.addEventListener('turbo:before-frame-render', ({ target }) => {
+    if ((target as Element).id === panelFrame) (target as Element).setAttribute('aria-busy', 'true');
+  });
   document.addEventListener('turbo:frame-load', ({ target }) => {
     if ((target as Element).id !== panelFrame) return;
+    (target as Element).removeAttribute('aria-busy');
     const key = openKey();
     showKey(key);
     if (key !== undefined) focusPanel();
