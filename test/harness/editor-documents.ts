@@ -65,13 +65,20 @@ const table = fc
     });
     return merges.reduce(merged, nodes.table.create({ hasHeader }, content));
   });
-const picture = text.map((label) => nodes.embed.create({ id: 'a1', label: label.trim() }));
+const picture = fc
+  .record({
+    id: fc.constant('a1'),
+    label: text.map((label) => label.trim()),
+    width: fc.option(fc.integer({ min: 5, max: 170 }), { freq: 3 }),
+    isBeside: fc.oneof(fc.constant(true), fc.boolean()),
+  })
+  .map((attrs) => nodes.embed.create(attrs));
 
-export const editorDocument: fc.Arbitrary<Node> = some(
-  fc.oneof(paragraph, paragraph, heading, list(2), table, picture),
+export const editorDocument: fc.Arbitrary<Node> = some<Node | Node[]>(
+  fc.oneof(paragraph, paragraph, heading, list(2), table, some(picture, 10)),
   4,
 ).map((blocks) =>
-  nodes.doc.createChecked(null, [nodes.heading.create(null, schema.text('Titre')), ...blocks]),
+  nodes.doc.createChecked(null, [nodes.heading.create(null, schema.text('Titre')), ...blocks.flat()]),
 );
 
 const lines = (min: number, max: number): fc.Arbitrary<Node[]> =>

@@ -2,7 +2,7 @@
 import type { Node } from 'prosemirror-model';
 import { isLinkAddress } from '../formats/markdown.ts';
 import { tableAsList } from '../formats/rich-table.ts';
-import type { Syntax } from '../formats/rich-text.ts';
+import { readPictureAddress, type Syntax } from '../formats/rich-text.ts';
 import { type Entry, type Marker, markerOf, nestLists } from './html-lists.ts';
 import { isHidden, type Style, styleReader } from './html-styles.ts';
 import { joined, pastedTable } from './html-table.ts';
@@ -223,12 +223,14 @@ class BlockReader {
       notes.add('noPictures');
       return;
     }
-    const [, kind, id] = /^(image|block):([\w-]{0,80})$/.exec(element.getAttribute('data-embed') ?? '') ?? [];
+    const [, kind, address = ''] =
+      /^(image|block):([\w-]{0,80})$/.exec(element.getAttribute('data-embed') ?? '') ?? [];
     const label = (element.getAttribute('alt') ?? element.textContent).replace(/[ \t\r\n]+/g, ' ').trim();
-    const node = nodes.embed.create({ kind, id, label });
+    const named = kind === 'block' ? { id: address } : readPictureAddress(address);
+    const node = nodes.embed.create({ kind, label, ...named });
     const file = fileIn(element.getAttribute('src') ?? '');
     if (file) files.set(node, file);
-    else if (!id) notes.add('picturesAsked');
+    else if (!named.id) notes.add('picturesAsked');
     this.#pictures.push(node);
   }
 

@@ -2,15 +2,23 @@
 import { type Node, type NodeSpec, Schema } from 'prosemirror-model';
 import { bulletList, listItem, orderedList } from 'prosemirror-schema-list';
 import { tableNodes } from 'prosemirror-tables';
+import { type Embed, embedAddress } from '../formats/rich-text.ts';
 
 const tables = tableNodes({ tableGroup: 'top', cellContent: 'paragraph+', cellAttributes: {} });
 
-/** A picture or a data block. `upload` names the file that is being sent, and is not stored. */
+/** A picture or a data block, as `Embed` has it. `upload` names the file that is being sent, and is not stored. */
 const embed: NodeSpec = {
   group: 'top',
   atom: true,
-  attrs: { kind: { default: 'image' }, id: { default: '' }, label: { default: '' }, upload: { default: 0 } },
-  toDOM: ({ attrs }) => ['figure', { 'data-embed': `${attrs['kind']}:${attrs['id']}` }, attrs['label']],
+  attrs: {
+    kind: { default: 'image' },
+    id: { default: '' },
+    label: { default: '' },
+    width: { default: null },
+    isBeside: { default: false },
+    upload: { default: 0 },
+  },
+  toDOM: ({ attrs }) => ['figure', { 'data-embed': embedAddress(attrs as Embed) }, attrs['label']],
 };
 
 export const schema = new Schema({

@@ -2,7 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inlineHtml, markdownHtml } from './markdown.ts';
 import { tableSource } from './rich-table.ts';
-import { asSyntax1, embedSource, richParts, toSyntax2, visibleLength } from './rich-text.ts';
+import {
+  asSyntax1,
+  embedSource,
+  richParts,
+  toSyntax2,
+  visibleLength,
+  withPictureLayouts,
+} from './rich-text.ts';
 
 const cell = (text, colspan = 1, rowspan = 1) => ({ text, colspan, rowspan });
 
@@ -48,4 +55,23 @@ test('a length counts what a reader sees', () => {
     45,
   );
   assert.equal(visibleLength('| **ab** | << |\n\n![cd](block:map)', 2), 4);
+});
+
+test('a picture has a width and a row, which can be taken off and put back', () => {
+  const plain = '![A](image:a1)\r\n![image:b)](image:) \n\n![C](block:map--30mm)\n![D](image:d "30mm")';
+  const layouts = [{ width: 30 }, { width: 900, isBeside: true }];
+  const sized = withPictureLayouts(plain, (rank) => layouts[rank]);
+  assert.deepEqual(
+    richParts(sized).map(({ kind, id, width, isBeside }) => [kind, id, width, isBeside]),
+    [
+      ['image', 'a1', 30, undefined],
+      ['image', '', 170, true],
+      ['block', 'map--30mm', undefined, undefined],
+      ['text', undefined, undefined, undefined],
+    ],
+  );
+  assert.equal(
+    withPictureLayouts(sized, () => undefined),
+    plain,
+  );
 });

@@ -5,8 +5,18 @@ import { isTableRow, type RichTable, readTable, tableAsList } from './rich-table
 /** 1 is the Markdown of `markdown.ts`. A text that was stored without its syntax is in 1. */
 export type Syntax = 1 | 2;
 
+/** In millimetres on paper. The widest picture is as wide as the text. */
+export const pictureWidths = { min: 5, max: 170 } as const;
+
+export interface PictureLayout {
+  /** In millimetres on paper. Without it, the size follows the file's. */
+  readonly width?: number | null;
+  /** Whether it shares the row of the picture just before it. */
+  readonly isBeside?: boolean;
+}
+
 /** `label` is plain text: a picture's description, or a block's caption. A picture with an empty `id` awaits its file. */
-export interface Embed {
+export interface Embed extends PictureLayout {
   readonly kind: 'image' | 'block';
   readonly id: string;
   readonly label: string;
@@ -17,6 +27,9 @@ export type RichPart = ({ readonly kind: 'text' } | ({ readonly kind: 'table' } 
 };
 
 const embedLine = /^!\[(.*)\]\((image|block):([\w-]{0,80})\)[ \t]*$/s;
+
+/** The layout ends the id, as in `3f2a--30mm--beside`, so that no line that release 0.8 stored as text becomes a picture. */
+const pictureAddress = /^(.*?)(?:--(\d{1,4})mm)?(--beside)?$/;
 
 function kindOf(line: string): 'text' | 'table' | 'embed' {
   if (isTableRow(line)) return 'table';
@@ -37,13 +50,48 @@ export function richParts(text: string): RichPart[] {
     const source = lines.slice(lines.findIndex(isWritten), lines.findLastIndex(isWritten) + 1).join('\n');
     if (kind === 'text') return source === '' ? [] : [{ kind, source }];
     if (kind === 'table') return [{ kind, source, ...readTable(lines) }];
-    const [, label = '', type, id = ''] = embedLine.exec(source) ?? [];
-    return [{ kind: type === 'image' ? 'image' : 'block', id, label: label.trim(), source }];
+    const [, label = '', type, address = ''] = embedLine.exec(source) ?? [];
+    if (type === 'block') return [{ kind: 'block', id: address, label: label.trim(), source }];
+    return [{ kind: 'image', ...readPictureAddress(address), label: label.trim(), source }];
   });
 }
 
-export function embedSource({ kind, id, label }: Embed): string {
-  return `![${label.replace(/[\r\n]+/g, ' ').trim()}](${kind}:${id})`;
+/** The nearest width that a picture can have. Null for what is no length. */
+export function pictureWidth(millimetres: number | null | undefined): number | null {
+  if (!millimetres || millimetres < 0) return null;
+  return Math.min(pictureWidths.max, Math.max(pictureWidths.min, Math.round(millimetres)));
+}
+
+/** What follows `image:`. */
+export function readPictureAddress(address: string): { readonly id: string } & PictureLayout {
+  const [, id = '', digits, beside] = pictureAddress.exec(address) ?? [];
+  const width = pictureWidth(Number(digits));
+  return { id, ...(width && { width }), ...(beside && { isBeside: true }) };
+}
+
+export function embedAddress({ kind, id, width, isBeside }: Omit<Embed, 'label'>): string {
+  if (kind === 'block') return `block:${id}`;
+  const millimetres = pictureWidth(width);
+  return `image:${id}${millimetres ? `--${millimetres}mm` : ''}${isBeside ? '--beside' : ''}`;
+}
+
+export function embedSource(embed: Embed): string {
+  return `![${embed.label.replace(/[\r\n]+/g, ' ').trim()}](${embedAddress(embed)})`;
+}
+
+/** Gives each picture, by its rank among the pictures, another layout. Every other character stays. */
+export function withPictureLayouts(
+  text: string,
+  layoutOf: (rank: number) => PictureLayout | undefined,
+): string {
+  let rank = -1;
+  return text.replace(/[^\r\n]+/g, (line) => {
+    const [, , type, address = ''] = embedLine.exec(line) ?? [];
+    if (type !== 'image') return line;
+    rank += 1;
+    const changed = embedAddress({ kind: 'image', id: readPictureAddress(address).id, ...layoutOf(rank) });
+    return line.replace(/image:[\w-]*(?=\)[ \t]*$)/, changed);
+  });
 }
 
 /** A text of syntax 1, written so that syntax 2 reads it the same. */

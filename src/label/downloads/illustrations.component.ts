@@ -1,6 +1,7 @@
 // Adds a dossier's tables, pictures and data to dossier.json, in a way that every release can import.
 
-import { sourceMax } from '../dossier/answers/rules.ts';
+import { withPictureLayouts } from '#kit/formats/rich-text.ts';
+import { embedsOf, sourceMax } from '../dossier/answers/rules.ts';
 import type { Frozen } from '../model/deposit-content.rules.ts';
 import { blocksOf, type LogoFile, type Look, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
@@ -28,7 +29,7 @@ export function illustrationsOf(
       : null;
   const coverPicture = named(cover, 'jpeg');
   return {
-    answers: answers.map(({ key, text }) => ({ key, text })),
+    answers: answers.map(({ key, text }) => ({ key, ...withLayoutsApart(text) })),
     images: answers
       .flatMap((one) => one.images)
       .flatMap((image) => {
@@ -49,6 +50,14 @@ export function illustrationsOf(
     colour: look.colour,
     logo: named(look.logo, 'png'),
   };
+}
+
+function withLayoutsApart(text: string): Omit<Illustrations['answers'][number], 'key'> {
+  const layouts = embedsOf({ text, syntax: 2 })
+    .filter(({ kind }) => kind === 'image')
+    .map(({ width = null, isBeside = false }) => ({ width, isBeside }));
+  if (!layouts.some(({ width, isBeside }) => width || isBeside)) return { text };
+  return { text: withPictureLayouts(text, () => undefined), layouts };
 }
 
 /** `typeset` is the PDF, unless it is too large to be an attachment. */

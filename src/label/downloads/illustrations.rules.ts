@@ -35,8 +35,15 @@ const block = z.object({
   logos: z.array(picture.nullable()).max(200),
 });
 
+const layout = z.object({ width: z.number().nullable(), isBeside: z.boolean() });
+
+/** `layouts` has the size and row of each picture of `text`. They are not in it, since release 0.8 would lose those pictures. */
 const answer = z
-  .object({ key: line, text: z.string().max(sourceMax) })
+  .object({
+    key: line,
+    text: z.string().max(sourceMax),
+    layouts: z.array(layout).max(embedsMax).exactOptional(),
+  })
   .refine((one) => limitFault({ ...one, syntax: 2 }) === null);
 
 export const illustrationsShape = z.object({

@@ -1,5 +1,6 @@
 // An imported dossier's answers of syntax 2. Its blocks keep the values that its own site counted.
 import { sha256 } from '#kit/base/ids.ts';
+import { withPictureLayouts } from '#kit/formats/rich-text.ts';
 import type { Illustrations } from '../downloads/illustrations.rules.ts';
 import { importedPrefix } from '../model/rich-answer.rules.ts';
 
@@ -11,7 +12,10 @@ export function importedId(block: Illustrations['blocks'][number]): string {
 /** A block that had no values there is not counted here either. */
 export function importedText(illustrations: Illustrations | undefined, key: string): string | undefined {
   const answer = illustrations?.answers.find((one) => one.key === key);
-  return answer?.text.replace(/^(!\[.*\]\(block:)([\w-]*)(?=\)[ \t]*$)/gm, (_, start: string, id: string) => {
+  const text = answer?.layouts
+    ? withPictureLayouts(answer.text, (rank) => answer.layouts?.[rank])
+    : answer?.text;
+  return text?.replace(/^(!\[.*\]\(block:)([\w-]*)(?=\)[ \t]*$)/gm, (_, start: string, id: string) => {
     const block = illustrations?.blocks.find((one) => one.id === id);
     return start + (block ? importedId(block) : importedPrefix);
   });
