@@ -44,7 +44,7 @@ export type DataContent =
 
 export type DossierBlock =
   | PdfBlock
-  /** Its headings come below the second level. */
+  /** Its headings come below the second level, or in a PDF below the first if no second comes before it. */
   | { readonly kind: 'writtenText'; readonly text: string; readonly reading?: MarkdownReading }
   | WrittenTable
   | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }

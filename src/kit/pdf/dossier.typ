@@ -114,7 +114,7 @@
 })
 
 // The first chapters share a page with the contents.
-#for it in data.opening { draw(it) }
+#for it in data.opening { set text(lang: it.at("lang", default: data.lang)); draw(it) }
 #contents()
 #pagebreak(weak: true)
 #for it in data.blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }

@@ -121,6 +121,8 @@ function blocksData(
   levelAbove = 0,
 ): object[] {
   let level = levelAbove;
+  /** Of the last heading that is not part of a written text. */
+  let ownLevel = 2;
   const heading = (typed: string, wanted: number): object[] => {
     const text = set(typed, 30).trim();
     if (text === '') return [];
@@ -139,13 +141,16 @@ function blocksData(
   return blocks.flatMap((block): object | object[] => {
     switch (block.kind) {
       case 'heading':
+        ownLevel = block.level;
         return heading(block.text, block.level).map((part) => ({ ...part, lang: block.lang }));
       case 'markdown':
         return markdownTree(block.text, block.reading)
           .flatMap((node) => markdown(node, block.under ?? 1))
           .map((part) => ({ ...part, lang: block.lang }));
       case 'writtenText':
-        return markdownTree(block.text, block.reading).flatMap((node) => markdown(node, 2));
+        return markdownTree(block.text, block.reading).flatMap((node) =>
+          markdown(node, Math.min(2, ownLevel)),
+        );
       case 'writtenTable':
       case 'writtenPicture':
       case 'data':

@@ -6,7 +6,7 @@ import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { IssuedFile } from '#people/public.ts';
 import { pieceLimits } from '../model/completeness.rules.ts';
-import { attachmentsOf } from './document.component.ts';
+import { attachmentsOf } from './attachments.component.ts';
 import { readDossierFile } from './dossier-file.queries.ts';
 import { type Attachment, dossierFileName } from './dossier-file.rules.ts';
 import { illustrationsOf, withIllustrations } from './illustrations.component.ts';

@@ -13,21 +13,19 @@ import { lowerBoundWords } from '#register/public.ts';
 import { votesText } from '../commitments/resolution.component.tsx';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
-import { originWords } from '../core/origin.messages.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
-import { fileWords } from '../letters/files/messages.ts';
-import { letterFile, shownBody } from '../letters/files/rules.ts';
-import type { LetterPromise } from '../letters/letter.rules.ts';
+import { langOf, textIn } from '../letters/model/rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
-import type { SignedLetter } from '../letters/queries.ts';
-import type { CallCriterion } from '../model/call-content.rules.ts';
-import type { DepositCommitment, DepositPiece, Filled, Frozen } from '../model/deposit-content.rules.ts';
+import { type CallCriterion, repeatsItsName } from '../model/call-content.rules.ts';
+import type { DepositCommitment, Filled, Frozen } from '../model/deposit-content.rules.ts';
 import { colleges, holders } from '../model/governance.rules.ts';
 import { blocksOf, type RichAnswer } from '../model/rich-answer.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
+import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
 import { PrintedFigures } from './figures.component.ts';
+import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
 
@@ -48,7 +46,10 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
     coverText: call.name[lang],
     coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
     colour: look.colour ?? undefined,
-    opening: chapter(w.keyFigures, figures.keyFigures()),
+    opening: [
+      ...chapter(w.summary, summaryBlocks(dossier, lang)),
+      ...chapter(w.keyFigures, figures.keyFigures()),
+    ],
     blocks: chapters(
       dossier,
       lang,
@@ -115,7 +116,7 @@ function chapters<Block>(
     ),
     ...call.content.criteria.flatMap((criterion, rank) =>
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
-        ...answerBlocks(content, criterion, lang, written),
+        ...answerBlocks(dossier, criterion, lang, written),
         ...figures.ofCriterion(criterion.key),
         ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
         ...missingFigures(dossier, criterion, lang),
@@ -133,31 +134,16 @@ function chapters<Block>(
   ];
 }
 
-interface NumberedFile extends Pick<DepositPiece, 'filename' | 'sha256'> {
-  readonly number: string;
-  readonly slot?: string;
-  readonly letter?: SignedLetter;
-}
-
-/** The attached files, then the letters' PDFs, numbered as in the document and in the archive. One erased since the filing leaves a gap. */
-export function attachmentsOf({ content, letters, deposit }: PrintedDossier): NumberedFile[] {
-  const pieces = content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []));
-  const signed = letters.flatMap((letter) => {
-    const file = letterFile(letter);
-    if (file) return [{ ...file, letter }];
-    return letter.fileSha256 && deposit && letter.erasedAt && letter.erasedAt >= deposit.at ? [null] : [];
-  });
-  return [...pieces, ...signed].flatMap((file, rank) =>
-    file ? { ...file, number: String(rank + 1).padStart(2, '0') } : [],
-  );
-}
-
 function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {
   return blocks.length === 0 ? [] : [{ kind: 'heading', level: 1, text: title }, ...blocks];
 }
 
 function muted(text: string): PdfBlock {
   return { kind: 'paragraph', text, muted: true };
+}
+
+function summaryBlocks({ content: { summary } }: PrintedDossier, lang: Lang): PdfBlock[] {
+  return summary ? [{ kind: 'paragraph', text: textIn(summary, lang), lang: langOf(summary, lang) }] : [];
 }
 
 function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: Lang): PdfFact[] {
@@ -185,15 +171,16 @@ function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | nul
 }
 
 function answerBlocks<Block>(
-  { answers }: Frozen,
-  { questions }: CallCriterion,
+  { content: { answers }, isBefore09 }: PrintedDossier,
+  criterion: CallCriterion,
   lang: Lang,
   written: Written<Block>,
 ): (Block | PdfBlock)[] {
-  return questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
+  const asks = isBefore09 || !repeatsItsName(criterion);
+  return criterion.questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
     const { answer, rich } = answers.find((one) => one.question === key) ?? {};
     return [
-      { kind: 'heading', level: 2, text: ask[lang] },
+      ...(asks ? [{ kind: 'heading', level: 2, text: ask[lang] } as const] : []),
       ...(answer && 'given' in answer
         ? written(answer.given, rich)
         : [muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])]),
@@ -235,17 +222,6 @@ function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
     { kind: 'chart', caption: downloadWords.seatsByCategory[lang](formatNumber(total, lang)), bars },
     { kind: 'table', caption: downloadWords.composition[lang], head: [w.college, w.holder, w.seats], rows },
   ];
-}
-
-function amountText(kind: string, cents: bigint | null, lang: Lang): string {
-  const w = inLang(downloadWords, lang);
-  if (kind === 'in_kind') return `${formatAmount(cents, lang)} (${filingWords.inKind[lang]})`;
-  return kind === 'cash' ? formatAmount(cents, lang) : w.notApplicable;
-}
-
-/** A version that was submitted before pledges were printed keeps its bytes. */
-function printedPledge({ deposit }: PrintedDossier, { promise }: SignedLetter): LetterPromise | null {
-  return deposit?.documentVersion === null ? null : promise;
 }
 
 function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
@@ -305,32 +281,6 @@ function resolutionBlocks({ deliberations, isBefore09 }: PrintedDossier, lang: L
   return items.length === 0 ? [] : [{ kind: 'list', items }];
 }
 
-function pledgeParagraph({ kind, wording, amountCents, due }: LetterPromise, lang: Lang): PdfBlock {
-  const amount = amountText(kind, amountCents, lang);
-  return {
-    kind: 'paragraph',
-    text: downloadWords.pledge[lang](wording, amount, formatPartialDate(due, lang)),
-  };
-}
-
-function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
-  const numbers = new Map(attachmentsOf(dossier).map(({ letter, number }) => [letter, number]));
-  return dossier.letters.flatMap((letter): PdfBlock[] => {
-    const number = numbers.get(letter);
-    const where = number ? fileWords.attachedAs[lang](number) : fileWords.erased[lang];
-    const body = letter.fileSha256 ? `${shownBody(letter)} ${where}` : letter.body;
-    const { structureName, signatoryName, capacity, signedAt } = letter;
-    const pledge = printedPledge(dossier, letter);
-    return [
-      { kind: 'heading', level: 2, text: structureName },
-      { kind: 'paragraph', text: body },
-      ...(pledge ? [pledgeParagraph(pledge, lang)] : []),
-      muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
-      ...(letter.origin ? [muted(originWords.signedOn[lang](letter.origin.site))] : []),
-    ];
-  });
-}
-
 function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): PdfBlock[] {
   const w = inLang(filingWords, lang);
   return recommendations.flatMap(({ asked, how, answer }): PdfBlock[] => [
@@ -342,14 +292,11 @@ function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): Pdf
 }
 
 function attachmentBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
-  const { call, content } = dossier;
   const w = inLang(downloadWords, lang);
-  const nameOf = (slot: string): string =>
-    call.content.pieces.find((one) => one.slot === slot)?.name[lang] ?? w.annex;
-  const rows = attachmentsOf(dossier).map(({ number, slot = '', letter, filename }) => [
-    number,
-    letter ? `${fileWords.file[lang]}, ${letter.structureName}` : nameOf(slot),
-    filename,
+  const rows = attachmentsOf(dossier).map((file) => [
+    file.number,
+    attachmentName(dossier, file, lang),
+    file.filename,
   ]);
   const table: PdfBlock = {
     kind: 'table',
@@ -359,8 +306,10 @@ function attachmentBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
   };
   return [
     ...(rows.length === 0 ? [] : [table]),
-    ...content.pieces.flatMap(({ slot, piece }) =>
-      'given' in piece ? [] : muted(`${nameOf(slot)}. ${reasonOf(piece, lang) ?? w.missing}`),
+    ...dossier.content.pieces.flatMap(({ slot, piece }) =>
+      'given' in piece
+        ? []
+        : muted(`${printedSlotName(dossier, slot, lang)}. ${reasonOf(piece, lang) ?? w.missing}`),
     ),
   ];
 }

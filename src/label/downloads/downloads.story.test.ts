@@ -67,7 +67,7 @@ story(
       'plan: été?.pdf',
     ])
       assert.ok(xml.includes(text), text);
-    assert.doesNotMatch(xml, /brouillon/i);
+    assert.doesNotMatch(xml, /Texte du brouillon|>Brouillon(<| –)/);
 
     const draft = xmlOf(await bytesOf(lead, `/en${rehearsalFile}/dossier.docx`));
     assert.ok(draft.includes('Texte du brouillon') && draft.includes(`>${w.draft.en} `));

@@ -14,6 +14,7 @@ export const downloadWords = {
   dateAndSource: { fr: 'Date et source', en: 'Date and source' },
   submittedOn: { fr: 'Déposé le', en: 'Submitted on' },
   contents: { fr: 'Sommaire', en: 'Contents' },
+  summary: { fr: 'Le projet en bref', en: 'The project in brief' },
   keyFigures: { fr: 'Chiffres clés', en: 'Key figures' },
   figures: { fr: 'Chiffres', en: 'Figures' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
@@ -75,8 +76,35 @@ export const downloadWords = {
   attachment: { fr: 'Pièce', en: 'Attachment' },
   file: { fr: 'Fichier', en: 'File' },
   annex: { fr: 'Annexe', en: 'Annex' },
+  resolutionOf: {
+    fr: (council: string) => `Délibération, ${council}`,
+    en: (council: string) => `Council resolution, ${council}`,
+  },
   sources: { fr: 'Sources', en: 'Sources' },
   noSource: { fr: 'source non connue', en: 'source not known' },
   noDate: { fr: 'date non connue', en: 'date not known' },
   checksum: { fr: 'Empreinte SHA-256 de cette version', en: 'SHA-256 checksum of this version' },
+} as const;
+
+export const supportWords = {
+  supporters: { fr: 'Qui soutient la candidature', en: 'Who supports the application' },
+  letterCount: {
+    fr: (count: number) => `Le dossier compte ${count} lettres.`,
+    en: (count: number) => `The application holds ${count} letters.`,
+  },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
+  signatory: { fr: 'Signataire', en: 'Signatory' },
+  date: { fr: 'Date', en: 'Date' },
+  letter: { fr: 'Lettre', en: 'Letter' },
+  sharedText: { fr: 'Texte commun', en: 'Shared text' },
+  ownText: { fr: 'Texte ci-dessous', en: 'Text below' },
+  placeholder: { fr: '[nom de l’organisation]', en: '[organisation’s name]' },
+  signedBy: {
+    fr: (names: readonly string[]) => `Signé par : ${names.join(', ')}.`,
+    en: (names: readonly string[]) => `Signed by: ${names.join(', ')}.`,
+  },
+  about: {
+    fr: (names: readonly string[], remark: string) => `${remark.replace(/\.$/, '')} : ${names.join(', ')}.`,
+    en: (names: readonly string[], remark: string) => `${remark.replace(/\.$/, '')}: ${names.join(', ')}.`,
+  },
 } as const;

@@ -1,4 +1,10 @@
-import { type CitedDeliberation, type RecordedVotes, recordedVotes } from '#council/public.ts';
+import {
+  type CitedDeliberation,
+  type RecordedVotes,
+  readPublishedExtract,
+  recordedVotes,
+} from '#council/public.ts';
+import { findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { answeredCall, type Call, lastEdition } from '../calls/queries.ts';
@@ -8,6 +14,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { contentForJury } from '../dossier/questionnaire/queries.ts';
 import { votesHeldBy } from '../filing/filed-version.queries.ts';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
+import { bySupporter } from '../letters/supporters/queries.ts';
 import type { RuleAnswer } from '../model/call-content.rules.ts';
 import type { DepositContent, Frozen } from '../model/deposit-content.rules.ts';
 import { labelRequestOf } from '../model/label-request.rules.ts';
@@ -15,7 +22,7 @@ import { labelRequestOf } from '../model/label-request.rules.ts';
 /** A version of an application, cut down to what its reader may see. */
 export interface DossierVersion {
   readonly candidature: Candidature;
-  readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call' | 'territory'>;
+  readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call' | 'territory' | 'summary'>;
   /** Null for the draft. */
   readonly deposit: Deposit | null;
   /** The variant of the stored files, where experts have their own. */
@@ -42,6 +49,10 @@ export interface PrintedDossier extends DossierVersion {
   readonly call: Call;
   readonly external: ExternalRecord | null;
   readonly letters: readonly SignedLetter[];
+  /** The same letters, by organisation. */
+  readonly supporters: readonly (readonly SignedLetter[])[];
+  /** By the hash of a vote's signed copy or published extract, the name of its council. */
+  readonly resolutionFiles: ReadonlyMap<string, string>;
   readonly deliberations: readonly CitedDeliberation[];
   readonly votes: RecordedVotes;
   readonly at: Date;
@@ -69,9 +80,25 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
     rules: omitsRules ? [] : labelRequestOf(call.content, label?.key, governance).rules,
     external: candidature.isExternal ? await externalCall(ctx, candidature.id) : null,
     letters,
+    supporters: await bySupporter(ctx, candidature.id, letters),
+    resolutionFiles: await resolutionFiles(ctx, votes),
     deliberations: votesHeldBy(votes, at, deposit?.timeZone),
     votes,
     isBefore09,
     at,
   };
+}
+
+async function resolutionFiles(ctx: Ctx, { held, outside }: RecordedVotes): Promise<Map<string, string>> {
+  const councils = new Map<string, string>();
+  for (const { pieceId, content } of outside) {
+    const copy = pieceId === null ? null : await findPiece(ctx, pieceId);
+    if (copy) councils.set(copy.sha256, content.assembly);
+  }
+  for (const { id, assembly, corrections = [] } of held)
+    for (const correction of [0, ...corrections.map((one) => one.number)]) {
+      const extract = await readPublishedExtract(ctx, id, 'fr', correction);
+      if (extract) councils.set(extract.sha256, assembly.name);
+    }
+  return councils;
 }

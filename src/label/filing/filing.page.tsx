@@ -31,6 +31,7 @@ import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
 import { filingDoor, readFiling } from './queries.ts';
+import { SummaryFact } from './territory-and-votes.component.tsx';
 import { voteWarnings } from './vote-warnings.component.tsx';
 
 /** Files, or shows the summary again, up to date, with every reason at once. */
@@ -97,6 +98,11 @@ export const showFiling: Screen = async (visit) => {
         {await voteWarnings(visit, candidature)}
         {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature)}
+        {toFreeze.summary && (
+          <dl class="facts">
+            <SummaryFact lang={lang} summary={toFreeze.summary} />
+          </dl>
+        )}
         <VersionLabelAndRules lang={lang} call={call.content} content={frozenPart(toFreeze)} />
         <FrozenAnswers
           images={draftImages(slug)}

@@ -22,6 +22,7 @@ import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
+import { projectSummary } from '../letters/model/queries.ts';
 import { lettersInForce } from '../letters/queries.ts';
 import type {
   DepositCommitment,
@@ -92,6 +93,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       carrier: candidature.carrier,
       title: candidature.title,
       territory: await territoryNames(ctx, candidature.id),
+      summary: await projectSummary(ctx, candidature),
       call: { slug, version, content },
       answers: await withEmbeds(ctx, candidature, draft.answers),
       cover: coverAmong(await readAssets(ctx, candidature.id)),

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
+import { plainWords } from '#kit/base/text.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { ambiguityIn } from '#kit/tables/ambiguity.ts';
@@ -161,6 +162,13 @@ export interface CallCriterion {
   readonly guidance: Said | null;
   readonly sources: readonly SourceRef[];
   readonly questions: readonly CallQuestion[];
+}
+
+/** Whether its only question says no more than its name, as in the templates that have no questions of their own. */
+export function repeatsItsName({ name, questions: [question, other] }: CallCriterion): boolean {
+  if (!question || other) return false;
+  const repeats = [name.fr, `Comment répondez-vous au critère ${name.fr}`];
+  return repeats.some((text) => plainWords(text) === plainWords(question.ask.fr));
 }
 
 /** The scores that an expert may give: from `min` to `max`, both included, by `step`. */

@@ -33,6 +33,8 @@ export interface DepositContent {
   readonly title: Said;
   /** The places that it covers, by name and code. Absent before release 0.9, and where it names none. */
   readonly territory?: readonly string[];
+  /** The project in a few sentences. An empty English text stands for the French one. Absent before release 0.9, and where there is none. */
+  readonly summary?: Said;
   /** By key of the call, in its order. Persons are not named: the journal knows who wrote. */
   readonly answers: readonly {
     readonly question: string;
@@ -121,11 +123,12 @@ export interface DepositRecommendation {
 
 /** The version that filing this draft makes, at this moment; `attests` is the sentence its depositor agreed to. */
 export function depositOf(draft: DraftToFreeze, number: number, at: Date, attests: string): DepositContent {
-  const { candidature, carrier, title, call, territory = [] } = draft;
+  const { candidature, carrier, title, call, territory = [], summary } = draft;
   return {
     ...{ format: 'totem-deposit-1', candidature, number, at: at.toISOString() },
     ...{ call: { slug: call.slug, version: call.version }, carrier, title },
     ...(territory.length > 0 && { territory }),
+    ...(summary && { summary }),
     ...frozenPart(draft),
     attests,
   };
@@ -147,6 +150,7 @@ export interface DraftToFreeze {
   readonly carrier: string;
   readonly title: Said;
   readonly territory?: readonly string[];
+  readonly summary?: Said | null;
   readonly call: { readonly slug: string; readonly version: number; readonly content: CallContent };
   readonly answers: readonly {
     question: string;

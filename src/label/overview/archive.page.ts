@@ -4,7 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { issuedFile } from '#people/documents/actions.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { attachmentsOf } from '../downloads/document.component.ts';
+import { attachmentsOf } from '../downloads/attachments.component.ts';
 import { readPrintedDossier } from '../downloads/queries.ts';
 import { filedDossier, variantOf } from '../downloads/source.component.ts';
 

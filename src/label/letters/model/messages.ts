@@ -6,8 +6,8 @@ export const modelWords = {
   },
   summary: { fr: 'Résumé du projet', en: 'Project summary' },
   summaryHint: {
-    fr: 'Quelques phrases. Le signataire ne voit pas le reste du dossier.',
-    en: 'A few sentences. The signatory does not see the rest of the application.',
+    fr: 'Quelques phrases, qui ouvrent aussi le dossier. Le signataire n’en voit pas le reste.',
+    en: 'A few sentences, which also open the application. The signatory does not see the rest of it.',
   },
   body: { fr: 'Modèle de lettre', en: 'Model letter' },
   bodyHint: {

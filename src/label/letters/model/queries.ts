@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { defaultModel, type LetterModel, type ModelSubject } from './rules.ts';
 
@@ -6,4 +7,10 @@ export async function readModel(ctx: Pick<Ctx, 'db'>, candidature: ModelSubject)
   const { rows } = await sql<{ content: LetterModel }>`
     select content from label.letter_model where candidature_id = ${candidature.id}`.execute(ctx.db);
   return rows[0]?.content ?? defaultModel(candidature);
+}
+
+/** The summary that signatories read, or else the public introduction. A dossier opens on it. */
+export async function projectSummary(ctx: Pick<Ctx, 'db'>, candidature: ModelSubject): Promise<Said | null> {
+  const summaries = [(await readModel(ctx, candidature)).summary, defaultModel(candidature).summary];
+  return summaries.find(({ fr }) => fr.trim() !== '') ?? null;
 }

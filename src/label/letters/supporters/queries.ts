@@ -5,7 +5,7 @@ import { isSameOrganisation } from '#register/public.ts';
 import { isKnownTo, publicEyes } from '../../candidatures/queries.ts';
 import { publicStates } from '../../model/support-window.rules.ts';
 import { storedRequests } from '../requests/queries.ts';
-import { type Supporters, supportersOf } from './rules.ts';
+import { byName, groupedBySupporter, type Supporters, supportersOf } from './rules.ts';
 
 const isPublic = sql`candidature.state = any(${publicStates}::text[]) and ${isKnownTo(publicEyes)}`;
 
@@ -15,6 +15,23 @@ export async function readSupporters(ctx: Ctx, candidatureId: string): Promise<S
   const { rows } =
     await sql`select from label.candidature where id = ${candidatureId} and ${isPublic}`.execute(ctx.db);
   return supportersOf(signed, rows.length > 0);
+}
+
+/** The same supporters by name, for the letters of one version. Its readers see every name, whatever may be public. */
+export async function bySupporter<
+  Letter extends { readonly invitationId: string; readonly structureName: string },
+>(ctx: Ctx, candidatureId: string, letters: readonly Letter[]): Promise<Letter[][]> {
+  const requests = letters.length > 1 ? await storedRequests(ctx, candidatureId) : [];
+  const signed = letters.map((letter) => ({
+    actorSlug: null,
+    ...requests.find((one) => one.invitationId === letter.invitationId),
+    structureName: letter.structureName,
+    letter,
+  }));
+  const sorted = signed.toSorted(byName);
+  const groups = groupedBySupporter(signed);
+  const firstOf = (group: typeof signed): number => sorted.findIndex((one) => group.includes(one));
+  return groups.sort((a, b) => firstOf(a) - firstOf(b)).map((group) => group.map((one) => one.letter));
 }
 
 export interface AlsoSupported {

@@ -68,13 +68,23 @@ export interface Supporters {
   readonly named: readonly NamedSupporter[];
 }
 
-/** An organisation is named if one of its letters agrees, and none refuses. */
-export function supportersOf(signed: readonly SupportingLetter[], isPublic: boolean): Supporters {
-  let groups: SupportingLetter[][] = [];
+/** One group of letters for each supporter. */
+export function groupedBySupporter<Letter extends Organisation>(signed: readonly Letter[]): Letter[][] {
+  let groups: Letter[][] = [];
   for (const letter of signed) {
     const own = groups.filter((group) => group.some((one) => isSameSupporter(one, letter)));
     groups = [...groups.filter((group) => !own.includes(group)), [...own.flat(), letter]];
   }
+  return groups;
+}
+
+export function byName(a: Organisation, b: Organisation): number {
+  return a.structureName.localeCompare(b.structureName, 'fr', { numeric: true });
+}
+
+/** An organisation is named if one of its letters agrees, and none refuses. */
+export function supportersOf(signed: readonly SupportingLetter[], isPublic: boolean): Supporters {
+  const groups = groupedBySupporter(signed);
   const named = groups.flatMap((group) => {
     const letters = group.filter(
       ({ consent }) => consent === 'listed' || (consent === 'with_text' && isPublic),
@@ -84,6 +94,6 @@ export function supportersOf(signed: readonly SupportingLetter[], isPublic: bool
     const { structureName, actorSlug, consent } = shown;
     return { structureName, actorSlug, showsLogo: consent === 'listed', letters };
   });
-  named.sort((a, b) => a.structureName.localeCompare(b.structureName, 'fr', { numeric: true }));
+  named.sort(byName);
   return { count: groups.length, letterCount: signed.length, named };
 }

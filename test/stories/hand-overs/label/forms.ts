@@ -28,7 +28,6 @@ const citation = only(
   [],
   'A source is cited by its publisher, French title and address, beside the figure’s own date.',
 );
-const publicText = only([], 'It is written for the application’s public page.');
 
 export const forms = {
   opening: {
@@ -43,8 +42,8 @@ export const forms = {
         /(?<!porte la |the )Capitale/,
       ),
       territory: marked('80021', compared, /Amiens|\b80021\b/),
-      aboutFr: marked('Présentation Cormoran', publicText),
-      aboutEn: marked('About Puffin', publicText),
+      aboutFr: marked('Présentation Cormoran', examiners),
+      aboutEn: marked('About Puffin', examiners),
     },
   },
   cover: {
