@@ -44,6 +44,7 @@ import { benchTableFirstUse } from './table-first-use.ts';
 import { benchTableMemory } from './table-memory.ts';
 import { benchUnitSearch } from './unit-search.ts';
 import { benchVerify } from './verify.ts';
+import { benchWordFiles } from './word-files.ts';
 
 const benches = {
   page: benchActorPage,
@@ -91,6 +92,7 @@ const benches = {
   'ledger-histories': benchLedgerHistories,
   'ledger-crash': benchLedgerCrash,
   verification: benchVerify,
+  'word-files': benchWordFiles,
 } as const;
 const wanted = process.argv.slice(2);
 const say = (line: string) => process.stdout.write(`${line}\n`);

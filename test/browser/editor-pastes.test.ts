@@ -13,7 +13,10 @@ import {
   TextRun,
 } from 'docx';
 import { zipSync } from 'fflate';
+import sharp from 'sharp';
 import { editorWords, pasteNotes, pasteRefusals } from '#kit/editor/messages.ts';
+import { wordNotices, wordRefusals } from '#kit/word/messages.ts';
+import { paragraph, picture, run, wordFile } from '../harness/word-files.ts';
 import { png, type Writer, writer } from './editor-stage.ts';
 import { paste } from './editor-steps.ts';
 import { pasteInFirefox, withoutFirefox } from './firefox.ts';
@@ -172,13 +175,13 @@ test('what is too large, too deep or damaged is refused, and the text stays', as
     await isRefused(pasteRefusals[reason].fr);
   }
   await choose(editorWords.docx.fr, 'a.docx', (await sampleDocx()).subarray(0, 2000));
-  await isRefused(pasteRefusals.notDocx.fr);
+  await isRefused(wordRefusals.damaged.fr);
   await choose(
     editorWords.docx.fr,
     'a.docx',
-    Buffer.from(zipSync({ 'word/document.xml': new Uint8Array(11e6) })),
+    Buffer.from(zipSync({ 'word/document.xml': new Uint8Array(21e6) })),
   );
-  await isRefused(pasteRefusals.tooLarge.fr);
+  await isRefused(wordRefusals.tooLarge.fr);
   await editor.evaluate((one) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([new Uint8Array(50e6)], 'a.png', { type: 'image/png' }));
@@ -218,8 +221,8 @@ test('a DOCX fills an answer, with its pictures', async () => {
   await editor.locator('table').waitFor();
   await reopen();
   assert.equal(
-    (await source()).replace(/image:[\w-]+/, 'image:ID'),
-    '## Le lieu\n\n- 12 ; 10³\n\n![Le plan](image:ID)\n\n| Salles | << |\n| --- | --- |\n| 12 | 450 |',
+    (await source()).replace(/image:[\w-]+?(?=--)/, 'image:ID'),
+    '## Le lieu\n\n- 12 ; 10³\n\n![Le plan](image:ID--21mm)\n\n| Salles | << |\n| --- | --- |\n| 12 | 450 |',
   );
   await editor.locator('.editor-embed img').evaluate((picture: HTMLImageElement) => picture.decode());
 });
@@ -236,4 +239,28 @@ test('a DOCX keeps the numbers of a resumed list, and its footnotes', async () =
   await choose(editorWords.docx.fr, 'plan.docx', await Packer.toBuffer(file));
   await editor.getByText('Insee').waitFor();
   assert.equal(await source(), '1. Un\n\n450 (note 1)\n\n2. Deux\n\n(note 1) Insee');
+});
+
+test('a DOCX sends only the visible part of a picture, and its notices outlast a later one', async () => {
+  const red = sharp({ create: { width: 40, height: 30, channels: 3, background: 'red' } });
+  const gif = await red.extend({ right: 40, background: 'blue' }).gif().toBuffer();
+  const cropped = picture('gif', { fill: '<a:srcRect r="50000"/>', shape: '<a:xfrm rot="5400000"/>' });
+  const body = paragraph(`${run('Plan')}<w:r><w:commentReference/></w:r>${cropped}${picture('broken')}`);
+  const file = wordFile(body, { related: { gif, broken: png.subarray(0, 20) } });
+  const { editor, notice, choose } = await writer('');
+  await choose(editorWords.docx.fr, 'plan.docx', Buffer.from(file));
+  const stored = await editor.locator('.editor-embed img').evaluate(async (shown: HTMLImageElement) => {
+    await shown.decode();
+    const context = new OffscreenCanvas(1, 1).getContext('2d');
+    context?.drawImage(shown, 0, 0, 1, 1);
+    const [, , blue = 255] = context?.getImageData(0, 0, 1, 1).data ?? [];
+    return [shown.naturalWidth, shown.naturalHeight, blue < 30];
+  });
+  assert.deepEqual(stored, [30, 40, true]);
+  await choose(editorWords.docx.fr, 'plan.docx', Buffer.from('%PDF'));
+  await notice.getByText(wordRefusals.notWord.fr).waitFor();
+  assert.deepEqual(
+    await notice.locator('p').allTextContents(),
+    [wordNotices.comments, wordNotices.pictureFormats, wordRefusals.notWord].map(({ fr }) => fr),
+  );
 });

@@ -31,12 +31,26 @@ export function contextOf(field: HTMLTextAreaElement): EditorContext {
   };
 }
 
-/** An empty text removes the notice. */
-export function tell({ notice }: EditorContext, text: string, kind: 'info' | 'error' = 'info'): void {
+/** A `lasting` line, such as what an import lost, stays until the notice is closed. */
+type LineKind = 'info' | 'error' | 'lasting';
+
+/** Replaces the lines that are not lasting. An empty text only removes them. */
+export function tell(context: EditorContext, text: string, kind: LineKind = 'info'): void {
+  for (const line of context.notice.querySelectorAll('p:not([data-kind=lasting])')) line.remove();
+  alsoTell(context, text, kind);
+}
+
+/** Adds a line, unless it is there already. */
+export function alsoTell({ notice }: EditorContext, text: string, kind: LineKind = 'info'): void {
+  const lines = [...notice.querySelectorAll('p')];
+  const isNew = text !== '' && lines.every(({ textContent }) => textContent !== text);
+  if (isNew) lines.push(element('p', { 'data-kind': kind }, text));
   const close = button(words().close, () => {
     notice.replaceChildren();
     notice.closest('text-editor')?.querySelector<HTMLElement>('.editor-text')?.focus({ preventScroll: true });
   });
-  notice.dataset['kind'] = kind;
-  notice.replaceChildren(...(text === '' ? [] : [element('p', {}, text), close]));
+  notice.dataset['kind'] = lines.some(({ dataset }) => dataset['kind'] === 'error') ? 'error' : 'info';
+  if (lines.length === 0) notice.replaceChildren();
+  else if (!notice.firstElementChild) notice.append(element('div', {}, ...lines), close);
+  else if (isNew) notice.firstElementChild.append(...lines.slice(-1));
 }

@@ -62,10 +62,6 @@ export const pasteNotes = {
     fr: 'Des images sont arrivées sans leur fichier. Choisissez-le à leur emplacement, ou importez le document Word.',
     en: 'Some pictures came without their file. Choose it where each one stands, or import the Word document.',
   },
-  linkedPictures: {
-    fr: 'Des images ne sont pas enregistrées dans ce document : ajoutez-les avec le bouton «\u00a0Image\u00a0».',
-    en: 'Some pictures are not stored in this document: add them with the Picture button.',
-  },
   picturesMoved: {
     fr: 'Les images d’un tableau sont placées sous celui-ci.',
     en: 'Pictures in a table were placed below it.',
@@ -129,11 +125,6 @@ export const pasteRefusals = {
     fr: 'Ce tableau a trop de colonnes ou de cellules : rien n’a été inséré. Copiez-en une partie.',
     en: 'This table has too many columns or cells, so nothing was inserted. Copy a part of it.',
   },
-  notDocx: {
-    fr: 'Ce fichier est endommagé, protégé ou n’est pas un document Word : rien n’a été inséré. Enregistrez-le de nouveau au format .docx.',
-    en: 'This file is damaged, protected or not a Word document, so nothing was inserted. Save it again as .docx.',
-  },
-  empty: { fr: 'Ce document ne contient ni texte ni image.', en: 'This document has no text or pictures.' },
   noReader: {
     fr: 'L’import n’a pas pu démarrer. Vérifiez votre connexion, puis rechargez la page.',
     en: 'The import could not start. Check your connection, then reload the page.',

@@ -6,6 +6,7 @@ export const charactersMax = 300_000;
 export const blocksMax = 10_000;
 export const depthMax = 150;
 export const picturesMax = 100;
+export const docxBytesMax = 40 * 2 ** 20;
 const markupMax = 8_000_000;
 const withPicturesMax = 80_000_000;
 const tagsMax = 200_000;

@@ -9,13 +9,21 @@ import { isWebAddress, listDepthMax, markdownTokens } from '../formats/markdown.
 import { literalStarts } from '../formats/plain-text.ts';
 import type { Syntax } from '../formats/rich-text.ts';
 import { pageLang } from '../forms/background.island.ts';
-import { type EditorContext, tell } from './context.ts';
-import { convertDocx, docxBytesMax } from './docx.ts';
+import { alsoTell, type EditorContext, tell } from './context.ts';
+import { convertDocx } from './docx.ts';
 import { words } from './dom.ts';
 import { cellLines } from './html-table.ts';
 import { insertBlocks } from './insert.ts';
 import { type PasteNote, pasteNotes, pasteRefusals } from './messages.ts';
-import { blocksMax, charactersMax, checkTable, PasteRefused, picturesMax, refuseIf } from './paste-limits.ts';
+import {
+  blocksMax,
+  charactersMax,
+  checkTable,
+  docxBytesMax,
+  PasteRefused,
+  picturesMax,
+  refuseIf,
+} from './paste-limits.ts';
 import { fits, startUpload } from './pictures.ts';
 import { type Pasted, readHtml } from './read-html.ts';
 import { readBlocks } from './read-text.ts';
@@ -151,13 +159,22 @@ export function insertPictures(view: EditorView, context: EditorContext, chosen:
 export async function importDocx(view: EditorView, context: EditorContext, file: File): Promise<void> {
   if (!fits(context, file, docxBytesMax)) return;
   tell(context, words().reading);
-  const converted = await convertDocx(file);
+  const converted = await convertDocx({ file, imageBytes: context.imageBytes });
   if (view.isDestroyed) return;
+  if ('refusal' in converted) {
+    tell(context, converted.refusal[pageLang()], 'error');
+    return;
+  }
   explainingRefusal(context, () => {
-    if ('refusal' in converted) throw new PasteRefused(converted.refusal);
-    const pasted = readHtml(converted.html, context.syntax);
-    for (const note of converted.notes) pasted.notes.add(note);
-    refuseIf(pasted.blocks.length === 0, 'empty');
-    insert(view, context, pasted);
+    const files = new Map<Node, Blob>();
+    const blocks = readBlocks(converted.text, 2).map((block) => {
+      const picture = block.isAtom && converted.files[Number(block.attrs['id'])];
+      if (!picture) return block;
+      const slot = nodes.embed.create({ ...block.attrs, id: '' });
+      files.set(slot, picture);
+      return slot;
+    });
+    insert(view, context, { blocks, notes: new Set(), files });
+    for (const notice of converted.notices) alsoTell(context, notice[pageLang()], 'lasting');
   });
 }

@@ -2,7 +2,7 @@
 import type { EditorView } from 'prosemirror-view';
 import { formatBytes } from '../base/numbers.ts';
 import { holdButtons, pageLang, postInBackground } from '../forms/background.island.ts';
-import { type EditorContext, tell } from './context.ts';
+import { alsoTell, type EditorContext, tell } from './context.ts';
 import { words } from './dom.ts';
 import { positionsOf } from './insert.ts';
 
@@ -57,6 +57,6 @@ async function send(context: EditorContext, file: Blob): Promise<string | null> 
     signal: AbortSignal.timeout(timeoutMs),
   });
   if (outcome.ok) return outcome.answer.id;
-  tell(context, outcome.message, 'error');
+  alsoTell(context, outcome.message, 'error');
   return null;
 }

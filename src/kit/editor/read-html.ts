@@ -1,4 +1,4 @@
-// Reads the HTML of a paste or of a DOCX. It is parsed in a document of its own, which runs and requests nothing.
+// Reads the HTML of a paste. It is parsed in a document of its own, which runs and requests nothing.
 import type { Node } from 'prosemirror-model';
 import { isLinkAddress } from '../formats/markdown.ts';
 import { tableAsList } from '../formats/rich-table.ts';
@@ -36,9 +36,8 @@ interface Place {
 
 const blockTags =
   'p, div, h1, h2, h3, h4, h5, h6, ul, ol, li, dl, dt, dd, blockquote, pre, hr, table, caption, section, article, aside, header, footer, main, nav, figure, figcaption, address, center, details, summary';
-/** The numbers of footnotes and endnotes: LibreOffice's, Word's and those of an imported DOCX. */
-const noteNumbers =
-  'a[href*="#sdfootnote"], a[href*="#sdendnote"], a[href*="#_ftn"], a[href*="#_edn"], a[href^="#footnote-"], a[href^="#endnote-"]';
+/** The numbers of footnotes and endnotes: LibreOffice's and Word's. */
+const noteNumbers = 'a[href*="#sdfootnote"], a[href*="#sdendnote"], a[href*="#_ftn"], a[href*="#_edn"]';
 const headingTags = 'h1, h2, h3, h4, h5, h6, [role=heading], p.MsoTitle';
 
 export function readHtml(html: string, syntax: Syntax): Pasted {

@@ -53,7 +53,7 @@ export function buildAssets(clientEntry: URL, build: Build = buildSync): BuiltAs
   const workerHref = `/assets/live-${sha256(worker).slice(0, 12)}.js`;
   const reloadWorker = bundle(new URL('../live/reload-worker.ts', import.meta.url), {});
   const reloadHref = `/assets/reload-${sha256(reloadWorker).slice(0, 12)}.js`;
-  const docxWorker = bundle(new URL('../editor/docx-worker.ts', import.meta.url), {}, 'iife');
+  const docxWorker = bundle(new URL('../word/worker.ts', import.meta.url), {}, 'iife');
   const docxHref = `/assets/docx-${sha256(docxWorker).slice(0, 12)}.js`;
   const editor = bundle(new URL('../editor/editor.island.ts', import.meta.url), {
     DOCX_WORKER_HREF: JSON.stringify(docxHref),

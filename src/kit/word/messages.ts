@@ -7,16 +7,106 @@ export const wordNotices = {
     en: 'The document has tracked changes, and all of them were accepted. Check them in Word.',
   },
   hidden: { fr: 'Le contenu masqué dans Word n’est pas repris.', en: 'Content hidden in Word was left out.' },
+  invisible: {
+    fr: 'Le texte invisible, de la même couleur que son fond, n’est pas repris.',
+    en: 'Invisible text, in the same colour as its background, was left out.',
+  },
+  whiteText: {
+    fr: 'Du texte écrit en blanc est maintenant en noir : vérifiez qu’il devait être lu.',
+    en: 'Text written in white is now black: check that it was meant to be read.',
+  },
   struck: pasteNotes.struck,
   unknown: {
     fr: 'Le document contient des éléments que Totem ne connaît pas : comparez le résultat avec l’original.',
     en: 'The document has elements that Totem does not know: compare the result with the original.',
   },
+  fields: {
+    fr: 'Des champs calculés n’ont pas de valeur enregistrée, et manquent. Mettez-les à jour dans Word (Ctrl+A, puis F9).',
+    en: 'Some calculated fields have no saved value and are missing. Update them in Word (Ctrl+A, then F9).',
+  },
+  symbols: {
+    fr: 'Des symboles inconnus sont remplacés par [?].',
+    en: 'Unknown symbols were replaced with [?].',
+  },
+  numbers: {
+    fr: 'Des titres, des listes ou des notes sont numérotés autrement que dans Word : vérifiez les renvois.',
+    en: 'Some headings, lists or notes are numbered differently from Word: check any references to them.',
+  },
+  equations: {
+    fr: 'Les équations sont écrites sur une ligne : relisez-les.',
+    en: 'Equations were written on one line: check them.',
+  },
+  scripts: {
+    fr: 'Des lettres en exposant ou en indice sont remises sur la ligne.',
+    en: 'Some superscript or subscript letters are now ordinary text.',
+  },
+  placeholders: {
+    fr: 'Des champs non remplis ont gardé leur texte d’invite : remplacez-le ou retirez-le.',
+    en: 'Some fields were not filled in and kept their prompt: replace or remove it.',
+  },
+  objects: {
+    fr: 'Les graphiques, SmartArt et objets incorporés ne sont pas repris : ajoutez-les comme images.',
+    en: 'Charts, SmartArt and embedded objects were left out: add them as pictures.',
+  },
+  shapes: {
+    fr: 'Les formes et les flèches ne sont pas reprises : ce qu’elles recouvraient est visible.',
+    en: 'Shapes and arrows were left out, so anything they covered now shows.',
+  },
   pictureFormats: {
-    fr: 'Des images sont dans un format qui n’est pas repris (EMF, WMF…) : ajoutez-les en JPEG ou en PNG.',
-    en: 'Some pictures are in a format that cannot be kept (EMF, WMF…): add them as JPEG or PNG.',
+    fr: 'Des images sont illisibles, ou dans un format qui n’est pas repris (EMF, WMF…) : ajoutez-les en JPEG ou en PNG.',
+    en: 'Some pictures are unreadable, or in a format that cannot be kept (EMF, WMF…): add them as JPEG or PNG.',
+  },
+  linkedPictures: {
+    fr: 'Des images ne sont pas enregistrées dans ce document : ajoutez-les avec le bouton «\u00a0Image\u00a0».',
+    en: 'Some pictures are not stored in this document: add them with the Picture button.',
+  },
+  notePictures: {
+    fr: 'Les images des notes ne sont pas reprises.',
+    en: 'Pictures in notes were left out.',
+  },
+  pictureEffects: {
+    fr: 'Des images ont perdu leur découpe en forme, leur inclinaison ou leurs retouches : vérifiez ce qu’elles montrent.',
+    en: 'Some pictures lost their cut-out shape, tilt or corrections: check what they show.',
+  },
+  pictureLinks: {
+    fr: 'Les images ne sont plus des liens.',
+    en: 'Pictures are no longer links.',
+  },
+  cellColours: {
+    fr: 'Des cases de tableau vides ont perdu leur couleur : écrivez ce qu’elle signifiait.',
+    en: 'Some empty table cells lost their colour: write what it meant.',
   },
   comments: pasteNotes.comments,
+  headers: {
+    fr: 'Les en-têtes, les pieds de page et les filigranes ne sont pas repris.',
+    en: 'Headers, footers and watermarks were left out.',
+  },
+  contents: {
+    fr: 'La table des matières n’est pas reprise : le dossier a la sienne.',
+    en: 'The table of contents was left out: the application has its own.',
+  },
+  pageNumbers: {
+    fr: 'Des renvois citent les numéros de page du document Word : corrigez-les.',
+    en: 'Some references give the Word document’s page numbers: correct them.',
+  },
+  textBoxes: {
+    fr: 'Le contenu des zones de texte est placé après leur paragraphe, sans leur cadre.',
+    en: 'The content of each text box was placed after its paragraph, without the box.',
+  },
+  picturesPlaced: {
+    fr: 'Les images flottantes ou prises dans une phrase sont placées après leur paragraphe.',
+    en: 'Floating pictures and those inside a sentence were placed after their paragraph.',
+  },
+  picturesMoved: pasteNotes.picturesMoved,
+  footnotes: pasteNotes.footnotes,
+  headingLevels: {
+    fr: 'Un texte a deux niveaux d’intertitres : les niveaux plus profonds sont ramenés au second.',
+    en: 'A text has two levels of headings, so deeper ones became the second.',
+  },
+  cellLines: pasteNotes.cellLines,
+  header: pasteNotes.header,
+  links: pasteNotes.links,
+  decoration: pasteNotes.decoration,
 } as const;
 
 export const wordRefusals = {

@@ -1,7 +1,8 @@
 // What the reader of Word files gives. It is plain data, so a worker or a process can send it.
+import { docxBytesMax } from '../editor/paste-limits.ts';
 import type { WordNotice, WordRefusal } from './messages.ts';
 
-export const wordBytesMax = 40 * 2 ** 20;
+export const wordBytesMax = docxBytesMax;
 
 export type WordReading = { readonly document: WordDocument } | { readonly refusal: WordRefusal };
 

@@ -1,20 +1,59 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { strToU8, zipSync } from 'fflate';
-import { wordNotices, wordRefusals } from './messages.ts';
+import fc from 'fast-check';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { paragraph, row, table, wordFile } from '../../../test/harness/word-files.ts';
+import type { WordRefusal } from './messages.ts';
 import { readWord } from './read-word.ts';
-import { wordText } from './word-text.ts';
 
-test('a Word file gives its headings and paragraphs, and another file a refusal', () => {
-  const xml =
-    '<w:document><w:body><w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t>Projet</w:t></w:r></w:p><w:p><w:r><w:t>Texte</w:t></w:r></w:p></w:body></w:document>';
-  const reading = readWord(zipSync({ 'word/document.xml': strToU8(xml) }));
-  assert.ok('document' in reading);
-  assert.equal(
-    wordText(reading.document.blocks, () => null),
-    '## Projet\n\nTexte',
+const sample = wordFile(paragraph('Été 2026') + table(row(['A', '120'])));
+const xml = strFromU8(unzipSync(sample)['word/document.xml'] ?? new Uint8Array());
+const withMain = (content: Uint8Array): Uint8Array => zipSync({ 'word/document.xml': content });
+const container = (stream: string): Uint8Array =>
+  Buffer.concat([Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from(stream, 'utf16le')]);
+
+test('a file that cannot be read is refused with its cause', () => {
+  const refused: [Uint8Array, WordRefusal][] = [
+    [sample.subarray(0, -30), 'damaged'],
+    [withMain(strToU8(xml.slice(0, -20))), 'damaged'],
+    [zipSync({ 'word/styles.xml': strToU8('<a/>') }), 'damaged'],
+    [container('EncryptedPackage'), 'protected'],
+    [container('WordDocument'), 'oldFormat'],
+    [strToU8('{\\rtf1 a}'), 'oldFormat'],
+    [strToU8('%PDF-1.7'), 'notWord'],
+    [zipSync({ 'content.xml': strToU8('<a/>') }), 'notWord'],
+    [new Uint8Array(41 * 2 ** 20), 'tooLarge'],
+    [zipSync({ 'word/document.xml': new Uint8Array(21e6) }, { level: 0 }), 'tooLarge'],
+    [wordFile(paragraph('a'.repeat(600_001))), 'tooLarge'],
+    [wordFile('<w:sdt>'.repeat(300) + '</w:sdt>'.repeat(300)), 'tooDeep'],
+    [wordFile(table(row(Array(64).fill('a')))), 'tableTooLarge'],
+    [wordFile(paragraph('')), 'empty'],
+    [new Uint8Array(), 'empty'],
+  ];
+  assert.deepEqual(
+    refused.map(([bytes]) => readWord(bytes)),
+    refused.map(([, refusal]) => ({ refusal })),
   );
-  assert.ok(reading.document.notices.every((notice) => notice in wordNotices));
-  const other = readWord(strToU8('%PDF-1.7'));
-  assert.ok('refusal' in other && wordRefusals[other.refusal] === wordRefusals.notWord);
+});
+
+test('other prefixes, the strict namespace, UTF-16 and indentation read the same', () => {
+  const forms = [
+    strToU8(xml.replace(/\bw:/g, 'ns0:').replace('xmlns:w=', 'xmlns:ns0=')),
+    strToU8(
+      xml.replace('schemas.openxmlformats.org/wordprocessingml/2006', 'purl.oclc.org/ooxml/wordprocessingml'),
+    ),
+    strToU8(`\ufeff${xml.replaceAll('><', '>\r\n  <')}`),
+    Buffer.from(`\ufeff${xml}`, 'utf16le'),
+  ];
+  assert.ok('document' in readWord(sample));
+  for (const form of forms) assert.deepEqual(readWord(withMain(form)), readWord(sample));
+});
+
+test('a file with one wrong byte is refused, or reads the same', () => {
+  const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
+  const faults = fc.tuple(fc.nat(sample.length - 1), fc.nat(255));
+  for (const [at, byte] of fc.sample(faults, { seed, numRuns: 300 })) {
+    const reading = readWord(sample.with(at, byte));
+    if ('document' in reading) assert.deepEqual(reading, readWord(sample));
+  }
 });

@@ -1,31 +1,49 @@
-// Reads a Word file, in the browser's worker or on the server. It requests nothing, and takes no `await`.
-import { schema } from '../editor/schema.ts';
-import { writeInline } from '../editor/write-inline.ts';
-import { refuseIf, type WordBlock, type WordReading, WordRefused } from './model.ts';
+// Reads a Word file, in the browser's worker or on the server. It requests nothing, and never waits.
+import { PasteRefused } from '../editor/paste-limits.ts';
+import { blocksOf } from './blocks.ts';
+import { readBody } from './body.ts';
+import { type WordNotice, wordNotices } from './messages.ts';
+import { refuseIf, type WordDocument, type WordReading, WordRefused } from './model.ts';
 import { openPackage } from './package.ts';
-import { child, childrenNamed, descendants, valueAt } from './xml.ts';
+import { type Reading, startReading } from './reading.ts';
+import { descendants } from './xml.ts';
 
 export function readWord(bytes: Uint8Array): WordReading {
   try {
-    const body = child(openPackage(bytes).main.root, 'w:body');
-    const blocks = descendants(body, 'w:p').flatMap((paragraph): WordBlock[] => {
-      const runs = descendants(paragraph, 'w:r').flatMap((run) => childrenNamed(run, 'w:t'));
-      const text = runs.map((run) => run.text).join('');
-      if (text.trim() === '') return [];
-      const style = valueAt(paragraph, 'w:pPr', 'w:pStyle') ?? '';
-      const level = Number(/^(?:Heading|Titre)(\d)$/.exec(style)?.[1]) || null;
-      const source = writeInline([[schema.text(text)]]);
-      const bookmarks = childrenNamed(paragraph, 'w:bookmarkStart').map(
-        (one) => one.attributes['name'] ?? '',
-      );
-      const kind = level ? 'heading' : 'paragraph';
-      return [{ kind, level, text, number: '', source, pictures: [], notes: [], style, bookmarks, tags: [] }];
-    });
-    refuseIf(blocks.length === 0, 'empty');
-    return { document: { blocks, notices: ['unknown'] } };
+    return { document: readDocument(startReading(openPackage(bytes))) };
   } catch (error) {
     if (error instanceof WordRefused) return { refusal: error.reason };
+    if (error instanceof PasteRefused) return { refusal: 'tableTooLarge' };
     if (error instanceof RangeError) return { refusal: 'damaged' };
     throw error;
   }
+}
+
+function readDocument(reading: Reading): WordDocument {
+  const { notices } = reading;
+  const blocks = blocksOf(readBody(reading));
+  refuseIf(blocks.length === 0, 'empty');
+  if (hasHeaderOrFooter(reading)) notices.add('headers');
+  if (new Set(blocks.flatMap(({ level }) => level || [])).size > 2) notices.add('headingLevels');
+  return {
+    blocks,
+    notices: (Object.keys(wordNotices) as WordNotice[]).filter((notice) => notices.has(notice)),
+  };
+}
+
+function hasHeaderOrFooter({ file }: Reading): boolean {
+  const references = ['w:headerReference', 'w:footerReference'].flatMap((name) =>
+    descendants(file.main.root, name),
+  );
+  const targets = references.map(
+    ({ attributes }) => file.main.relationships.get(attributes['r:id'] ?? '')?.target,
+  );
+  return [...new Set(targets)].some((target) => {
+    const root = target ? file.part(target)?.root : undefined;
+    const hasText = descendants(root, 'w:t').some(({ text }) => text.trim() !== '');
+    return (
+      hasText ||
+      ['w:drawing', 'w:pict', 'w:instrText', 'w:fldSimple'].some((name) => descendants(root, name).length > 0)
+    );
+  });
 }

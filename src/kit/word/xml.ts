@@ -124,3 +124,22 @@ export function valueAt(element: Xml | undefined, ...path: string[]): string | u
 export function descendants(element: Xml | undefined, name: string): Xml[] {
   return element?.children.flatMap((one) => (one.name === name ? one : descendants(one, name))) ?? [];
 }
+
+export function integer(text: string | undefined): number | undefined {
+  return /^-?\d{1,9}$/.test(text ?? '') ? Number(text) : undefined;
+}
+
+const understood = new Set(['wps', 'wpg', 'wpc', 'w14', 'wp14', 'a14']);
+
+/** Its children, with one branch of each `mc:AlternateContent`. One that has none to read stays, as an unknown element. */
+export function shownChildren(element: Xml | undefined): Xml[] {
+  return (element?.children ?? []).flatMap((one) => {
+    if (one.name !== 'mc:AlternateContent') return one;
+    const branch = one.children.find(
+      ({ name, attributes }) =>
+        name === 'mc:Fallback' ||
+        attributes['Requires']?.split(' ').every((prefix) => understood.has(prefix)),
+    );
+    return branch ? shownChildren(branch) : one;
+  });
+}

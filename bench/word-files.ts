@@ -1,0 +1,176 @@
+// `npm run bench -- word-files FOLDER`: compares the import of each DOCX of a folder with LibreOffice's reading of it.
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { diffArrays } from 'diff';
+import { cellLines } from '#kit/editor/html-table.ts';
+import { readBlocks } from '#kit/editor/read-text.ts';
+import type { WordNotice } from '#kit/word/messages.ts';
+import type { WordDocument } from '#kit/word/model.ts';
+import { readWord } from '#kit/word/read-word.ts';
+import { wordText } from '#kit/word/word-text.ts';
+import { descendants, parseXml, type Xml } from '#kit/word/xml.ts';
+
+/** Words, numbers, and the signs that carry a meaning. Other punctuation, bullets and case are not compared. */
+function wordsOf(text: string): string[] {
+  const plain = text.replace(/\u00ad|\u200b|\u034f/g, '').normalize('NFKC');
+  return plain.toLowerCase().match(/[\p{L}\p{M}\d]+|[€$%+=<>≤≥☐☒☑]/gu) ?? [];
+}
+
+function without(words: readonly string[], removed: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const word of removed) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return words.filter((word) => {
+    const count = counts.get(word) ?? 0;
+    counts.set(word, count - 1);
+    return count <= 0;
+  });
+}
+
+/** From the stored text, as a page would show it. */
+function importedWords({ blocks }: WordDocument): string[] {
+  const stored = readBlocks(
+    wordText(blocks, () => 'id'),
+    2,
+  );
+  const lines = stored.flatMap((block): string[] =>
+    block.isAtom
+      ? [block.attrs['label']]
+      : cellLines([block]).map((line) => line.map(({ textContent }) => textContent).join('')),
+  );
+  return wordsOf(lines.join('\n'));
+}
+
+/** LibreOffice's flat XML, with each text in an element of its own, since `parseXml` keeps no mixed content. */
+function flatDocument(path: string): Xml {
+  const xml = readFileSync(path, 'utf8')
+    .replace(/<office:binary-data>[^<]*/g, '<office:binary-data>')
+    .replace(/>([^<\n]+)</g, '><t>$1</t><');
+  return parseXml(Buffer.from(xml), { elements: Infinity });
+}
+
+function textIn(element: Xml): string {
+  if (element.name === 't') return element.text;
+  if (/^(svg:(desc|title)|office:annotation|draw:(frame|custom-shape|g))$/.test(element.name)) return '';
+  const text = element.children.map(textIn).join('');
+  return /^text:(p|h|s|tab|line-break|note-citation)$/.test(element.name) ? ` ${text} ` : text;
+}
+
+function everywhere(element: Xml | undefined, names: RegExp): Xml[] {
+  return (
+    element?.children.flatMap((one) => [...(names.test(one.name) ? [one] : []), ...everywhere(one, names)]) ??
+    []
+  );
+}
+
+/** The words that a notice speaks of, as LibreOffice finds them. Its plain text has the `left` ones, and lacks the `placed`. */
+function announced(root: Xml): {
+  left: [WordNotice, string[]][];
+  placed: [WordNotice, string[]][];
+  apart: [WordNotice, string[]][];
+  descriptions: string[];
+} {
+  const [body] = descendants(root, 'office:body');
+  const words = (elements: Xml[]): string[] =>
+    wordsOf(elements.map(({ children }) => children.map(textIn).join('')).join(' '));
+  const hiddenStyles = everywhere(root, /^style:style$/)
+    .filter(({ children }) => children.some(({ attributes }) => attributes['display'] === 'none'))
+    .map(({ attributes }) => attributes['name']);
+  const hidden = everywhere(body, /^text:(span|p|h)$/).filter(({ attributes }) =>
+    hiddenStyles.includes(attributes['style-name']),
+  );
+  const headings = everywhere(body, /^text:[ph]$/).filter(({ attributes }) =>
+    /Contents_20_Heading/.test(attributes['style-name'] ?? ''),
+  );
+  return {
+    left: [
+      ['contents', words([...everywhere(body, /^text:index-body$/), ...headings])],
+      ['hidden', words(hidden)],
+      ['trackedChanges', words(everywhere(body, /^text:deletion$/))],
+    ],
+    placed: [
+      ['textBoxes', words(everywhere(body, /^draw:(text-box|custom-shape|rect)$/))],
+      ['footnotes', words(everywhere(body, /^text:note$/))],
+    ],
+    apart: [
+      ['headers', words(everywhere(descendants(root, 'office:master-styles')[0], /^style:(header|footer)/))],
+      ['comments', words(everywhere(body, /^office:annotation$/))],
+      ['objects', words(everywhere(body, /^chart:chart$/))],
+    ],
+    descriptions: words(everywhere(body, /^svg:(desc|title)$/)),
+  };
+}
+
+const moving: readonly WordNotice[] = ['textBoxes', 'footnotes', 'picturesMoved', 'picturesPlaced'];
+
+/** `told` counts the words that differ and that a notice accounts for. `silent` lists the others. */
+function compare(
+  document: WordDocument,
+  plain: string,
+  flat: Xml,
+): { words: number; told: number; silent: string[] } {
+  const isTold = ([notice]: [WordNotice, string[]]): boolean => document.notices.includes(notice);
+  const { left, placed, apart, descriptions } = announced(flat);
+  const wordsIn = (groups: [WordNotice, string[]][]): string[] => groups.flatMap(([, words]) => words);
+  const [ours, theirs] = [importedWords(document), wordsOf(plain)];
+  const expected = [...theirs, ...wordsIn(placed)];
+  const [lost, added] = [without(expected, ours), without(ours, expected)];
+  const notes = everywhere(flat, /^text:note-citation$/).flatMap((one) =>
+    wordsOf(`note note ${textIn(one)} ${textIn(one)}`),
+  );
+  const labels = document.blocks.flatMap(({ pictures }) => pictures.flatMap(({ label }) => wordsOf(label)));
+  const copied = document.notices.includes('picturesMoved') ? labels : [];
+  const silent = [
+    ...without(lost, wordsIn(left.filter(isTold))).map((word) => `-${word}`),
+    ...without(added, [...descriptions, ...notes, ...copied]).map((word) => `+${word}`),
+    ...[...placed, ...apart]
+      .filter((group) => group[1].length > 0 && !isTold(group))
+      .map(([notice]) => `(no notice of ${notice})`),
+  ];
+  const changes = diffArrays(theirs, ours).flatMap(({ removed, value }) => (removed ? value : []));
+  const moved = without(changes, [...lost, ...labels, ...wordsIn(left)]);
+  if (!moving.some((notice) => document.notices.includes(notice)))
+    silent.push(...moved.map((word) => `~${word}`));
+  return {
+    words: expected.length,
+    told: Math.max(0, lost.length + wordsIn(apart).length - silent.length),
+    silent,
+  };
+}
+
+export async function benchWordFiles(say: (line: string) => void): Promise<void> {
+  const folder = process.argv.slice(2).find((argument) => argument.includes('/') && existsSync(argument));
+  if (!folder || spawnSync('soffice', ['--version']).error)
+    return say('\nWord files: skipped. It needs LibreOffice, and the path of a folder of DOCX files.');
+  const files = readdirSync(folder)
+    .filter((name) => name.endsWith('.docx'))
+    .sort();
+  const scratch = mkdtempSync(join(tmpdir(), 'totem-word-'));
+  try {
+    const options = [`-env:UserInstallation=${pathToFileURL(scratch)}`, '--headless', '--outdir', scratch];
+    for (const format of ['txt:Text (encoded):UTF8', 'fodt'])
+      spawnSync('soffice', ['--convert-to', format, ...options, ...files.map((name) => join(folder, name))]);
+    say('\n| File | Words | Left out, with a notice | Silent differences | Read in |\n|---|---|---|---|---|');
+    for (const name of files) {
+      const bytes = readFileSync(join(folder, name));
+      const start = performance.now();
+      const reading = readWord(bytes);
+      const time = `${Math.round(performance.now() - start)} ms`;
+      const converted = join(scratch, basename(name, '.docx'));
+      if ('refusal' in reading) say(`| ${name} | refused: ${reading.refusal} | | | ${time} |`);
+      else if (!existsSync(`${converted}.fodt`))
+        say(`| ${name} | LibreOffice cannot read it | | | ${time} |`);
+      else {
+        const plain = readFileSync(`${converted}.txt`, 'utf8');
+        const { words, told, silent } = compare(reading.document, plain, flatDocument(`${converted}.fodt`));
+        say(
+          `| ${name} | ${words} | ${told} | ${[silent.length, ...silent.slice(0, 30)].join(' ')} | ${time} |`,
+        );
+      }
+    }
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,203 @@
+// The pictures and text boxes of a drawing, in DrawingML or in the older VML. Anything else is reported.
+import type { Crop, WordPicture } from './model.ts';
+import { pictureFile, writtenDescription } from './pictures.ts';
+import { type Place, type Reading, spend } from './reading.ts';
+import { child, descendants, shownChildren, type Xml } from './xml.ts';
+
+export interface Drawing {
+  readonly pictures: WordPicture[];
+  /** Each `w:txbxContent`, and the words of each WordArt. */
+  readonly boxes: (Xml | string)[];
+  isFloating: boolean;
+}
+
+interface Search extends Drawing {
+  readonly place: Place;
+  readonly reading: Reading;
+}
+
+/** What a picture takes from around it: millimetres for each unit of its size, and its frame's name and description. */
+interface Frame {
+  readonly scale: readonly [x: number, y: number];
+  readonly attributes: Xml['attributes'];
+  readonly extent?: Xml | undefined;
+}
+
+interface Shown {
+  readonly id: string | undefined;
+  readonly cuts: readonly number[];
+  readonly size: readonly number[];
+  readonly degrees: number;
+  readonly flips: readonly [across: boolean, down: boolean];
+  readonly label: string;
+  readonly name: string;
+}
+
+const mmPerEmu = 1 / 36_000;
+const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true';
+const numberOf = (value: string | undefined): number => {
+  const number = Number.parseFloat(value ?? '');
+  return Number.isFinite(number) ? number : 0;
+};
+
+/** For a `w:drawing`, a `w:pict` or a `w:object`. */
+export function readDrawing(element: Xml, place: Place, reading: Reading): Drawing {
+  const search: Search = { pictures: [], boxes: [], isFloating: false, place, reading };
+  if (element.name === 'w:object') reading.notices.add('objects');
+  for (const one of shownChildren(element)) {
+    if (one.name === 'wp:inline' || one.name === 'wp:anchor') readFrame(one, search);
+    else if (one.name === 'w:drawing') for (const frame of one.children) readFrame(frame, search);
+    else readVml(one, [0, 0], search);
+  }
+  return search;
+}
+
+function readFrame(element: Xml, search: Search): void {
+  const attributes = child(element, 'wp:docPr')?.attributes ?? {};
+  const graphics = shownChildren(child(element, 'a:graphic', 'a:graphicData'));
+  search.isFloating ||= element.name === 'wp:anchor';
+  if (isTrue(attributes['hidden'])) search.reading.notices.add('hidden');
+  else if (graphics.length === 0) search.reading.notices.add('objects');
+  else
+    for (const graphic of graphics)
+      readGraphic(
+        graphic,
+        { scale: [mmPerEmu, mmPerEmu], attributes, extent: child(element, 'wp:extent') },
+        search,
+      );
+}
+
+function readGraphic(element: Xml, frame: Frame, search: Search): void {
+  const { notices } = search.reading;
+  spend(search.reading, 'elements');
+  if (/Pr$|^wpc:(bg|whole)$|:extLst$/.test(element.name)) return;
+  const own = (child(element, 'pic:nvPicPr') ?? element).children.find(({ name }) => name.endsWith(':cNvPr'));
+  if (isTrue(own?.attributes['hidden'])) notices.add('hidden');
+  else if (element.name === 'pic:pic')
+    readPicture(child(element, 'pic:blipFill'), child(element, 'pic:spPr'), frame, search);
+  else if (element.name === 'wps:wsp') {
+    const [shape, box] = [child(element, 'wps:spPr'), child(element, 'wps:txbx', 'w:txbxContent')];
+    const fill = child(shape, 'a:blipFill');
+    if (fill) readPicture(fill, shape, frame, search);
+    if (box) search.boxes.push(box);
+    if (!fill && descendants(box, 'w:t').length === 0) notices.add('shapes');
+  } else if (/^wpg:(wgp|grpSp)$|^wpc:wpc$/.test(element.name)) {
+    const transform = child(element, 'wpg:grpSpPr', 'a:xfrm');
+    const ratio = (side: string): number =>
+      numberOf(child(transform, 'a:ext')?.attributes[side]) /
+        (numberOf(child(transform, 'a:chExt')?.attributes[side]) || Number.NaN) || 1;
+    const scale = [frame.scale[0] * ratio('cx'), frame.scale[1] * ratio('cy')] as const;
+    for (const member of shownChildren(element)) readGraphic(member, { scale, attributes: {} }, search);
+  } else notices.add('objects');
+}
+
+function readPicture(fill: Xml | undefined, shape: Xml | undefined, frame: Frame, search: Search): void {
+  const [transform, blip] = [child(shape, 'a:xfrm'), child(fill, 'a:blip')];
+  const { cx, cy } = (frame.extent ?? child(transform, 'a:ext'))?.attributes ?? {};
+  const { rot, flipH, flipV } = transform?.attributes ?? {};
+  const outline = child(shape, 'a:prstGeom')?.attributes['prst'] ?? 'rect';
+  const hasEffect = blip?.children.some(
+    ({ name, attributes }) =>
+      name !== 'a:extLst' && (!/^a:(lum|alphaModFix)$/.test(name) || Object.keys(attributes).length > 0),
+  );
+  if (outline !== 'rect' || child(shape, 'a:custGeom') || hasEffect)
+    search.reading.notices.add('pictureEffects');
+  const { descr, title, name = '' } = frame.attributes;
+  addPicture(search, {
+    id: blip?.attributes['r:embed'],
+    cuts: cutsOf(fill),
+    size: [numberOf(cx) * frame.scale[0], numberOf(cy) * frame.scale[1]],
+    degrees: numberOf(rot) / 60_000,
+    flips: [isTrue(flipH), isTrue(flipV)],
+    label: writtenDescription(descr, title),
+    name,
+  });
+}
+
+/** From the left, the top, the right and the bottom. A picture that fills a shape is also cut where it overflows. */
+function cutsOf(fill: Xml | undefined): number[] {
+  const sides = (rectangle: Xml | undefined): number[] =>
+    ['l', 't', 'r', 'b'].map((side) => {
+      const value = rectangle?.attributes[side];
+      return numberOf(value) / (value?.endsWith('%') ? 100 : 100_000);
+    });
+  const [source, target] = [sides(child(fill, 'a:srcRect')), sides(child(fill, 'a:stretch', 'a:fillRect'))];
+  const between = (cuts: number[], side: number): number =>
+    1 - (cuts[side] ?? 0) - (cuts[(side + 2) % 4] ?? 0);
+  return source.map(
+    (cut, side) =>
+      cut + (Math.max(0, -(target[side] ?? 0)) * between(source, side)) / (between(target, side) || 1),
+  );
+}
+
+const mmPerUnit: Readonly<Record<string, number>> = { pt: 25.4 / 72, in: 25.4, cm: 10, mm: 1, px: 25.4 / 96 };
+
+/** `scale` is for the lengths without a unit, which are in their group's own. */
+function readVml(element: Xml, scale: readonly number[], search: Search): void {
+  const { name, attributes } = element;
+  const { notices } = search.reading;
+  spend(search.reading, 'elements');
+  if (/^(v:(shapetype|fill|stroke)|o:lock|w10:\w+)$/.test(name) || attributes['hr']) return;
+  const style = (property: string): string | undefined =>
+    new RegExp(`(?:^|;)\\s*${property}:([^;]*)`).exec(attributes['style'] ?? '')?.[1]?.trim();
+  const size = ['width', 'height'].map((side, axis) => {
+    const length = style(side) ?? '';
+    return numberOf(length) * (mmPerUnit[length.slice(-2)] ?? scale[axis] ?? 0);
+  });
+  const [image, box] = [child(element, 'v:imagedata')?.attributes, descendants(element, 'w:txbxContent')[0]];
+  const words = child(element, 'v:textpath')?.attributes['string'];
+  search.isFloating ||= style('position') === 'absolute';
+  if (style('visibility') === 'hidden') notices.add('hidden');
+  else if (!name.startsWith('v:')) notices.add('objects');
+  else if (name === 'v:group') {
+    const units = (attributes['coordsize'] ?? '').split(',');
+    const inner = size.map((length, axis) => length / (numberOf(units[axis]) || 1000));
+    for (const member of shownChildren(element)) readVml(member, inner, search);
+  } else {
+    const hasImage = image !== undefined && Object.keys(image).some((key) => key !== 'title');
+    const cuts = ['left', 'top', 'right', 'bottom'].map((side) => vmlShare(image?.[`crop${side}`]));
+    const flips = [/x/.test(style('flip') ?? ''), /y/.test(style('flip') ?? '')] as const;
+    const [id, label] = [image?.['r:id'] ?? image?.['relid'], writtenDescription(attributes['alt'])];
+    if (hasImage)
+      addPicture(search, { id, cuts, size, degrees: numberOf(style('rotation')), flips, label, name: '' });
+    const text = box ?? words;
+    if (text) search.boxes.push(text);
+    if (!hasImage && !words && descendants(box, 'w:t').length === 0) notices.add('shapes');
+  }
+}
+
+function vmlShare(value = ''): number {
+  if (value.endsWith('%')) return numberOf(value) / 100;
+  return numberOf(value) / (value.endsWith('f') ? 65_536 : 1);
+}
+
+function addPicture({ pictures, place, reading }: Search, shown: Shown): void {
+  const [left = 0, top = 0, right = 0, bottom = 0] = shown.cuts.map((cut) => Math.max(0, cut));
+  if (left + right >= 1 || top + bottom >= 1) {
+    reading.notices.add('hidden');
+    return;
+  }
+  const file = pictureFile(shown.id, place, reading);
+  if (!file) return;
+  const crop: Crop | null = left + top + right + bottom > 0 ? { left, top, right, bottom } : null;
+  const [across, down] = shown.flips;
+  const quarters = Math.round(shown.degrees / 90);
+  if (Math.abs(shown.degrees - quarters * 90) > 1) reading.notices.add('pictureEffects');
+  // Upside down is mirrored, then turned by half a circle.
+  const rotation = ([0, 90, 180, 270] as const).at((quarters + (down ? 2 : 0)) % 4) ?? 0;
+  const lengths = shown.size.map((length) => Math.max(0, Math.round(length * 10) / 10));
+  const [widthMm = 0, heightMm = 0] = rotation % 180 === 0 ? lengths : lengths.toReversed();
+  const share = Math.min(1, widthMm / reading.textWidthMm) || 1;
+  const { label, name } = shown;
+  pictures.push({
+    ...file,
+    crop,
+    isMirrored: across !== down,
+    rotation,
+    widthMm,
+    heightMm,
+    share,
+    label,
+    name,
+  });
+}

@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { strToU8 } from 'fflate';
+import { drawing, field, paragraph, picture, row, run, table } from '../../../test/harness/word-files.ts';
+import { assertImport, documentOf } from '../../../test/harness/word-reading.ts';
+import type { WordPicture } from './model.ts';
+
+const jpeg = Uint8Array.of(0xff, 0xd8, 0xff, 0xe1, 0, 6, ...strToU8('Exif'), 0xff, 0xda);
+const parts = {
+  related: { a: strToU8('GIF89a'), jpeg, emf: Uint8Array.of(1, 0, 0, 0), far: 'https://example.org/a.png' },
+};
+const a = picture('a');
+const caption = (text: string): string => paragraph(run('Figure ') + field('SEQ Figure', run(text)));
+const first = (content: string): WordPicture | undefined =>
+  documentOf(paragraph(content), parts).blocks[0]?.pictures[0];
+
+test('a picture has its crop, its turn and its size', () => {
+  const turned = first(
+    picture('a', { fill: '<a:srcRect r="50000" t="-100"/>', shape: '<a:xfrm rot="5400000" flipV="1"/>' }),
+  );
+  assert.deepEqual(
+    [turned?.crop, turned?.rotation, turned?.isMirrored, turned?.widthMm],
+    [{ left: 0, top: 0, right: 0.5, bottom: 0 }, 270, true, 20],
+  );
+  const older = first(
+    '<w:r><w:pict><v:shape style="width:72pt"><v:imagedata r:id="a" cropleft="16384f"/></v:shape></w:pict></w:r>',
+  );
+  assert.deepEqual([older?.crop?.left, older?.widthMm], [0.25, 25.4]);
+  assert.equal(
+    first(picture('a', { fill: '<a:stretch><a:fillRect l="-100000"/></a:stretch>' }))?.crop?.left,
+    0.5,
+  );
+  assert.ok(!Buffer.from(first(picture('jpeg'))?.bytes ?? 'Exif').includes('Exif'));
+});
+
+test('paths and automatic descriptions are no caption', () => {
+  const labelOf = (text: string): string | undefined =>
+    first(picture('a', { attributes: `descr="${text}"` }))?.label;
+  const dropped = [
+    'C:\\Users\\anne\\plan',
+    'Plan&#10;Description générée automatiquement',
+    'Image 3',
+    'logo.png',
+    'https://example.org/a',
+  ];
+  assert.deepEqual([...dropped, 'Le plan'].map(labelOf), ['', '', '', '', '', 'Le plan']);
+});
+
+test('a caption goes to its own picture, above or below, and not to the next one after a chart', () => {
+  const both = '![Figure 1](image:x--30mm)\n\n![Figure 2](image:x--30mm)';
+  assertImport(paragraph(a) + caption('1') + paragraph(a) + caption('2'), both, [], parts);
+  assertImport(caption('1') + paragraph(a) + caption('2') + paragraph(a), both, [], parts);
+  const body = paragraph(drawing('<c:chart/>')) + caption('1') + paragraph(a) + caption('2');
+  assertImport(body, 'Figure 1\n\n![Figure 2](image:x--30mm)', ['objects'], parts);
+});
+
+test('pictures share a row as in a line or a table, with the names below or beside them', () => {
+  const beside = '![Anne](image:x--30mm)\n\n![Badr](image:x--30mm--beside)';
+  assertImport(table(row([a, a]), row(['Anne', 'Badr'])), beside, [], parts);
+  assertImport(
+    table(row([paragraph(a) + paragraph('Anne'), paragraph(a) + paragraph('Badr')])),
+    beside,
+    [],
+    parts,
+  );
+  assertImport(table(row([a, 'Anne']), row([a, 'Badr'])), beside.replace('--beside', ''), [], parts);
+  const { blocks } = documentOf(paragraph(`${a.repeat(7)}<w:r><w:br/></w:r>${a}`), parts);
+  assert.deepEqual(
+    blocks.map(({ pictures }) => pictures.length),
+    [5, 2, 1],
+  );
+});
+
+test('the pictures of a table of figures go below it, with their row’s name', () => {
+  assertImport(
+    table(row([a, 'Ville', '40'])),
+    '|  | Ville | 40 |\n\n![Ville](image:x--30mm)',
+    ['picturesMoved'],
+    parts,
+  );
+});
+
+test('each drawing that is not kept has its notice', () => {
+  const lost = [
+    picture('emf'),
+    picture('far'),
+    picture('a', { attributes: 'hidden="1"' }),
+    drawing('<wps:wsp/>'),
+    drawing('<dgm:relIds/>'),
+  ];
+  assertImport(
+    paragraph(run('Texte') + lost.join('')),
+    'Texte',
+    ['hidden', 'objects', 'shapes', 'pictureFormats', 'linkedPictures'],
+    parts,
+  );
+  assertImport(
+    paragraph(picture('a', { shape: '<a:prstGeom prst="ellipse"/>' })),
+    '![](image:x--30mm)',
+    ['pictureEffects'],
+    parts,
+  );
+});
