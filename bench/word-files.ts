@@ -1,10 +1,11 @@
 // `npm run bench -- word-files FOLDER`: compares the import of each DOCX of a folder with LibreOffice's reading of it.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { diffArrays } from 'diff';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { cellLines } from '#kit/editor/html-table.ts';
 import { readBlocks } from '#kit/editor/read-text.ts';
 import type { WordNotice } from '#kit/word/messages.ts';
@@ -40,20 +41,27 @@ function importedWords({ blocks }: WordDocument): string[] {
       ? [block.attrs['label']]
       : cellLines([block]).map((line) => line.map(({ textContent }) => textContent).join('')),
   );
-  return wordsOf(lines.join('\n'));
+  // LibreOffice joins a note's number to the word that calls it.
+  return wordsOf(lines.join('\n').replace(/ ?\(note ([^\s)]+)\)/g, '$1'));
 }
 
-/** LibreOffice's flat XML, with each text in an element of its own, since `parseXml` keeps no mixed content. */
+/** The text and the styles of an ODT. Each text gets an element of its own, since `parseXml` keeps no mixed content. */
 function flatDocument(path: string): Xml {
-  const xml = readFileSync(path, 'utf8')
-    .replace(/<office:binary-data>[^<]*/g, '<office:binary-data>')
-    .replace(/>([^<\n]+)</g, '><t>$1</t><');
-  return parseXml(Buffer.from(xml), { elements: Infinity });
+  const parts = unzipSync(readFileSync(path), {
+    filter: ({ name }) => /(^|\/)content\.xml$|^styles\.xml$/.test(name),
+  });
+  const xml = Object.values(parts)
+    .map((part) => strFromU8(part).replace(/^<\?.*?\?>/, ''))
+    .join('');
+  return parseXml(strToU8(`<all>${xml.replace(/>([^<\n]+)</g, '><t>$1</t><')}</all>`), {
+    elements: Infinity,
+  });
 }
 
 function textIn(element: Xml): string {
   if (element.name === 't') return element.text;
-  if (/^(svg:(desc|title)|office:annotation|draw:(frame|custom-shape|g))$/.test(element.name)) return '';
+  if (/^(svg:(desc|title)|office:(annotation|change-info)|draw:(frame|custom-shape|g))$/.test(element.name))
+    return '';
   const text = element.children.map(textIn).join('');
   return /^text:(p|h|s|tab|line-break|note-citation)$/.test(element.name) ? ` ${text} ` : text;
 }
@@ -81,14 +89,14 @@ function announced(root: Xml): {
   const hidden = everywhere(body, /^text:(span|p|h)$/).filter(({ attributes }) =>
     hiddenStyles.includes(attributes['style-name']),
   );
-  const headings = everywhere(body, /^text:[ph]$/).filter(({ attributes }) =>
-    /Contents_20_Heading/.test(attributes['style-name'] ?? ''),
+  const headings = everywhere(body, /^text:[ph]$/).filter((one) =>
+    /^\s*(sommaire|table des matières|(table of )?contents)[\s:]*$/i.test(textIn(one)),
   );
   return {
     left: [
       ['contents', words([...everywhere(body, /^text:index-body$/), ...headings])],
       ['hidden', words(hidden)],
-      ['trackedChanges', words(everywhere(body, /^text:deletion$/))],
+      ['dates', words(everywhere(body, /^text:(date|time)$/))],
     ],
     placed: [
       ['textBoxes', words(everywhere(body, /^draw:(text-box|custom-shape|rect)$/))],
@@ -96,8 +104,8 @@ function announced(root: Xml): {
     ],
     apart: [
       ['headers', words(everywhere(descendants(root, 'office:master-styles')[0], /^style:(header|footer)/))],
+      ['trackedChanges', words(everywhere(body, /^text:deletion$/))],
       ['comments', words(everywhere(body, /^office:annotation$/))],
-      ['objects', words(everywhere(body, /^chart:chart$/))],
     ],
     descriptions: words(everywhere(body, /^svg:(desc|title)$/)),
   };
@@ -117,18 +125,32 @@ function compare(
   const [ours, theirs] = [importedWords(document), wordsOf(plain)];
   const expected = [...theirs, ...wordsIn(placed)];
   const [lost, added] = [without(expected, ours), without(ours, expected)];
-  const notes = everywhere(flat, /^text:note-citation$/).flatMap((one) =>
-    wordsOf(`note note ${textIn(one)} ${textIn(one)}`),
-  );
   const labels = document.blocks.flatMap(({ pictures }) => pictures.flatMap(({ label }) => wordsOf(label)));
+  // LibreOffice shows today for a date that updates itself.
+  const dates = left.find(([notice]) => notice === 'dates')?.[1] ?? [];
+  const figures =
+    dates.length > 0 && document.notices.includes('dates')
+      ? added.filter((word) => /^\d{1,4}$/.test(word)).slice(0, 3 * dates.length)
+      : [];
+  const signs = wordsOf(
+    everywhere(flat, /^:?math$/)
+      .map(textIn)
+      .join(' '),
+  ).join('');
+  const equations = document.notices.includes('equations')
+    ? added.filter((word) => [...word].every((sign) => signs.includes(sign)))
+    : [];
   const copied = document.notices.includes('picturesMoved') ? labels : [];
   const silent = [
     ...without(lost, wordsIn(left.filter(isTold))).map((word) => `-${word}`),
-    ...without(added, [...descriptions, ...notes, ...copied]).map((word) => `+${word}`),
+    ...without(added, [...descriptions, ...copied, ...figures, ...equations]).map((word) => `+${word}`),
     ...[...placed, ...apart]
       .filter((group) => group[1].length > 0 && !isTold(group))
       .map(([notice]) => `(no notice of ${notice})`),
   ];
+  const hasObjects = everywhere(flat, /^draw:object/).length > 0;
+  if (hasObjects && !document.notices.some((notice) => notice === 'objects' || notice === 'equations'))
+    silent.push('(no notice of objects)');
   const changes = diffArrays(theirs, ours).flatMap(({ removed, value }) => (removed ? value : []));
   const moved = without(changes, [...lost, ...labels, ...wordsIn(left)]);
   if (!moving.some((notice) => document.notices.includes(notice)))
@@ -140,6 +162,29 @@ function compare(
   };
 }
 
+/** Each file becomes an ODT, and that a plain text, with its tracked changes accepted as the import does. */
+function convertAll(folder: string, files: readonly string[], scratch: string): void {
+  const options = [`-env:UserInstallation=${pathToFileURL(scratch)}`, '--headless', '--outdir', scratch];
+  const convert = (format: string, paths: readonly string[]): void =>
+    void spawnSync('soffice', ['--convert-to', format, ...options, ...paths]);
+  convert(
+    'odt',
+    files.map((name) => join(folder, name)),
+  );
+  const converted = files
+    .map((name) => join(scratch, name.replace(/docx$/, 'odt')))
+    .filter((path) => existsSync(path));
+  const accepted = converted.map((path) => {
+    const parts = unzipSync(readFileSync(path));
+    const content = strFromU8(parts['content.xml'] ?? new Uint8Array());
+    parts['content.xml'] = strToU8(content.replace(/<text:changed-region.*?<\/text:changed-region>/gs, ''));
+    const copy = path.replace(/odt$/, 'accepted.odt');
+    writeFileSync(copy, zipSync(parts, { level: 0 }));
+    return copy;
+  });
+  convert('txt:Text (encoded):UTF8', accepted);
+}
+
 export async function benchWordFiles(say: (line: string) => void): Promise<void> {
   const folder = process.argv.slice(2).find((argument) => argument.includes('/') && existsSync(argument));
   if (!folder || spawnSync('soffice', ['--version']).error)
@@ -149,9 +194,7 @@ export async function benchWordFiles(say: (line: string) => void): Promise<void>
     .sort();
   const scratch = mkdtempSync(join(tmpdir(), 'totem-word-'));
   try {
-    const options = [`-env:UserInstallation=${pathToFileURL(scratch)}`, '--headless', '--outdir', scratch];
-    for (const format of ['txt:Text (encoded):UTF8', 'fodt'])
-      spawnSync('soffice', ['--convert-to', format, ...options, ...files.map((name) => join(folder, name))]);
+    convertAll(folder, files, scratch);
     say('\n| File | Words | Left out, with a notice | Silent differences | Read in |\n|---|---|---|---|---|');
     for (const name of files) {
       const bytes = readFileSync(join(folder, name));
@@ -160,11 +203,11 @@ export async function benchWordFiles(say: (line: string) => void): Promise<void>
       const time = `${Math.round(performance.now() - start)} ms`;
       const converted = join(scratch, basename(name, '.docx'));
       if ('refusal' in reading) say(`| ${name} | refused: ${reading.refusal} | | | ${time} |`);
-      else if (!existsSync(`${converted}.fodt`))
-        say(`| ${name} | LibreOffice cannot read it | | | ${time} |`);
+      else if (!existsSync(`${converted}.accepted.txt`))
+        say(`| ${name} | LibreOffice cannot convert it | | | ${time} |`);
       else {
-        const plain = readFileSync(`${converted}.txt`, 'utf8');
-        const { words, told, silent } = compare(reading.document, plain, flatDocument(`${converted}.fodt`));
+        const plain = readFileSync(`${converted}.accepted.txt`, 'utf8');
+        const { words, told, silent } = compare(reading.document, plain, flatDocument(`${converted}.odt`));
         say(
           `| ${name} | ${words} | ${told} | ${[silent.length, ...silent.slice(0, 30)].join(' ')} | ${time} |`,
         );

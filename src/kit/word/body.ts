@@ -4,7 +4,7 @@ import { cellLines, joined } from '../editor/html-table.ts';
 import { textNodes, tidyLines } from '../editor/html-text.ts';
 import { nodes, paragraphOf, schema } from '../editor/schema.ts';
 import { withCaptions } from './captions.ts';
-import type { Field } from './fields.ts';
+import { type Field, hidesText } from './fields.ts';
 import { eachContent, isDeleted } from './markup.ts';
 import type { WordPicture } from './model.ts';
 import { noteFinder } from './notes.ts';
@@ -70,7 +70,7 @@ function readFlow(
   });
   endWaiting();
   // A field whose code never ends has taken the text that follows.
-  if (!fields && flow.fields.some(({ isInResult }) => !isInResult)) reading.notices.add('unknown');
+  if (!fields && flow.fields.some(hidesText)) reading.notices.add('unknown');
   return withCaptions(items);
 }
 

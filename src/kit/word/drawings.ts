@@ -35,8 +35,9 @@ interface Shown {
 
 const mmPerEmu = 1 / 36_000;
 const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true';
+/** Without its unit. */
 const numberOf = (value: string | undefined): number => {
-  const number = Number.parseFloat(value ?? '');
+  const number = Number(value?.replace(/[a-z%]{1,3}$/, ''));
   return Number.isFinite(number) ? number : 0;
 };
 

@@ -15,11 +15,16 @@ export interface Field {
 
 export const fieldCodeMax = 4000;
 
-/** They mark a place, or set something, and show nothing. */
-const unseen = /^(XE|TC|TA|RD|SET|ASK|PRIVATE|ADDIN|ADVANCE|PRINT|NEXT|FORMTEXT|HYPERLINK|)$/;
+/** They mark a place or set something, and show nothing, even with a stored result. */
+const unseen = /^(XE|TC|TA|RD|SET|ASK|PRIVATE)$/;
+const needsNoResult = /^(ADDIN|ADVANCE|PRINT|NEXT|FORMTEXT|HYPERLINK|)$/;
 
 export function kindOf({ code }: Field): string {
   return /^\s*(=|\w*)/.exec(code)?.[1]?.toUpperCase() ?? '';
+}
+
+export function hidesText(field: Field): boolean {
+  return !field.isInResult || unseen.test(kindOf(field));
 }
 
 export function linkOf(field: Field): string | undefined {
@@ -47,7 +52,7 @@ export function drawnField(field: Field, notices: Set<WordNotice>): string {
     if (!sign.isKnown) notices.add('symbols');
     return sign.text;
   }
-  const isUnseen = unseen.test(kind) || (kind === 'SEQ' && code.includes('\\h'));
+  const isUnseen = unseen.test(kind) || needsNoResult.test(kind) || (kind === 'SEQ' && code.includes('\\h'));
   if (!isUnseen) notices.add(kind === 'TOC' ? 'contents' : 'fields');
   return '';
 }

@@ -24,6 +24,10 @@ export const wordNotices = {
     fr: 'Des champs calculés n’ont pas de valeur enregistrée, et manquent. Mettez-les à jour dans Word (Ctrl+A, puis F9).',
     en: 'Some calculated fields have no saved value and are missing. Update them in Word (Ctrl+A, then F9).',
   },
+  dates: {
+    fr: 'Une date que Word met à jour tout seul est reprise telle qu’elle a été enregistrée : vérifiez-la.',
+    en: 'A date that Word updates by itself was kept as it was last saved: check it.',
+  },
   symbols: {
     fr: 'Des symboles inconnus sont remplacés par [?].',
     en: 'Unknown symbols were replaced with [?].',

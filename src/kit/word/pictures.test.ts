@@ -43,7 +43,7 @@ test('paths and automatic descriptions are no caption', () => {
     'logo.png',
     'https://example.org/a',
   ];
-  assert.deepEqual([...dropped, 'Le plan'].map(labelOf), ['', '', '', '', '', 'Le plan']);
+  assert.deepEqual([...dropped, 'Description : Le plan'].map(labelOf), ['', '', '', '', '', 'Le plan']);
 });
 
 test('a caption goes to its own picture, above or below, and not to the next one after a chart', () => {

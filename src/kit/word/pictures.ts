@@ -62,5 +62,6 @@ export function writtenDescription(...texts: readonly (string | undefined)[]): s
       .replace(/[ \t\r\n]+/g, ' ')
       .trim(),
   );
-  return lines.find((line) => line !== '' && !notWrittenByAPerson.some((sign) => sign.test(line))) ?? '';
+  const written = lines.map((line) => line.replace(/^(Description\s?: )+/, ''));
+  return written.find((line) => line !== '' && !notWrittenByAPerson.some((sign) => sign.test(line))) ?? '';
 }

@@ -8,6 +8,8 @@ import { openPackage } from './package.ts';
 import { type Reading, startReading } from './reading.ts';
 import { descendants } from './xml.ts';
 
+const contentsTitle = /^(sommaire|table des matières|(table of )?contents)\s*:?$/i;
+
 export function readWord(bytes: Uint8Array): WordReading {
   try {
     return { document: readDocument(startReading(openPackage(bytes))) };
@@ -21,7 +23,8 @@ export function readWord(bytes: Uint8Array): WordReading {
 
 function readDocument(reading: Reading): WordDocument {
   const { notices } = reading;
-  const blocks = blocksOf(readBody(reading));
+  const read = blocksOf(readBody(reading));
+  const blocks = notices.has('contents') ? read.filter(({ text }) => !contentsTitle.test(text)) : read;
   refuseIf(blocks.length === 0, 'empty');
   if (hasHeaderOrFooter(reading)) notices.add('headers');
   if (new Set(blocks.flatMap(({ level }) => level || [])).size > 2) notices.add('headingLevels');

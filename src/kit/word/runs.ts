@@ -4,7 +4,7 @@ import { textNodes } from '../editor/html-text.ts';
 import { isLinkAddress } from '../formats/markdown.ts';
 import { type Drawing, readDrawing } from './drawings.ts';
 import { equationText } from './equations.ts';
-import { drawnField, type Field, fieldCodeMax, kindOf, linkOf } from './fields.ts';
+import { drawnField, type Field, fieldCodeMax, hidesText, kindOf, linkOf } from './fields.ts';
 import { eachContent, fillOf } from './markup.ts';
 import { refuseIf } from './model.ts';
 import { type Place, type Reading, spend } from './reading.ts';
@@ -167,10 +167,11 @@ export class RunReader {
   #endField(look: RunLook): void {
     const { fields, reading } = this.#flow;
     const field = fields.pop();
-    if (!field || fields.some(({ isInResult }) => !isInResult)) return;
+    if (!field || fields.some(hidesText)) return;
     if (look.isHidden && !field.form) return;
     const kind = kindOf(field);
     this.#content.hasSequence ||= kind === 'SEQ';
+    if (kind === 'DATE' || kind === 'TIME') reading.notices.add('dates');
     if (kind === 'PAGEREF' && !this.#isInContents()) reading.notices.add('pageNumbers');
     if (!this.#isInContents()) this.#text(drawnField(field, reading.notices), look);
   }
@@ -182,7 +183,7 @@ export class RunReader {
   /** Says why it is not, unless it is blank. */
   #isShown(look: RunLook, isBlank = false): boolean {
     const { fields, reading } = this.#flow;
-    if (fields.some(({ isInResult }) => !isInResult)) return false;
+    if (fields.some(hidesText)) return false;
     if (!isBlank) for (const field of fields) field.hasResult = true;
     const isInContents = this.#isInContents();
     if (isInContents) reading.notices.add('contents');

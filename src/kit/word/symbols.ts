@@ -21,7 +21,7 @@ const fonts: Readonly<Record<string, ReadonlyMap<number, string>>> = {
     241: '⟩∫',
   }),
   wingdings: signsFrom({
-    40: '☎☎✉✉',
+    40: '☎☎✉✉✉✉✉✉',
     70: '☞',
     74: '☺ ☹',
     108: '●○■□□□□◆◆◆◆◆☒',

@@ -42,10 +42,11 @@ test('a field shows its result and never its code', () => {
   const total = `<w:fldSimple w:instr="=SUM(ABOVE)">${run('800')}</w:fldSimple>`;
   const link = field('HYPERLINK "https://example.org/a" \\l "b"', run('site'));
   assertImport(
-    paragraph(total + nested + field('XE "mot"')) + paragraph(link),
+    paragraph(total + nested + field('XE "mot"') + field('SET plan "B"', run('B'))) + paragraph(link),
     '800 oui\n\n[site](https://example.org/a#b)',
   );
   assertImport(paragraph(run('Total ') + field('=SUM(ABOVE)')), 'Total', ['fields']);
+  assertImport(paragraph(field('TIME', run('10.06.20'))), '10.06.20', ['dates']);
   assertImport(paragraph(run('p. ') + field('PAGEREF a', run('4'))), 'p. 4', ['pageNumbers']);
 });
 
@@ -66,7 +67,7 @@ test('boxes and lists of a form show what was chosen', () => {
 test('a table of contents is left out with a notice, and not what follows one that never ends', () => {
   const entry = `<w:hyperlink w:anchor="_Toc1">${run('Projet')}${field('PAGEREF _Toc1', run('2'))}</w:hyperlink>`;
   const contents = field('TOC \\o', entry);
-  assertImport(paragraph(contents) + paragraph('Suite'), 'Suite', ['contents']);
+  assertImport(paragraph('Sommaire') + paragraph(contents) + paragraph('Suite'), 'Suite', ['contents']);
   assertImport(paragraph(contents.slice(0, contents.lastIndexOf('<w:r>'))) + paragraph('Suite'), 'Suite', [
     'contents',
   ]);
@@ -113,7 +114,10 @@ test('an unknown element is reported wherever it stands, and its text is kept', 
 
 test('a text box is read once, whichever of its two forms is known', () => {
   const content = `<w:txbxContent>${paragraph('Encadré')}</w:txbxContent>`;
-  const modern = drawing(`<wps:wsp><wps:txbx>${content}</wps:txbx></wps:wsp>`).replace(/^<w:r>|<\/w:r>$/g, '');
+  const modern = drawing(`<wps:wsp><wps:txbx>${content}</wps:txbx></wps:wsp>`).replace(
+    /^<w:r>|<\/w:r>$/g,
+    '',
+  );
   const older = `<w:pict><v:shape><v:textbox>${content}</v:textbox></v:shape></w:pict>`;
   for (const needed of ['wps', 'w99']) {
     const both = `<mc:Choice Requires="${needed}">${modern}</mc:Choice><mc:Fallback>${older}</mc:Fallback>`;
