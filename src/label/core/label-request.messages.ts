@@ -14,6 +14,11 @@ export const labelRequestWords = {
   choose: { fr: 'Choisir un label', en: 'Choose a label' },
   save: { fr: 'Demander ce label', en: 'Apply for this label' },
   toGrant: { fr: 'Label à attribuer', en: 'Label to award' },
+  otherLabel: {
+    fr: (name: string) =>
+      `Ce projet refuse le label demandé, «\u00a0${name}\u00a0». Ses motifs doivent dire pourquoi.`,
+    en: (name: string) => `This draft refuses the label applied for, “${name}”. Its reasons must say why.`,
+  },
   howToChange: {
     fr: 'Pour attribuer un autre label de l’appel, demandez une modification du projet.',
     en: 'To award another of the call’s labels, request changes to the draft.',

@@ -1,5 +1,5 @@
-import type { ComponentChildren, JSX } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import type { ComponentChildren, JSX, VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
@@ -9,10 +9,12 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { stateNames } from '../core/messages.ts';
 import type { CriterionReason } from '../model/advice.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import { appealClock } from './appeal-clock.rules.ts';
 import { type DecisionText, overallKey, periodOf, wayAfter } from './decision.rules.ts';
 import { labelCredentialPath } from './grants.rules.ts';
@@ -231,6 +233,22 @@ export function CredentialLink({ visit, slug }: { visit: Visit; slug: string }):
   return (
     <p>
       <a href={visit.href(labelCredentialPath(slug))}>{teamDecisionWords.credential[visit.lang]}</a>
+    </p>
+  );
+}
+
+interface OtherLabelProps {
+  readonly lang: Lang;
+  readonly text: DecisionText;
+  readonly asked: NamedLabel | null | undefined;
+}
+
+/** A draft starts from the opinion's favourable reasons, which do not say why another label is granted. */
+export function OtherLabelWarning({ lang, text: { outcome, label }, asked }: OtherLabelProps): VNode | null {
+  if (outcome !== 'labelled' || !asked || !label || label.key === asked.key) return null;
+  return (
+    <p>
+      <strong>{labelRequestWords.otherLabel[lang](asked.name[lang])}</strong>
     </p>
   );
 }

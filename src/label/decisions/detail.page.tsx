@@ -8,6 +8,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
+import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { StandingBadge, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
@@ -291,6 +292,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
             steps={steps}
             names={names}
             limits={limits}
+            asked={(await findLabelRequest(visit.ctx, candidature.id)).chosen}
             letter={await draftLetter(visit, candidature, draft)}
           />
         )}

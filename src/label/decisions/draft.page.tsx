@@ -13,8 +13,9 @@ import { labelRequestWords } from '../core/label-request.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { type ChainStep, mandateFor, stepWaited } from '../model/approval-chain.rules.ts';
 import { periodEnd } from '../model/label-deadlines.rules.ts';
+import type { NamedLabel } from '../model/label-request.rules.ts';
 import { replyPeriod, usualReplyDays } from '../model/reply-period.rules.ts';
-import { DecisionSaid } from './decision.component.tsx';
+import { DecisionSaid, OtherLabelWarning } from './decision.component.tsx';
 import { type DecisionText, isAdverse, outcomesFrom, periodOf } from './decision.rules.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from './decision-signing.rules.ts';
 import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
@@ -262,11 +263,12 @@ export interface DraftProps {
   readonly limits: readonly ShownLimit[];
   /** The preview of the draft's letter. */
   readonly letter: VNode | null;
+  readonly asked: NamedLabel | null;
   readonly names: ReadonlyMap<string, string | null>;
 }
 
 /** The draft decision: what it says, who approves it, what the candidate was told; and the act of whoever is waited for. */
-export function DecisionDraft({ visit, path, file, steps, names, limits, letter }: DraftProps) {
+export function DecisionDraft({ visit, path, file, steps, names, limits, letter, asked }: DraftProps) {
   const { lang, viewer } = visit;
   const w = inLang(decisionWords, lang);
   const { draft, candidature, reports } = file;
@@ -297,6 +299,7 @@ export function DecisionDraft({ visit, path, file, steps, names, limits, letter 
           </strong>
         </p>
       )}
+      {text && <OtherLabelWarning lang={lang} text={text} asked={asked} />}
       {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}
       {text && <DecisionSaid visit={visit} call={candidature.call.content} text={text} />}
       {letter}

@@ -237,11 +237,12 @@ function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
   return rows.length === 0 ? [] : [{ kind: 'table', caption: w.pledgesCaption, head, rows }];
 }
 
-function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier, lang: Lang): PdfBlock[] {
-  if (commitments.length === 0) return [];
+function cents({ amountCents }: DepositCommitment): bigint | null {
+  return amountCents === null ? null : BigInt(amountCents);
+}
+
+export function commitmentTable(commitments: readonly DepositCommitment[], lang: Lang): PdfBlock {
   const w = inLang(downloadWords, lang);
-  const cents = ({ amountCents }: DepositCommitment): bigint | null =>
-    amountCents === null ? null : BigInt(amountCents);
   const rows = commitments.map((one) => [
     (one.wording[lang] ?? one.wording.fr) +
       (one.target ? `\n${targetText(one.target, lang)}` : '') +
@@ -250,6 +251,17 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
     amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due, lang),
   ]);
+  return {
+    kind: 'table',
+    caption: w.commitmentsCaption,
+    head: [w.commitment, w.owner, w.amount, w.due],
+    rows,
+  };
+}
+
+function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier, lang: Lang): PdfBlock[] {
+  if (commitments.length === 0) return [];
+  const w = inLang(downloadWords, lang);
   const cash = commitments.filter((one) => one.kind === 'cash');
   // Earlier versions keep their bytes.
   const showsKnownPart = !deposit || (deposit.documentVersion ?? 1) >= 3;
@@ -265,12 +277,15 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
   });
   const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;
   return [
-    { kind: 'table', caption: w.commitmentsCaption, head: [w.commitment, w.owner, w.amount, w.due], rows },
+    commitmentTable(commitments, lang),
     ...(isWorthAChart ? [{ kind: 'chart', caption: w.cashByPartner, bars } as const] : []),
   ];
 }
 
-function resolutionBlocks({ deliberations, isBefore09 }: PrintedDossier, lang: Lang): PdfBlock[] {
+export function resolutionBlocks(
+  { deliberations, isBefore09 }: Pick<PrintedDossier, 'deliberations' | 'isBefore09'>,
+  lang: Lang,
+): PdfBlock[] {
   const cited = ({ assembly, date, title, wording }: CitedDeliberation): string =>
     `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`;
   const items = deliberations.map((vote) =>

@@ -26,19 +26,23 @@ export async function filedDocuments(
     lang,
     format: 'pdf',
   }).catch(() => null);
-  const others = new Map(attachmentsOf(printed).map((one) => [one.sha256, one.filename]));
+  const files: Pick<Piece, 'filename' | 'sha256'>[] = attachmentsOf(printed);
   for (const { id: voteId, pieceId } of printed.votes.outside) {
     const isCited = printed.deliberations.some((one) => one.id === voteId);
     const resolution = isCited && pieceId !== null ? await findPiece(ctx, pieceId) : null;
-    if (resolution) others.set(resolution.sha256, resolution.filename);
+    if (resolution && !files.some((one) => one.sha256 === resolution.sha256)) files.push(resolution);
   }
-  for (const { sha256 } of uploads) others.delete(sha256);
+  const others = files.filter((file) => !uploads.some((one) => one.sha256 === file.sha256));
   return [
     {
       filename: `${slug}-v${number}.pdf`,
       bytes: pdf && BigInt(pdf.size),
       content: async () => pdf?.content() ?? null,
     },
-    ...[...others].map(([hash, filename]) => ({ filename, bytes: null, content: () => ctx.files.get(hash) })),
+    ...others.map(({ sha256, filename }) => ({
+      filename,
+      bytes: null,
+      content: () => ctx.files.get(sha256),
+    })),
   ];
 }

@@ -19,6 +19,7 @@ import { afterSignature, toTeams } from '../candidatures/mailed.component.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { outcomeNames as adviceNames } from '../committee/advice.messages.ts';
+import { OtherLabelWarning } from '../decisions/decision.component.tsx';
 import {
   type DecisionText,
   isAdverse,
@@ -63,7 +64,7 @@ import {
   mandateFor,
   stepWaited,
 } from '../model/approval-chain.rules.ts';
-import type { LabelRequest } from '../model/label-request.rules.ts';
+import type { LabelRequest, NamedLabel } from '../model/label-request.rules.ts';
 import { selectionWords } from './messages.ts';
 import { type OwnDecision, ownFault, ownFields, ownText, proposedAnswers } from './own-decision.page.ts';
 import type { Done, Ready, Step } from './step.page.ts';
@@ -313,7 +314,13 @@ function toSign({ ctx, viewer }: Visit, { candidature, draft, reports }: Decisio
   return mustTell ? [{ candidature, draft, step, effect: 'tell' }] : [];
 }
 
-function DraftText({ visit: { lang }, draft }: { visit: Visit; draft: Decision }): VNode {
+interface DraftTextProps {
+  readonly visit: Visit;
+  readonly draft: Decision;
+  readonly asked: NamedLabel | null | undefined;
+}
+
+function DraftText({ visit: { lang }, draft, asked }: DraftTextProps): VNode {
   const [w, sides] = [inLang(decisionWords, lang), inLang(writeDecisionWords, lang)];
   const { outcome, until, reasons, recommendations, considerations, letter, label } = presentText(draft);
   const notice = draft.notices.at(-1);
@@ -330,6 +337,7 @@ function DraftText({ visit: { lang }, draft }: { visit: Visit; draft: Decision }
   return (
     <>
       <strong>{outcome && decisionName(outcome, label, lang)}</strong>
+      <OtherLabelWarning lang={lang} text={presentText(draft)} asked={asked} />
       <TypedText text={texts.filter(Boolean).join('\n')} />
       {letter && (
         <details>
@@ -399,7 +407,13 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
             />
           ),
         },
-        { head: names.outcome, text: true, cell: (row) => <DraftText visit={visit} draft={row.draft} /> },
+        {
+          head: names.outcome,
+          text: true,
+          cell: (row) => (
+            <DraftText visit={visit} draft={row.draft} asked={requests.get(row.candidature.id)?.chosen} />
+          ),
+        },
         { head: w.effect, text: true, cell: (row) => w[row.effect] },
       ]}
     />

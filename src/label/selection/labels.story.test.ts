@@ -162,13 +162,18 @@ onPeople('each draft of a selection starts from its opinion, and may grant anoth
     });
   }
   showsStaff(
-    (await authority.get(`/decisions/${lille.slug}`)).shows(filled(w.rulesFor, community)),
+    (await authority.get(`/decisions/${lille.slug}`)).shows(
+      filled(w.rulesFor, community),
+      filled(w.otherLabel, 'Capitale'),
+    ),
     '1',
     'broken',
   );
   (await world.visitor().get(lille.path)).lacks(filled(w.grantedIs, community));
 
   const signing = await authority.get(`${stepPath('signature')}?selection=tout`);
+  signing.shows(filled(w.otherLabel, 'Capitale'));
+  (await authority.get(`/decisions/${douai.slug}`)).lacks(filled(w.otherLabel, 'Capitale'));
   (await authority.send(signing.form(selectionWords.confirm))).withStatus(200);
   for (const path of [lille.path, '/candidatures'])
     (await world.visitor().get(path)).shows(filled(w.grantedIs, community));

@@ -26,10 +26,9 @@ function warningsOf({ request, missed }: BriefingDossier, lang: Lang): string {
     .join('. ');
 }
 
-function rankingBlocks({ jury, dossiers, maxScore }: Briefing, lang: Lang): PdfBlock[] {
+function rankingBlocks({ jury, dossiers, maxScore, hasGroups }: Briefing, lang: Lang): PdfBlock[] {
   const w = inLang(briefingWords, lang);
   const criteria = jury.content.criteria.length > criterionColumnsMax ? [] : jury.content.criteria;
-  const hasGroups = dossiers.some((one) => one.group > 1);
   const hasWarnings = dossiers.some((one) => warningsOf(one, lang));
   const captionOf = ({ label, group }: BriefingDossier): string =>
     [w.ranking, label?.name[lang], hasGroups && (group > 0 ? w.group(group) : w.noScore)]

@@ -18,7 +18,7 @@ export function briefingDocument(briefing: Briefing, note: string, at: Date, lan
     meta: [],
     contents: w.contents,
     blocks: [{ kind: 'note', text: note }, ...comparisonBlocks(briefing, lang)],
-    sheets: briefing.dossiers.map((one) => dossierSheet(one, briefing.maxScore, lang)),
+    sheets: briefing.dossiers.map((one) => dossierSheet(one, briefing, lang)),
     longSheets: true,
     footer: `${w.confidential}. ${w.asOf(formatInstant(at, lang))}`,
     at,

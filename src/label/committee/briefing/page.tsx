@@ -69,7 +69,7 @@ interface Props {
 }
 
 function DossierSection({ lang, briefing, dossier }: Props & { readonly dossier: BriefingDossier }): VNode {
-  const { title, subtitle, meta, blocks, footer } = dossierSheet(dossier, briefing.maxScore, lang);
+  const { title, subtitle, meta, blocks, footer } = dossierSheet(dossier, briefing, lang);
   // A screen reader lists the tables by their captions, which must differ.
   const named = blocks.map(
     (block): PdfBlock =>

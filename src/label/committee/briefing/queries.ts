@@ -1,8 +1,10 @@
+import { type CitedDeliberation, recordedVotes } from '#council/public.ts';
 import { type MissedMark, missedMarks } from '#jury/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { answeredCall } from '../../calls/queries.ts';
 import { territoryNames } from '../../candidatures/corrections.queries.ts';
+import { votesHeldBy } from '../../filing/filed-version.queries.ts';
 import type { ReviewedJurySession } from '../../jury/sessions.queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
@@ -15,8 +17,11 @@ import { reasonsAmong } from '../../scoring/results.queries.ts';
 import { entrustedDeposit } from '../../scoring/reviews.queries.ts';
 import { invitedNames } from '../advice.queries.ts';
 
-export interface FiledFigures extends Pick<DepositContent, 'number' | 'carrier' | 'figures'> {
+export interface FiledFigures
+  extends Pick<DepositContent, 'number' | 'carrier' | 'summary' | 'figures' | 'commitments'> {
   readonly at: Date;
+  /** The councils' votes as of today, since one may come after the filing. */
+  readonly deliberations: readonly CitedDeliberation[];
   /** Without what is hidden from a jury. */
   readonly questionnaire: DepositContent['questionnaire'];
   /** Of the version of the call that it answered. */
@@ -36,6 +41,8 @@ export interface BriefingDossier extends RankingRow {
 export interface Briefing {
   readonly jury: ReviewedJurySession;
   readonly maxScore: number;
+  /** Whether some experts have no dossier in common with the others, so that there are several rankings. */
+  readonly hasGroups: boolean;
   /** By label, in the order of the call, then by rank. */
   readonly dossiers: readonly BriefingDossier[];
 }
@@ -60,13 +67,29 @@ export async function readBriefing(ctx: Ctx, jury: ReviewedJurySession): Promise
   }
   const order = ({ label }: RankingRow): number =>
     jury.content.variants.findIndex(({ key }) => key === label?.key);
-  return { jury, maxScore: scale.max, dossiers: dossiers.sort((a, b) => order(a) - order(b)) };
+  return {
+    jury,
+    maxScore: scale.max,
+    hasGroups: dossiers.some((one) => one.group > 1),
+    dossiers: dossiers.sort((a, b) => order(a) - order(b)),
+  };
 }
 
 async function filedFigures(ctx: Ctx, candidatureId: string): Promise<FiledFigures | null> {
   const deposit = await entrustedDeposit(ctx, candidatureId);
   if (!deposit) return null;
-  const { carrier, figures, questionnaire, call } = deposit.content;
+  const { carrier, summary, figures, commitments, questionnaire, call } = deposit.content;
   const { indicators } = (await answeredCall(ctx, call)).content;
-  return { number: deposit.number, at: deposit.at, carrier, figures, questionnaire, indicators };
+  const votes = await recordedVotes(ctx, `label/candidature/${candidatureId}`);
+  return {
+    number: deposit.number,
+    at: deposit.at,
+    carrier,
+    ...(summary && { summary }),
+    figures,
+    commitments,
+    deliberations: votesHeldBy(votes, ctx.now()),
+    questionnaire,
+    indicators,
+  };
 }

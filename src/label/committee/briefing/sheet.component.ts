@@ -6,10 +6,13 @@ import type { PdfBlock, PdfFact, PdfSheet } from '#kit/pdf/pdf-document.ts';
 import { briefingWords } from '../../core/briefing.messages.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import { ruleBlocks } from '../../dossier/governance/label-request.component.tsx';
+import { commitmentTable, resolutionBlocks } from '../../downloads/document.component.ts';
+import { filingWords } from '../../filing/messages.ts';
+import { langOf, textIn } from '../../letters/model/rules.ts';
 import type { RankingRow } from '../../scoring/ranking.queries.ts';
 import { rankText } from './comparison.component.ts';
 import { statedFigures } from './figures.component.ts';
-import type { BriefingDossier } from './queries.ts';
+import type { Briefing, BriefingDossier } from './queries.ts';
 
 export function meanText({ mean, scored }: RankingRow, maxScore: number, lang: Lang): string {
   const w = inLang(briefingWords, lang);
@@ -24,7 +27,7 @@ function placesText(places: readonly string[]): string {
   return places.slice(0, placesShown).join(', ') + (others > 0 ? ` +${others}` : '');
 }
 
-function factsOf(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfFact[] {
+function factsOf(dossier: BriefingDossier, { maxScore, hasGroups }: Briefing, lang: Lang): PdfFact[] {
   const w = inLang(briefingWords, lang);
   const awaited = dossier.assigned - dossier.reviews.length;
   return [
@@ -33,11 +36,28 @@ function factsOf(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfFac
     { label: w.mean, value: meanText(dossier, maxScore, lang) },
     {
       label: dossier.label ? labelRequestWords.rankInLabel[lang] : w.rank,
-      value: dossier.rank ? rankText(dossier) : '',
+      value: dossier.rank ? `${rankText(dossier)}${hasGroups ? ` (${w.group(dossier.group)})` : ''}` : '',
     },
     { label: w.belowMark, value: missedText(dossier.missed, lang) },
     { label: w.awaited, value: awaited > 0 ? String(awaited) : '' },
   ].filter(({ value }) => value !== '');
+}
+
+function summaryBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
+  const summary = filed?.summary;
+  return summary ? [{ kind: 'paragraph', text: textIn(summary, lang), lang: langOf(summary, lang) }] : [];
+}
+
+/** What the territory commits, and what its councils voted. */
+function supportBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
+  if (!filed) return [];
+  const { commitments, deliberations } = filed;
+  const votes = resolutionBlocks({ deliberations, isBefore09: false }, lang);
+  const heading: PdfBlock = { kind: 'heading', level: 2, text: filingWords.resolutions[lang] };
+  return [
+    ...(commitments.length > 0 ? [commitmentTable(commitments, lang)] : []),
+    ...(votes.length > 0 ? [heading, ...votes] : []),
+  ];
 }
 
 function figureBlocks(dossier: BriefingDossier, lang: Lang): PdfBlock[] {
@@ -68,16 +88,18 @@ function reasonBlocks({ reasons, comments }: BriefingDossier, lang: Lang): PdfBl
   ];
 }
 
-export function dossierSheet(dossier: BriefingDossier, maxScore: number, lang: Lang): PdfSheet {
+export function dossierSheet(dossier: BriefingDossier, briefing: Briefing, lang: Lang): PdfSheet {
   const w = inLang(briefingWords, lang);
   const { title, filed, request } = dossier;
   return {
     title: title[lang],
     ...(filed && { subtitle: filed.carrier }),
-    meta: factsOf(dossier, maxScore, lang),
+    meta: factsOf(dossier, briefing, lang),
     blocks: [
+      ...summaryBlocks(dossier, lang),
       ...figureBlocks(dossier, lang),
       ...ruleBlocks(request.rules, lang),
+      ...supportBlocks(dossier, lang),
       ...reasonBlocks(dossier, lang),
     ],
     footer: filed ? w.version(filed.number, formatDay(filed.at, lang)) : w.noVersion,

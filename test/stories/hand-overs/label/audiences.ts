@@ -25,7 +25,8 @@ const usualReasons: Readonly<Record<Group, string>> = {
   office: 'The office examines the filed version, of which this is no part.',
   filed: 'It is no part of the filed version.',
   expert: 'Experts score the filed version, of which this is no part.',
-  committee: 'The briefing compares labels, figures, rules and scores. The rest is in the dossier.',
+  committee:
+    'The briefing gives labels, figures, rules, commitments, votes and scores. The rest is in the dossier.',
   decision: 'A decision names the applicant and the label, and gives the authority’s own reasons.',
   mission: 'The mission’s page is public. It gives the leader, the building and the published pledges.',
 };
@@ -49,8 +50,8 @@ export function examinersAnd(...others: readonly (Group | Reader)[]): Readers {
 export const examiners: Readers = examinersAnd();
 export const compared: Readers = examinersAnd('committee');
 export const keyFigure: Readers = examinersAnd('committee', 'council', 'slides');
-export const pledge: Readers = examinersAnd('mission');
-export const councilPledge: Readers = examinersAnd('mission', 'council', 'slides');
+export const pledge: Readers = examinersAnd('committee', 'mission');
+export const councilPledge: Readers = examinersAnd('committee', 'mission', 'council', 'slides');
 export const mission: Readers = only(['mission'], 'The mission is set up after the decision.');
 export const seat: Readers = only(
   ['office', 'filed'],

@@ -42,8 +42,8 @@ export const forms = {
         /(?<!porte la |the )Capitale/,
       ),
       territory: marked('80021', compared, /Amiens|\b80021\b/),
-      aboutFr: marked('Présentation Cormoran', examiners),
-      aboutEn: marked('About Puffin', examiners),
+      aboutFr: marked('Présentation Cormoran', compared),
+      aboutEn: marked('About Puffin', compared),
     },
   },
   cover: {
@@ -164,8 +164,8 @@ export const forms = {
       owner: marked(
         council,
         only(
-          ['office', 'filed', 'expert', 'mission', 'slides'],
-          'Its own papers call it « l’assemblée ». The briefing and the decision list no pledge.',
+          ['office', 'filed', 'expert', 'committee', 'mission', 'slides'],
+          'Its own papers call it « l’assemblée ». The decision lists no pledge.',
         ),
       ),
       kind: marked('in_kind', councilPledge, /Belvédère.{0,150}en nature/),
@@ -196,7 +196,7 @@ export const forms = {
   letter: {
     route: `${dossier}/lettres/ajout`,
     fields: {
-      structure: marked('Banque Glycine', examinersAnd('council', 'slides', 'mission')),
+      structure: marked('Banque Glycine', examinersAnd('council', 'slides', 'committee', 'mission')),
       name: marked('Hortense Jasmin', examiners),
       capacity: marked('Gérante Lavande', examiners),
       email: marked('glycine@exemple.invalid', teamOnly),
@@ -232,11 +232,11 @@ export const forms = {
       assembly: marked('Commune de Roseval', pledge),
       date: marked('2026-09-17', pledge, '17 septembre 2026'),
       number: marked('DEL77Z', pledge),
-      object: marked('Soutien Sauge', examiners),
-      outcome: marked('adopted', examiners, /Sauge.{0,120}adoptée/i),
-      for: marked('61', examiners, /pour ?: 61/),
-      against: marked('19', examiners, /contre ?: 19/),
-      abstain: marked('11', examiners, /abstentions ?: 11/),
+      object: marked('Soutien Sauge', compared),
+      outcome: marked('adopted', compared, /Sauge.{0,120}adoptée/i),
+      for: marked('61', compared, /pour ?: 61/),
+      against: marked('19', compared, /contre ?: 19/),
+      abstain: marked('11', compared, /abstentions ?: 11/),
       files: marked(pdfNamed('tamaris.pdf'), examiners),
     },
   },
