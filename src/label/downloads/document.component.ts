@@ -152,7 +152,7 @@ function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: La
   return [
     { label: w.applicant, value: content.carrier },
     { label: labelRequestWords.asked[lang], value: content.label?.name[lang] ?? '' },
-    { label: w.organiser, value: external?.organiser ?? '' },
+    { label: w.organiser, value: deposit?.content.organiser ?? external?.organiser ?? '' },
     { label: w.reference, value: sent?.reference ?? '' },
     { label: w.version, value: deposit ? String(deposit.number) : '' },
     {

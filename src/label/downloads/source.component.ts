@@ -75,8 +75,8 @@ async function signatoryErasedAt(ctx: Ctx, { deposit, letters }: PrintedDossier)
 const lastCallVersion = `select max(version) from label.edition
   where slug = deposit.content -> 'call' ->> 'slug' and jsonb_typeof(deposit.content -> 'questionnaire') = 'object'`;
 
-/** SQL: a hash of what `coverFacts` reads from an outside call's record, which the team can correct. */
-const outsideCover = `select md5(jsonb_build_array(outside.organiser,
+/** SQL: a hash of the date and the reference of an outside call's submission, which the team can correct. */
+const outsideCover = `select md5(jsonb_build_array(
     case when outside.deposit = deposit.number then array[outside.filed_on, outside.reference] end)::text)
   from label.external_call as outside join label.candidature on candidature.id = outside.candidature_id
   where outside.candidature_id = deposit.candidature_id and known_from = 'never'`;

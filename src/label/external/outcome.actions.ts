@@ -73,7 +73,8 @@ export function saveFiling(
       );
       const [at, deposit] = [ctx.now(), await nextDeposit(held, id)];
       // Nothing is attested here: the organiser has its own form.
-      await storeDeposit(tx, at, viewer, id, depositOf(toFreeze, deposit, at, ''), input.look);
+      const content = { ...depositOf(toFreeze, deposit, at, ''), organiser: before.organiser };
+      await storeDeposit(tx, at, viewer, id, content, input.look);
       return store(tx, { ...before, ...filing, deposit });
     },
   });

@@ -97,7 +97,7 @@ export const filingForm: ActScreens = actScreens({
     return {
       title: filedOn ? w.editFiling : w.recordFiling,
       ...(filedOn
-        ? { saved: { filedOn, reference } }
+        ? { lead: w.correctsCover, saved: { filedOn, reference } }
         : { lead: w.filingLead, values: { filedOn: civilDay(ctx.now()) } }),
       crumbs: crumbsOf(lang, external),
       before: (

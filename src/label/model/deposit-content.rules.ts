@@ -31,6 +31,8 @@ export interface DepositContent {
   readonly call: { readonly slug: string; readonly version: number };
   readonly carrier: string;
   readonly title: Said;
+  /** Of an outside call. Absent before release 0.9. */
+  readonly organiser?: string;
   /** The places that it covers, by name and code. Absent before release 0.9, and where it names none. */
   readonly territory?: readonly string[];
   /** The project in a few sentences. An empty English text stands for the French one. Absent before release 0.9, and where there is none. */

@@ -84,6 +84,8 @@ onPeople(
     await recordVote(later, dossier, 'Soutien tardif');
     for (const path of [version, `${dossier}/externe`])
       (await later.get(path)).shows('Soutien tardif', () => laterVoteWords.added.fr('24 novembre 2026'));
+    const call = (await later.get(`${dossier}/externe/appel`)).form(externalWords.save);
+    (await later.send(call, { organiser: 'Agence Suroît' })).withStatus(200);
     assert.deepEqual(await bytesAt(later, `${version}/dossier.zip`), zip);
 
     // The cover follows a correction of the filing, whose files were stored.
@@ -91,6 +93,7 @@ onPeople(
     (await later.send(filing, { reference: 'REF-2026-41' })).withStatus(200);
     const corrected = unzipSync(await bytesAt(later, `${version}/dossier.docx`))['word/document.xml'];
     assert.ok(Buffer.from(corrected).includes('REF-2026-41'));
+    assert.ok(!Buffer.from(corrected).includes('Suroît'));
   },
 );
 
