@@ -10,6 +10,7 @@ import { cellLines } from '#kit/editor/html-table.ts';
 import { readBlocks } from '#kit/editor/read-text.ts';
 import type { WordNotice } from '#kit/word/messages.ts';
 import type { WordDocument } from '#kit/word/model.ts';
+import { openPackage } from '#kit/word/package.ts';
 import { readWord } from '#kit/word/read-word.ts';
 import { wordText } from '#kit/word/word-text.ts';
 import { descendants, parseXml, type Xml } from '#kit/word/xml.ts';
@@ -48,7 +49,7 @@ function importedWords({ blocks }: WordDocument): string[] {
 /** The text and the styles of an ODT. Each text gets an element of its own, since `parseXml` keeps no mixed content. */
 function flatDocument(path: string): Xml {
   const parts = unzipSync(readFileSync(path), {
-    filter: ({ name }) => /(^|\/)content\.xml$|^styles\.xml$/.test(name),
+    filter: ({ name }) => /^(content|styles)\.xml$/.test(name),
   });
   const xml = Object.values(parts)
     .map((part) => strFromU8(part).replace(/^<\?.*?\?>/, ''))
@@ -80,7 +81,7 @@ function announced(root: Xml): {
   apart: [WordNotice, string[]][];
   descriptions: string[];
 } {
-  const [body] = descendants(root, 'office:body');
+  const [body] = descendants(root, 'office:text');
   const words = (elements: Xml[]): string[] =>
     wordsOf(elements.map(({ children }) => children.map(textIn).join('')).join(' '));
   const hiddenStyles = everywhere(root, /^style:style$/)
@@ -111,6 +112,12 @@ function announced(root: Xml): {
   };
 }
 
+/** From the DOCX itself, since LibreOffice's plain text has no equations. */
+function equationSigns(bytes: Uint8Array): string {
+  const texts = descendants(openPackage(bytes).main.root, 'm:t').map(({ text }) => text);
+  return wordsOf(texts.join(' ')).join('');
+}
+
 const moving: readonly WordNotice[] = ['textBoxes', 'footnotes', 'picturesMoved', 'picturesPlaced'];
 
 /** `told` counts the words that differ and that a notice accounts for. `silent` lists the others. */
@@ -118,6 +125,7 @@ function compare(
   document: WordDocument,
   plain: string,
   flat: Xml,
+  signs: string,
 ): { words: number; told: number; silent: string[] } {
   const isTold = ([notice]: [WordNotice, string[]]): boolean => document.notices.includes(notice);
   const { left, placed, apart, descriptions } = announced(flat);
@@ -132,11 +140,6 @@ function compare(
     dates.length > 0 && document.notices.includes('dates')
       ? added.filter((word) => /^\d{1,4}$/.test(word)).slice(0, 3 * dates.length)
       : [];
-  const signs = wordsOf(
-    everywhere(flat, /^:?math$/)
-      .map(textIn)
-      .join(' '),
-  ).join('');
   const equations = document.notices.includes('equations')
     ? added.filter((word) => [...word].every((sign) => signs.includes(sign)))
     : [];
@@ -207,7 +210,12 @@ export async function benchWordFiles(say: (line: string) => void): Promise<void>
         say(`| ${name} | LibreOffice cannot convert it | | | ${time} |`);
       else {
         const plain = readFileSync(`${converted}.accepted.txt`, 'utf8');
-        const { words, told, silent } = compare(reading.document, plain, flatDocument(`${converted}.odt`));
+        const { words, told, silent } = compare(
+          reading.document,
+          plain,
+          flatDocument(`${converted}.odt`),
+          equationSigns(bytes),
+        );
         say(
           `| ${name} | ${words} | ${told} | ${[silent.length, ...silent.slice(0, 30)].join(' ')} | ${time} |`,
         );

@@ -53,4 +53,6 @@ export function alsoTell({ notice }: EditorContext, text: string, kind: LineKind
   if (lines.length === 0) notice.replaceChildren();
   else if (!notice.firstElementChild) notice.append(element('div', {}, ...lines), close);
   else if (isNew) notice.firstElementChild.append(...lines.slice(-1));
+  // The lines of an import may have to be scrolled.
+  if (kind === 'lasting') notice.firstElementChild?.setAttribute('tabindex', '0');
 }
