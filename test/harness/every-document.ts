@@ -27,9 +27,11 @@ import { claims } from './follow-up-steps.ts';
 import { anotherFile, fills } from './funding-steps.ts';
 import { inviteLetter, signLetter } from './letter-steps.ts';
 import { accepted } from './own-council.ts';
+import { attachFile } from './piece-steps.ts';
 import { applyFor, openPlaceCall } from './place-steps.ts';
 import { runTask } from './scheduler.ts';
 import { storedRow, storedRows } from './stored.ts';
+import { signedPdf } from './support-steps.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -86,6 +88,12 @@ async function territoryPapers(world: World): Promise<Downloads> {
   const application = await applyFor(world, call, 1);
   const { link } = await inviteLetter(world);
   await signLetter(world.visitor(), link);
+  await attachFile(
+    await as('territory-lead')(world),
+    `${rehearsalFile}/dossier/pieces`,
+    'annexe',
+    signedPdf('annexe'),
+  );
   await fileRehearsal(world);
   const { edition_id } = await storedRow(world, 'label.candidature', {
     id: exampleId('candidature/digital-grenoble-repetition'),
@@ -97,6 +105,7 @@ async function territoryPapers(world: World): Promise<Downloads> {
     'outreach.receipt': [reader, `${call}/dossiers/${application.id}?recepisse=pdf`],
     'label.edition': [reader, `/en/appels/${slug}/edition.pdf`],
     'label.dossier': [reader, `${rehearsalFile}/depots/1/dossier.pdf`],
+    'label.complete-dossier': [reader, `${rehearsalFile}/depots/1/dossier-complet.pdf`],
     'label.letter': [reader, `${link}/lettre.pdf`],
     'label.receipt': [reader, `${rehearsalFile}/depots/1/recepisse.pdf`],
   };

@@ -50,6 +50,20 @@ export type DossierBlock =
   | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }
   | { readonly kind: 'data'; readonly title: string; readonly content: DataContent; readonly source: string };
 
+/** An uploaded file at the end of a dossier's PDF. */
+export interface Appendix {
+  /** Neighbours that share it have one line in the contents. */
+  readonly chapter: string;
+  readonly title: string;
+  /** Null if its pages cannot be shown. It then gets one page, with `remark`. */
+  readonly pdf: {
+    readonly sha256: string;
+    readonly pages: number;
+    open(): Promise<ReadableStream<Uint8Array> | null>;
+  } | null;
+  readonly remark: string;
+}
+
 export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   readonly layout: 'dossier';
   readonly subtitle: string;
@@ -59,6 +73,8 @@ export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   /** Comes before the contents in a PDF. */
   readonly opening: readonly PdfBlock[];
   readonly blocks: readonly DossierBlock[];
+  /** A PDF that shows pages of these does not meet its `standard`. */
+  readonly appendices?: readonly Appendix[];
 }
 
 export function isDossier(document: object): document is Dossier {

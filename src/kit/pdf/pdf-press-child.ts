@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { NodeCompiler, type NodeTypstDocument } from '@myriaddreamin/typst-ts-node-compiler';
 import { typefacePath } from '../files/typeface-path.ts';
 import type { PdfStandard } from './pdf-document.ts';
+import { type InspectedPdf, inspectPdf } from './pdf-inspection.ts';
 import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
@@ -18,6 +19,13 @@ export interface PrintJob {
   readonly standard: PdfStandard;
   readonly at: number;
   readonly usesHostFonts?: boolean;
+  /** It holds pages of other PDFs, which neither standard allows. */
+  readonly appendsPdfs?: boolean;
+}
+
+/** The path of an uploaded PDF. */
+export interface InspectionJob {
+  readonly inspect: string;
 }
 
 export type Printed =
@@ -30,7 +38,10 @@ const layouts = {
   photos: readFileSync(new URL('./photo-pages.typ', import.meta.url), 'utf8'),
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
   brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
-  dossier: brochureParts + readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8'),
+  dossier:
+    brochureParts +
+    readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8') +
+    readFileSync(new URL('./appendices.typ', import.meta.url), 'utf8'),
   slides: brochureParts + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),
 };
 const compilers = new Map<PrintJob['layout'], NodeCompiler>();
@@ -47,7 +58,39 @@ function compilerFor(layout: PrintJob['layout']): NodeCompiler {
   return compiler;
 }
 
-process.on('message', (job: PrintJob) => process.send?.(print(job)));
+process.on('message', async (job: PrintJob | InspectionJob) =>
+  process.send?.('inspect' in job ? await inspect(job) : print(job)),
+);
+
+/** A PDF takes pages of its own version or an earlier one. */
+const latestVersion = '2.0';
+
+async function inspect({ inspect: path }: InspectionJob): Promise<InspectedPdf> {
+  const compiler = compilerFor('photos');
+  const file = readFileSync(path);
+  try {
+    compiler.mapShadow(join(import.meta.dirname, 'upload.pdf'), file);
+    return await inspectPdf(file, (pages) => {
+      const mainFileContent = pages.map((page) => `#page(image("upload.pdf", page: ${page}))`).join('\n');
+      const compiled = compiler.compile({ mainFileContent });
+      if (!compiled.result) throw new Error(JSON.stringify(compiled.takeError()?.shortDiagnostics));
+      return compiler.pdf(compiled.result, { pdfStandard: latestVersion }).length;
+    });
+  } finally {
+    compiler.resetShadow();
+    compiler.evictCache(0);
+  }
+}
+
+/** Only the accessible standard reports the signs that no font draws. It also refuses the appended pages, which is expected. */
+function withAppendedPages(inStandard: (standard: string) => Uint8Array): Uint8Array {
+  try {
+    return inStandard('ua-1');
+  } catch (error) {
+    if (String(error).includes('could not be displayed')) throw error;
+    return inStandard(latestVersion);
+  }
+}
 
 /** The process ends after such a job, so they are not unmapped. */
 function mapFolder(compiler: NodeCompiler, folder: string): void {
@@ -70,10 +113,10 @@ function print(job: PrintJob): Printed {
     });
     if (!compiled.result)
       return { ok: false, message: JSON.stringify(compiled.takeError()?.shortDiagnostics) };
-    const inStandard = (pdfStandard: PdfStandard): Uint8Array =>
+    const inStandard = (pdfStandard: string): Uint8Array =>
       compiler.pdf(compiled.result as NodeTypstDocument, { pdfStandard, creationTimestamp: job.at });
     // Always tried, because it refuses what a reader who does not see would lack; then written as it is kept.
-    const accessible = inStandard('ua-1');
+    const accessible = job.appendsPdfs ? withAppendedPages(inStandard) : inStandard('ua-1');
     const bytes = job.standard === 'ua-1' ? accessible : titleShown(inStandard('a-2a'));
     if (job.onDisk) writeFileSync(job.onDisk.output, bytes);
     return { ok: true, bytes: job.onDisk ? new Uint8Array() : bytes };

@@ -1,6 +1,7 @@
 import { renderSVG } from 'uqr';
 import type { Said } from '../base/i18n.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
+import { appendedFiles, appendicesData } from './appendices-data.ts';
 import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData, slideData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
@@ -79,12 +80,16 @@ export function pageData(
 
 type SetText = (text: string, limit?: number) => string;
 
-function dossierData({ lang, coverText, opening, meta, issuedBefore09 }: Dossier, set: SetText): object {
+function dossierData(
+  { lang, coverText, opening, meta, issuedBefore09, appendices }: Dossier,
+  set: SetText,
+): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
     splitsRows: !issuedBefore09,
     coverText: set(coverText),
     opening: blocksData(opening, set),
+    appendices: appendices && appendicesData(appendices, set),
     meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),
   };
 }
@@ -316,6 +321,7 @@ export async function printPdf(
         layout: 'slides' in document ? 'slides' : layout,
         data,
         files,
+        uploads: isDossier(document) ? appendedFiles(document.appendices) : undefined,
         standard: document.standard,
         at,
         usesHostFonts: !!hostFonts || isEarlier(document, head),

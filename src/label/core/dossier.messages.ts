@@ -43,6 +43,7 @@ export const dossierWords = {
   check: { fr: 'Vérifier le dossier', en: 'Check the application' },
   file: { fr: 'Déposer', en: 'Submit' },
   download: { fr: 'Télécharger le dossier', en: 'Download the application' },
+  completePdf: { fr: 'PDF complet, avec les pièces signées', en: 'Complete PDF, with the signed papers' },
   withAttachments: { fr: 'ZIP avec les pièces', en: 'ZIP with attachments' },
   earlierValues: { fr: 'Valeurs antérieures :', en: 'Earlier values:' },
   reason: { fr: (reason: string) => `Raison : ${reason}`, en: (reason: string) => `Reason: ${reason}` },

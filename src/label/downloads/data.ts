@@ -1,4 +1,4 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
-import { filedDossier } from './source.component.ts';
+import { completeDossier, filedDossier } from './source.component.ts';
 
-export const downloadsData: DataDeclaration = { tables: {}, documents: [filedDossier] };
+export const downloadsData: DataDeclaration = { tables: {}, documents: [filedDossier, completeDossier] };

@@ -108,3 +108,50 @@ export const supportWords = {
     en: (names: readonly string[], remark: string) => `${remark.replace(/\.$/, '')}: ${names.join(', ')}.`,
   },
 } as const;
+
+/** The pages that end the jury's PDF. */
+export const appendixWords = {
+  annexes: { fr: 'Documents joints', en: 'Attached documents' },
+  letters: { fr: 'Lettres signées', en: 'Signed letters' },
+  resolutions: { fr: 'Délibérations jointes', en: 'Attached resolutions' },
+  title: {
+    fr: (number: string, name: string) => `Pièce jointe ${number} : ${name}`,
+    en: (number: string, name: string) => `Attachment ${number}: ${name}`,
+  },
+  annotations: {
+    fr: 'La signature électronique, les champs ou les annotations de ce fichier ne sont pas reproduits. L’original est dans l’archive ZIP.',
+    en: 'This file’s electronic signature, form fields or annotations are not reproduced. The original is in the ZIP archive.',
+  },
+  notPdf: {
+    fr: 'Ce fichier n’est pas un PDF. Il n’est donc pas reproduit ici.',
+    en: 'This file is not a PDF, so it is not reproduced here.',
+  },
+  damaged: {
+    fr: 'Ce PDF est endommagé ou illisible. Ses pages ne sont pas reproduites ici.',
+    en: 'This PDF is damaged or unreadable. Its pages are not reproduced here.',
+  },
+  encrypted: {
+    fr: 'Ce PDF est protégé. Ses pages ne sont pas reproduites ici.',
+    en: 'This PDF is protected. Its pages are not reproduced here.',
+  },
+  tooLarge: {
+    fr: 'Ce PDF est trop volumineux pour être reproduit ici.',
+    en: 'This PDF is too large to be reproduced here.',
+  },
+  noRoom: {
+    fr: 'Avec les images et les autres pièces du dossier, ce PDF est trop volumineux pour être reproduit ici.',
+    en: 'With the application’s pictures and other attachments, this PDF is too large to be reproduced here.',
+  },
+  missing: { fr: 'Ce fichier est introuvable sur le site.', en: 'This file cannot be found on the site.' },
+  inArchive: {
+    fr: (number: string, name: string) =>
+      `Le fichier « ${name} » porte le numéro ${number} dans l’archive ZIP, qui se télécharge au même endroit que ce PDF.`,
+    en: (number: string, name: string) =>
+      `The file “${name}” is number ${number} in the ZIP archive, which you can download from the same place as this PDF.`,
+  },
+  askSite: {
+    fr: (name: string) => `Demandez « ${name} » à l’équipe de la candidature.`,
+    en: (name: string) => `Ask the application’s team for “${name}”.`,
+  },
+  fileSuffix: { fr: 'complet', en: 'complete' },
+} as const;

@@ -1,3 +1,4 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
@@ -21,9 +22,16 @@ import { readFiling } from '../filing/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { blocksOf, filesOf } from '../model/rich-answer.rules.ts';
 import { archivedFiles, zipEntries } from './archive.page.ts';
-import { downloadWords } from './messages.ts';
+import { attachmentsOf } from './attachments.component.ts';
+import { appendixWords, downloadWords } from './messages.ts';
 import { type DossierVersion, readPrintedDossier } from './queries.ts';
-import { dossierSource, filedDossier, filedPictures, variantOf } from './source.component.ts';
+import {
+  completeDossier,
+  dossierSource,
+  filedDossier,
+  filedPictures,
+  variantOf,
+} from './source.component.ts';
 
 export const formats = ['pdf', 'docx', 'zip'] as const;
 export type VersionLoader = (visit: Visit) => Promise<DossierVersion>;
@@ -66,6 +74,40 @@ export function downloadDossier(format: Format, load: VersionLoader): Screen {
   };
 }
 
+/** The jury's PDF: the dossier, then the pages of its attachments. */
+export function downloadComplete(load: VersionLoader): Screen {
+  return async (visit) => {
+    const version = await load(visit);
+    return queued(() => completeFile(visit, version))(visit);
+  };
+}
+
+async function completeFile(visit: Visit, version: DossierVersion): Promise<Response> {
+  const { ctx, lang } = visit;
+  const { candidature, deposit } = version;
+  const name = `${fileName(version, lang)}-${appendixWords.fileSuffix[lang]}`;
+  const printed = await readPrintedDossier(ctx, version);
+  if (deposit) {
+    const kind = attachmentsOf(printed).length > 0 ? completeDossier : filedDossier;
+    return issuedDownload(
+      ctx,
+      kind,
+      { record: deposit.id, ...variantOf(version), lang, format: 'pdf' },
+      name,
+    );
+  }
+  const pictures = await drawLook(visit, candidature, []);
+  const bytes = await oneLargeDocumentAtATime(async () => {
+    const { document, head } = await dossierSource(ctx, printed, pictures, lang, 'complete');
+    return renderPdf(document, head);
+  });
+  return download(bytes, `${name}.pdf`, mediaTypes.pdf);
+}
+
+function fileName({ candidature, deposit }: DossierVersion, lang: Lang): string {
+  return `${candidature.slug}-${deposit ? `v${deposit.number}` : downloadWords.draft[lang].toLowerCase()}`;
+}
+
 async function filedFile(
   visit: Visit,
   version: DossierVersion,
@@ -73,7 +115,7 @@ async function filedFile(
   format: Format,
 ): Promise<Response> {
   const { ctx, lang } = visit;
-  const name = `${version.candidature.slug}-v${deposit.number}`;
+  const name = fileName(version, lang);
   const asked = { record: deposit.id, ...variantOf(version), lang };
   if (format !== 'zip') return issuedDownload(ctx, filedDossier, { ...asked, format }, name);
   const pdf = await issuedFile(ctx, filedDossier, { ...asked, format: 'pdf' });
@@ -91,7 +133,7 @@ async function filedFile(
 async function draftFile(visit: Visit, version: DossierVersion, format: Format): Promise<Response> {
   const { ctx, lang } = visit;
   const { candidature, content } = version;
-  const name = `${candidature.slug}-${downloadWords.draft[lang].toLowerCase()}`;
+  const name = fileName(version, lang);
   const printed = await readPrintedDossier(ctx, version);
   // A PDF draws a map from its SVG.
   const pictures = await drawLook(visit, candidature, format === 'pdf' ? [] : blocksOf(content));

@@ -1,6 +1,7 @@
 import type { Gate, Route } from '#kit/http/route.ts';
 import { at, signedIn } from '#kit/http/route-line.ts';
 import {
+  downloadComplete,
   downloadDossier,
   draftVersion,
   formats,
@@ -9,11 +10,12 @@ import {
   versionPicture,
 } from './page.ts';
 
-/** `dossier.pdf`, `dossier.docx` and `dossier.zip` below `folder`. `load` refuses whoever may not read that version. */
+/** `dossier.pdf`, `dossier.docx`, `dossier.zip` and `dossier-complet.pdf` below `folder`. `load` refuses whoever may not read that version. */
 function downloadRoutes(folder: string, gate: Gate, load: VersionLoader): Route[] {
-  return formats.map((format) =>
-    at('GET', `${folder}/dossier.${format}`, gate, downloadDossier(format, load)),
-  );
+  return [
+    ...formats.map((format) => at('GET', `${folder}/dossier.${format}`, gate, downloadDossier(format, load))),
+    at('GET', `${folder}/dossier-complet.pdf`, gate, downloadComplete(load)),
+  ];
 }
 
 /** The same for a filed version, with its pictures. */

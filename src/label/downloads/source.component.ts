@@ -2,7 +2,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
-import type { DocumentSource } from '#kit/context/issued-shape.ts';
+import type { DocumentSource, IssuedRef } from '#kit/context/issued-shape.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { inTimeZone } from '#kit/dates/instant.ts';
 import { letterheadAt } from '#people/public.ts';
@@ -11,6 +11,7 @@ import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { filedVersion } from '../filing/filed-version.queries.ts';
 import type { Frozen } from '../model/deposit-content.rules.ts';
 import { filesOf, type Look } from '../model/rich-answer.rules.ts';
+import { appendicesOf } from './appendices.component.ts';
 import { dossierDocument, plainDocument } from './document.component.ts';
 import {
   type DossierVersion,
@@ -26,6 +27,8 @@ export interface Pictures {
   readonly made: ReadonlyMap<string, Buffer>;
 }
 
+export type Edition = 'accessible' | 'complete';
+
 export function filedPictures({ look }: Deposit): Pictures {
   return { look: look ?? { colour: null, logo: null, maps: [] }, made: new Map() };
 }
@@ -34,12 +37,13 @@ export function pictureHashes(content: Frozen, { maps, logo }: Look): Set<string
   return new Set([...filesOf(content), ...maps, ...(logo ? [logo] : [])].map((one) => one.sha256));
 }
 
-/** It holds all the pictures in memory. */
+/** It holds all the pictures in memory. `complete` is the jury's PDF, which ends with the attachments' pages. */
 export async function dossierSource(
   ctx: Ctx,
   printed: PrintedDossier,
   { look, made }: Pictures,
   lang: Lang,
+  edition: Edition = 'accessible',
 ): Promise<DocumentSource> {
   const { candidature, content, deposit, letters } = printed;
   const files = new Map<string, Buffer>();
@@ -48,17 +52,24 @@ export async function dossierSource(
     const bytes = made.get(hash) ?? (await logoBytes(ctx, hash));
     if (bytes) files.set(hash, bytes);
   }
-  const isPlain = deposit !== null && (deposit.documentVersion ?? 1) < 3;
+  const pictureBytes = [...files.values()].reduce((sum, file) => sum + file.length, 0);
+  const appended = edition === 'complete' ? await appendicesOf(ctx.files, printed, pictureBytes, lang) : null;
+  const isPlain = !appended && deposit !== null && (deposit.documentVersion ?? 1) < 3;
   const head = await letterheadAt(ctx, candidature.organisationId, deposit?.at);
   const siteLogo = isPlain ? null : (files.get(look.logo?.sha256 ?? '') ?? null);
   return {
     document: inTimeZone(deposit?.timeZone, () =>
-      isPlain ? plainDocument(printed, lang) : dossierDocument(printed, { lang, look, files }),
+      isPlain
+        ? plainDocument(printed, lang)
+        : {
+            ...dossierDocument(printed, { lang, look, files }),
+            ...(appended && { appendices: appended.appendices }),
+          },
     ),
     head: { ...head, logo: head.logo ?? siteLogo },
     nameIds: letters.filter((one) => one.signatoryName !== null).map((one) => one.id),
     erasedAt: await signatoryErasedAt(ctx, printed),
-    isIncomplete: files.size < hashes.size,
+    isIncomplete: files.size < hashes.size || appended?.isIncomplete === true,
   };
 }
 
@@ -87,6 +98,8 @@ export function variantOf({ candidature, expertVariant }: DossierVersion): { var
   return candidature.isExternal ? {} : { variant: '' };
 }
 
+const stillNamed = 'select letter_id from label.letter_signatory where name is not null';
+
 export const filedDossier: IssuedKind = {
   name: 'label.dossier',
   issued: `select id::text, coalesce((${outsideCover}), ''), at from label.deposit
@@ -95,14 +108,34 @@ export const filedDossier: IssuedKind = {
       and exists (select from label.assignment where candidature_id = deposit.candidature_id)`,
   formats: ['pdf', 'docx'],
   isLarge: true,
-  stillNamed: 'select letter_id from label.letter_signatory where name is not null',
-  describe: async (ctx, { record, variant, lang }) => {
-    const filed = await filedVersion(ctx, record);
-    if (!filed) return null;
-    const { candidature, deposit } = filed;
-    const version = variant.startsWith(forExperts)
-      ? await expertVersion(ctx, candidature, deposit)
-      : { ...filed, content: deposit.content };
-    return dossierSource(ctx, await readPrintedDossier(ctx, version), filedPictures(deposit), lang);
-  },
+  stillNamed,
+  describe: (ctx, ref) => filedSource(ctx, ref, 'accessible'),
 };
+
+/** A version without any attachment has no such file: its accessible PDF is complete. */
+export const completeDossier: IssuedKind = {
+  name: 'label.complete-dossier',
+  issued: `select * from (${filedDossier.issued}) as version (record, variant, at)
+    where record in (select id::text from label.deposit where jsonb_array_length(pieces) > 0
+      or exists (select from label.letter where letter.candidature_id = deposit.candidature_id and file_sha256 is not null
+        and deposit.content -> 'letters' @> jsonb_build_array(jsonb_build_object('id', letter.id))))`,
+  formats: ['pdf'],
+  isLarge: true,
+  isNewIn09: true,
+  stillNamed,
+  describe: (ctx, ref) => filedSource(ctx, ref, 'complete'),
+};
+
+async function filedSource(
+  ctx: Ctx,
+  { record, variant, lang }: IssuedRef,
+  edition: Edition,
+): Promise<DocumentSource | null> {
+  const filed = await filedVersion(ctx, record);
+  if (!filed) return null;
+  const { candidature, deposit } = filed;
+  const version = variant.startsWith(forExperts)
+    ? await expertVersion(ctx, candidature, deposit)
+    : { ...filed, content: deposit.content };
+  return dossierSource(ctx, await readPrintedDossier(ctx, version), filedPictures(deposit), lang, edition);
+}

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { languages } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import type { AskedFile, FileKey } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -64,6 +65,9 @@ export async function missingFiles({ db }: Db, kind: IssuedKind, limit: number):
     order by at desc nulls last, record, variant, wanted_lang desc, wanted_format desc limit ${limit}`.execute(
     db,
   );
+  if (!kind.isNewIn09) return rows;
+  for (const [rank, { at }] of rows.entries())
+    if (at && (await issuedBefore09({ db }, at))) return rows.slice(0, rank);
   return rows;
 }
 
