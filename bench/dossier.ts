@@ -1,5 +1,6 @@
 // The time and the peak memory of a dossier's files, up to the limit of pictures, with the heap of a 512 MB host.
 // Options: PICTURES (2,20,60). Each picture comes with two pages of text and tables.
+// A last step adds twelve scanned letters of 3.3 MB, which is about what the jury's PDF can take.
 // With DOSSIERS, it files that many dossiers of the first size instead. It ends with the size of the stored files and of a backup.
 
 import assert from 'node:assert/strict';
@@ -15,6 +16,7 @@ import { embedsMax } from '#label/dossier/answers/rules.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { writeAnswer } from '../test/harness/dossier-steps.ts';
 import { uploadPicture } from '../test/harness/rich-answer-steps.ts';
+import { uploadLetter } from '../test/harness/support-steps.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { select } from '../test/upgrade/snapshot.ts';
@@ -32,6 +34,13 @@ async function photograph(): Promise<File> {
     .jpeg()
     .toBuffer();
   return new File([new Uint8Array(jpeg)], 'photo.jpg');
+}
+
+/** A photograph, of which the upload makes a PDF. */
+async function scannedLetter(): Promise<File> {
+  const noise = { type: 'gaussian', mean: 128, sigma: 40 } as const;
+  const page = sharp({ create: { width: 1900, height: 2650, channels: 3, background: 'grey', noise } });
+  return new File([new Uint8Array(await page.jpeg({ quality: 90 }).toBuffer())], 'lettre.jpg');
 }
 
 function answerText(rank: number, picture: string): string {
@@ -120,7 +129,7 @@ async function measureSize(
     },
     'The zip from stored files': filedZip,
   };
-  for (const [name, download] of Object.entries(steps)) {
+  const measureStep = async (name: string, download: (lead: Visitor) => Promise<Buffer>): Promise<void> => {
     let size = 0;
     const { before, peak, ms } = await measure(site, async (lead) => {
       size = (await download(lead)).length;
@@ -128,7 +137,17 @@ async function measureSize(
     assert.ok(size > 100_000 * pictures, 'the file holds its pictures');
     const sizes = [size, before * 1e6, peak * 1e6].map(megabytes);
     say(`| ${[pictures, name, ...sizes, `${(ms / 1000).toFixed(1)} s`].join(' | ')} |`);
-  }
+  };
+  for (const [name, download] of Object.entries(steps)) await measureStep(name, download);
+  await measure(site, async (lead) => {
+    for (let rank = 1; rank <= 12; rank += 1)
+      (await uploadLetter(lead, dossier, `Atelier ${rank}`, { files: await scannedLetter() })).withStatus(
+        200,
+      );
+  });
+  await measureStep('The draft’s complete PDF, with twelve letters', (lead) =>
+    lead.download(`${dossier}/dossier-complet.pdf`),
+  );
 }
 
 async function fileMany(site: MeasuredSite, pictures: number): Promise<void> {

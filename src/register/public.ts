@@ -194,7 +194,7 @@ export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { coversEnough, isHeadline } from './figures/headline.rules.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
 export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
-export { lowerBoundWords } from './figures/lower-bounds.rules.ts';
+export { isPartialTotal, lowerBoundWords } from './figures/lower-bounds.rules.ts';
 export {
   countStartups,
   type DirectoryMeasure,
@@ -264,7 +264,7 @@ export { listBuildings } from './places/buildings.queries.ts';
 export { everyEpci, findEpci } from './places/epci.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
 export { type CountedPerimeter, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
-export { countedPerimeter } from './places/local-rows.queries.ts';
+export { countedPerimeter, inPlaces } from './places/local-rows.queries.ts';
 export { cityName } from './places/major-cities.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';

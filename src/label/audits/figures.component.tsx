@@ -5,7 +5,8 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { hasTimeLeft, lowerBoundWords, newlyListedText, percentDone, signedText } from '#register/public.ts';
+import { hasTimeLeft, newlyListedText, percentDone, signedText } from '#register/public.ts';
+import { isCountedMinimum } from '../dossier/figures/counts.rules.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import type { AuditFigure } from '../model/audit-copy.rules.ts';
 import { figureWords } from './figures.messages.ts';
@@ -14,10 +15,8 @@ import { auditWords } from './messages.ts';
 
 const words = { ...auditWords, ...figureWords };
 
-/** A count that lacks some companies, or adds brackets, is a minimum that the true figure may equal. */
 function valueText(figure: AuditFigure, lang: Lang): string {
-  if (!figure.definition || figure.precision !== 'more_than') return figureText(figure, lang);
-  return `${lowerBoundWords.atLeast[lang]} ${figureText({ ...figure, precision: 'exact' }, lang)}`;
+  return figureText({ ...figure, isMinimum: isCountedMinimum(figure) }, lang);
 }
 
 function side(visit: Visit, figure: AuditFigure | null, filed: AuditFigure | null = null): VNode {

@@ -2,12 +2,14 @@
 
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
 import { BlockContent } from '../dossier/embeds/block.component.tsx';
+import { isCountedMinimum, kindOf, proposedCount } from '../dossier/figures/counts.rules.ts';
 import { exportedFigure, FigureSource } from '../dossier/figures/figure.component.tsx';
 import { deadlineText } from '../letters/deadline/messages.ts';
 import { letterWords } from '../letters/messages.ts';
@@ -133,10 +135,15 @@ function Figures({ visit, shown: { blocks, content } }: Props): VNode | null {
   const counted = blocks.find(({ id }) => id === 'figures');
   const chosen = content.figures.map(({ name, figure }) => ({
     label: name[lang],
-    text: exportedFigure(figure, lang),
+    text: exportedFigure({ ...figure, isMinimum: isCountedMinimum(figure) }, lang),
     note: `${figure.perimeter[lang]}, ${formatPartialDate(figure.asOf, lang)}`,
   }));
-  const items = [...chosen, ...(counted?.[lang].items ?? [])];
+  // The dossier's figure is the one that the council and the jury read.
+  const given = content.figures.map(
+    ({ key, name, figure }) => kindOf(figure) ?? proposedCount(slugKey(name.fr)) ?? proposedCount(key),
+  );
+  const others = counted?.[lang].items.filter(({ counts }) => !counts || !given.includes(counts)) ?? [];
+  const items = [...chosen, ...others];
   if (items.length === 0) return null;
   return (
     <section aria-label={w.figures}>

@@ -16,6 +16,8 @@ import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { MovedCounts } from '../filing/old-figures.page.tsx';
+import { movedCounts } from '../filing/old-figures.queries.ts';
 import { supportedCandidature } from '../letters/access.page.ts';
 import { modelWords } from '../letters/model/messages.ts';
 import { announcementPath, lettersPath, privateHeaders } from '../letters/paths.rules.ts';
@@ -75,6 +77,9 @@ export const showPreview: Screen = async (visit) => {
   const w = inLang(campaignWords, lang);
   const { candidature, content, state } = preview;
   const { slug } = candidature;
+  const moved = (await movedCounts(ctx, candidature)).filter((one) =>
+    content.indicators.includes(one.indicator.key),
+  );
   const isLead = may(viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   return page(visit, {
     ...dossierFrame(lang, candidature),
@@ -94,6 +99,7 @@ export const showPreview: Screen = async (visit) => {
             state !== 'isPublic' && <p>{w.leadPublishes}</p>
           )}
         </Notice>
+        <MovedCounts visit={visit} slug={slug} figures={moved} />
         <AnnouncementPage
           visit={visit}
           shown={await readShownPage(ctx, { ...candidature, content })}

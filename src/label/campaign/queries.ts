@@ -6,7 +6,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import { findScope } from '#people/public.ts';
 import { actorLogos, listedActors, type StoredLogo } from '#register/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { findBlock } from '../dossier/embeds/resolve.queries.ts';
+import { countedBlock } from '../dossier/embeds/resolve.queries.ts';
 import { openDrafts } from '../drafting/drafts.queries.ts';
 import { readFiling } from '../filing/queries.ts';
 import { letterDeadline } from '../letters/deadline/queries.ts';
@@ -131,7 +131,7 @@ export async function readShownPage(reader: Ctx, page: Page): Promise<ShownPage>
   const territory = (await findScope(reader, 'territory', page.organisationId)) ?? undefined;
   const ctx = { ...reader, territory, seesTeamOnly: false };
   const blocks: (AnswerBlock | null)[] = [];
-  for (const id of page.content.blocks) blocks.push(await findBlock(ctx, page, [], id));
+  for (const id of page.content.blocks) blocks.push(await countedBlock(ctx, page, id));
   const { count, named } = await readSupporters(ctx, page.id);
   return {
     ...page,

@@ -8,6 +8,8 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import { page } from '#kit/ui/page.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
+import { MovedCounts } from '../filing/old-figures.page.tsx';
+import { movedCounts } from '../filing/old-figures.queries.ts';
 import { NoteChanges } from './changes.component.tsx';
 import { noteDocument, resolutionDocument } from './documents.component.ts';
 import { noteWords } from './messages.ts';
@@ -44,6 +46,13 @@ export async function showNote(visit: Visit): Promise<Response> {
     body: (
       <>
         <NoteChanges lang={visit.lang} note={note} facts={facts} />
+        {!note.settledAt && (
+          <MovedCounts
+            visit={visit}
+            slug={candidature.slug}
+            figures={await movedCounts(visit.ctx, candidature)}
+          />
+        )}
         {hasDoubt && owners}
         <AfterVote visit={visit} voted={voted} />
         {!(isOwnVote && vote?.outcome === 'adopted') && (

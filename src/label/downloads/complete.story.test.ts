@@ -121,7 +121,10 @@ onPeople('a file that cannot be shown gets a page that says why, and the others 
     asFile(whole, '\n% /Subtype /Widget\n'),
     asFile(paper(...Array.from({ length: 299 }, () => ''))),
   ];
-  for (const file of files) await attachFile(lead, `${dossier}/dossier/pieces`, 'annexe', file);
+  for (const file of files) {
+    world.at(new Date(world.ctx.now().getTime() + 1000).toISOString());
+    await attachFile(lead, `${dossier}/dossier/pieces`, 'annexe', file);
+  }
   await uploadLetter(lead, dossier, 'Zinc', { files: asFile(paper('Recto')) });
   const w = appendixWords;
   assertInOrder(await lead.download(`${dossier}/dossier-complet.pdf`), [

@@ -40,6 +40,7 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     title: content.title,
     carrier: content.carrier,
     ...(content.label && { label: content.label }),
+    ...(content.summary && { summary: content.summary }),
     perimeter: perimeterText(await territoryPerimeter(ctx, territoryId)),
     answers: content.answers.map(({ question: key, answer }) => ({
       key,

@@ -159,6 +159,7 @@ export const dossierFileShape = z.object({
   title: z.object({ fr: line(300), en: line(300) }),
   carrier: line(300),
   label: z.object({ key: line(200), name: said }).exactOptional(),
+  summary: said.exactOptional(),
   perimeter: z.string().max(200_000),
   // Escaping a plain text as Markdown can double its length.
   answers: listOf(item.extend({ text: z.string().max(2 * answerMax) }), (one) => one.key),

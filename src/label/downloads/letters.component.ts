@@ -46,7 +46,8 @@ export function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
     title: all.length > 1 ? `${w.sharedText} ${rank + 1}` : w.sharedText,
   }));
   const reference = (letter: SignedLetter): string | undefined => {
-    if (letter.fileSha256) return whereIs(letter);
+    const number = numbers.get(letter.id);
+    if (letter.fileSha256) return number ? w.attachment(number) : fileWords.erased[lang];
     return shared.find((one) => one.letters.includes(letter))?.title;
   };
   const rows = letters.map((one) => [

@@ -96,6 +96,10 @@ export const supportWords = {
   signatory: { fr: 'Signataire', en: 'Signatory' },
   date: { fr: 'Date', en: 'Date' },
   letter: { fr: 'Lettre', en: 'Letter' },
+  attachment: {
+    fr: (number: string) => `Pièce jointe ${number}`,
+    en: (number: string) => `Attachment ${number}`,
+  },
   sharedText: { fr: 'Texte commun', en: 'Shared text' },
   ownText: { fr: 'Texte ci-dessous', en: 'Text below' },
   placeholder: { fr: '[nom de l’organisation]', en: '[organisation’s name]' },

@@ -279,6 +279,8 @@ story('nothing of an external call shows outside its team', async (world) => {
       '/depots/1',
       '/depots/1/dossier.pdf',
       '/dossier.zip',
+      '/dossier-complet.pdf',
+      '/depots/1/dossier-complet.pdf',
       '/suivi',
       '/externe',
       '/fil',

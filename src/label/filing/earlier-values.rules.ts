@@ -18,6 +18,7 @@ export function earlierValues(chosen: Figure, recorded: readonly Figure[]): Figu
       lastDay(one.asOf) < limit &&
       one.replacedBy === null &&
       one.withdrawn === undefined &&
+      (!one.definition || !chosen.definition || one.definition === chosen.definition) &&
       one.perimeter.fr === chosen.perimeter.fr &&
       one.unit?.fr === chosen.unit?.fr,
   );

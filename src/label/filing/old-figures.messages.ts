@@ -12,5 +12,11 @@ export const oldFigureWords = {
   presented: { fr: 'Dans le dossier', en: 'In the application' },
   newer: { fr: 'Plus récent', en: 'More recent' },
   directory: { fr: 'annuaire, aujourd’hui', en: 'directory, today' },
+  moved: {
+    fr: (presented: string, today: string) =>
+      ` : ${presented} dans le dossier, ${today} dans l’annuaire aujourd’hui.`,
+    en: (presented: string, today: string) =>
+      `: ${presented} in the application, ${today} in the directory today.`,
+  },
   enter: { fr: 'Saisir un chiffre récent', en: 'Enter a recent figure' },
 } as const;

@@ -4,7 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
+import { countText, figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
 import type { OfferedFigure } from '../dossier/figures/queries.ts';
 import { figureUpdate } from '../dossier/figures/update.page.ts';
 import { oldFigureWords } from './old-figures.messages.ts';
@@ -27,11 +27,10 @@ export function OldFigures({ visit, slug, figures, isAnnounced }: Props): VNode 
     `${figureText(saidFigure(one), lang)} (${one.perimeter[lang]}, ${formatPartialDate(one.asOf, lang)})`;
   const offers = ({ indicator, figure, newer, count }: OldFigure): VNode | VNode[] => {
     const path = `/candidatures/${slug}/dossier/chiffres/${indicator.key}`;
-    const choices = newer.map((one) => ({ text: dated(one), figure: one.id, count: '' }));
+    const choices = newer.map((one) => ({ text: dated(one), figure: one.id, count: '', kind: '' }));
     if (count) {
-      const counted = { ...saidFigure(figure), value: count.value, precision: count.precision };
-      const text = `${figureText({ ...counted, unit: indicator.unit }, lang)} (${w.directory})`;
-      choices.push({ text, figure: '', count: String(count.value) });
+      const text = `${countText(count, figure.unit, lang)} (${w.directory})`;
+      choices.push({ text, figure: '', count: String(count.value), kind: count.counted });
     }
     if (choices.length === 0) return <a href={visit.href(`${path}?saisie=nouveau`)}>{w.enter}</a>;
     const replaced = { slug, indicator: indicator.key, replaces: figure.id };
@@ -59,5 +58,26 @@ export function OldFigures({ visit, slug, figures, isAnnounced }: Props): VNode 
         ]}
       />
     </>
+  );
+}
+
+/** For a page that quotes the dossier's counts: those that the directory no longer gives. */
+export function MovedCounts({ visit, slug, figures }: Props): VNode | null {
+  if (figures.length === 0) return null;
+  const { lang } = visit;
+  const w = inLang(oldFigureWords, lang);
+  return (
+    <Notice kind="warning" title={w.title}>
+      <ul>
+        {figures.map(({ indicator, figure, count }) => (
+          <li key={indicator.key}>
+            <a href={visit.href(`/candidatures/${slug}/dossier/chiffres/${indicator.key}`)}>
+              {indicator.name[lang]}
+            </a>
+            {count && w.moved(figureText(saidFigure(figure), lang), countText(count, figure.unit, lang))}
+          </li>
+        ))}
+      </ul>
+    </Notice>
   );
 }

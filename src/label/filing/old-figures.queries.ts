@@ -5,16 +5,15 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
+import { type RegisterCount, registerCount } from '../dossier/figures/counts.queries.ts';
+import { kindOf, proposedCount } from '../dossier/figures/counts.rules.ts';
 import {
   countedFigures,
   evidenceSlug,
   figuresForFile,
   type OfferedFigure,
-  type RegisterCount,
-  registerCount,
 } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
-import { countDefinitions } from '../model/definitions.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { isOldFigure, newerFigures } from './old-figures.rules.ts';
 
@@ -41,20 +40,50 @@ export async function oldFigures(ctx: Ctx, candidature: Candidature): Promise<Ol
     const figure = presented.get(indicator.key);
     if (!figure) continue;
     const isOld = before && isOldFigure(figure, before, civilDay(ctx.now()));
-    const isFromDirectory = figure.source?.key === `registre-${figure.id}`;
-    const isCountedHere = figure.definition ? !figure.source?.key.startsWith('import-') : isFromDirectory;
-    const count = isOld || isCountedHere ? await registerCount(ctx, id, evidenceSlug(indicator)) : null;
-    const hasMoved =
-      count &&
-      (count.counted === 'research'
-        ? isFromDirectory
-        : figure.definition === countDefinitions[count.counted]) &&
-      figure.value !== count.value;
-    if (!isOld && !hasMoved) continue;
+    const count = await countAgain(ctx, id, indicator, figure, Boolean(isOld));
+    if (!isOld && !hasMoved(figure, count)) continue;
     const offered = await figuresForFile(ctx, candidature, indicator);
     old.push({ indicator, figure, newer: newerFigures(figure, offered), count });
   }
   return old;
+}
+
+/** The draft's counts that the directory no longer gives, even once a version is filed. None when the dossier can no longer change. */
+export async function movedCounts(ctx: Ctx, { id, call, state }: Candidature): Promise<OldFigure[]> {
+  if (!mayStillChange(state)) return [];
+  const presented = await presentedFigures(ctx, id);
+  const moved: OldFigure[] = [];
+  for (const indicator of call.content.indicators) {
+    const figure = presented.get(indicator.key);
+    const count = figure ? await countAgain(ctx, id, indicator, figure, false) : null;
+    if (figure && hasMoved(figure, count)) moved.push({ indicator, figure, newer: [], count });
+  }
+  return moved;
+}
+
+function isFromDirectory({ id, source }: OfferedFigure): boolean {
+  return source?.key === `registre-${id}`;
+}
+
+/** Today's count of what the figure counts. A figure that was not counted on this site gets one only if it is old. */
+async function countAgain(
+  ctx: Ctx,
+  candidatureId: string,
+  indicator: CallIndicator,
+  figure: OfferedFigure,
+  isOld: boolean,
+): Promise<RegisterCount | null> {
+  const isCountedHere = figure.definition
+    ? !figure.source?.key.startsWith('import-')
+    : isFromDirectory(figure);
+  if (!isOld && !isCountedHere) return null;
+  return registerCount(ctx, candidatureId, kindOf(figure) ?? proposedCount(evidenceSlug(indicator)));
+}
+
+/** Before release 0.9, a count of companies from research kept no definition. */
+function hasMoved(figure: OfferedFigure, count: RegisterCount | null): boolean {
+  const kind = kindOf(figure) ?? (isFromDirectory(figure) && 'research');
+  return count !== null && count.counted === kind && count.value !== figure.value;
 }
 
 /** By the key of the call's indicator. */

@@ -20,6 +20,7 @@ import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
+import { isCountedMinimum } from '../dossier/figures/counts.rules.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import { projectSummary } from '../letters/model/queries.ts';
@@ -148,6 +149,7 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     asOf,
     mark,
     ...(figure.definition && { definition: figure.definition }),
+    ...(isCountedMinimum(figure) && { isMinimum: true }),
   };
 }
 

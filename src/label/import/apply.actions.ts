@@ -15,6 +15,7 @@ import { labelPermissions, signature } from '../core/permissions.ts';
 import { lockDraft } from '../dossier/draft.actions.ts';
 import { storeAssets } from '../dossier/embeds/actions.ts';
 import { frozenFigure } from '../filing/queries.ts';
+import { storeModel } from '../letters/model/actions.ts';
 import type { SummaryContent } from '../model/deposit-content.rules.ts';
 import { storeOpening, summaryContent } from '../opening/actions.ts';
 import { type Aim, candidatureSlug } from '../opening/form.rules.ts';
@@ -89,6 +90,7 @@ export async function applyImport(
       const slug = await openTarget({ ...visit, ctx: held }, tx, confirmed, changes);
       const author = { candidature_id: target.id, ...signature(viewer, ctx.now()) };
       await writeChanges(tx, author, changes, importWords.reason[lang]);
+      await storeModel(tx, target.id, { importedSummary: upload.file.summary ?? null });
       // A cover that was changed here stays until the file brings another.
       await storeAssets(
         tx,

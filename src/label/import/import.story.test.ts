@@ -48,6 +48,7 @@ import { externalWords } from '../external/messages.ts';
 import { officeCallWords } from '../external/office-call.messages.ts';
 import { filingWords } from '../filing/messages.ts';
 import { readFiling } from '../filing/queries.ts';
+import { modelWords } from '../letters/model/messages.ts';
 import { uncountedPledges } from '../letters/pledge.queries.ts';
 import { lettersInForce } from '../letters/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
@@ -126,6 +127,8 @@ atOffice(
     const { applicant, lead, office, rival, dossier } = sites;
     const typed = (await lead.get(`${dossier}/dossier/questionnaire`)).form(dossierWords.save);
     await lead.send(typed, { [typed.named('Votre devise')]: 'Face au large' });
+    const model = (await lead.get(`${dossier}/dossier/lettres/modele`)).form(modelWords.save);
+    await lead.send(model, { summary: 'Un port ouvert.' });
     const zip = await writeDossier(home, sites);
     const preview = await uploadZip(applicant, zip);
     preview.lacks(w.replaced, w.leftOut, w.reworded, w.moved);
@@ -135,6 +138,7 @@ atOffice(
     const { path } = await applicant.send(filing.form(filingWords.button), { attests: true });
     (await office.get(path)).shows(
       originWords.unconfirmed,
+      'Un port ouvert.',
       'Face au large',
       'Entrepreneurs',
       'Enquête annuelle',

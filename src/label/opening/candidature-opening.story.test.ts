@@ -3,7 +3,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { fileEverything, openDraft, territoryLead } from '../../../test/harness/territories.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { registerCount } from '../dossier/figures/queries.ts';
+import { registerCount } from '../dossier/figures/counts.queries.ts';
 
 const names = {
   'Titre en français': 'Digital Grenoble 2026',
@@ -259,7 +259,7 @@ story('a candidature says what it asks to become; abroad, it names a city and a 
   );
   const board = await lead.get('/candidatures/digital-grenoble-un/dossier/gouvernance');
   assert.match(board.root.querySelector('#rules-said')?.textContent ?? '', /à l’étranger/);
-  assert.equal(await registerCount(world.ctx, hub?.id ?? '', 'entreprises-numeriques'), null);
+  assert.equal(await registerCount(world.ctx, hub?.id ?? '', 'companies'), null);
 });
 
 story('the printed edition says what is sent first and each period, set or not', async (world) => {

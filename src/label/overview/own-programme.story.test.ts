@@ -25,7 +25,7 @@ import { callTemplates } from '../call-editor/queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { noteWords } from '../council-note/messages.ts';
-import { registerCount } from '../dossier/figures/queries.ts';
+import { registerCount } from '../dossier/figures/counts.queries.ts';
 import { labelsOn } from '../network/labels.queries.ts';
 import { agendaCandidatures } from '../team/council-request.queries.ts';
 import { workspace } from './workspace.page.ts';
@@ -250,7 +250,7 @@ onEmpty(
     await erwan.follow('Liste des tâches', 'Acteurs recensés', 'Choisir parmi les autres chiffres');
     await erwan.submit('Enregistrer', { '310 emplois': true });
     const { id } = present(await findCandidature(world.ctx, slug), slug);
-    const unplaced = await registerCount(world.ctx, id, 'entreprises');
+    const unplaced = await registerCount(world.ctx, id, 'companies');
     assert.deepEqual([unplaced?.value, unplaced?.territories.map((one) => one.code)], [1, ['35']]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);

@@ -7,6 +7,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
 import { boundsOf, cornersOf } from '../places/geometry.rules.ts';
+import { perimeterOf } from '../places/in-perimeter.rules.ts';
 import { outlinesCredit } from '../places/outlines.rules.ts';
 import { type MapView, viewsOf } from '../places/views.rules.ts';
 import { communeMap, type MapCommune } from './map.queries.ts';
@@ -38,7 +39,9 @@ export async function mapPicture(
   const communes = whole.communes.map((one) => ({ ...one, count: counts.get(one.code) ?? 0 }));
   const total = communes.reduce((sum, one) => sum + one.count, 0);
   const [main] = mainView({ ...whole, communes, total, unplaced: 0 });
-  const inside = main?.communes.filter((one) => frame === 'perimeter' && one.inPerimeter) ?? [];
+  const own = ctx.places && perimeterOf(ctx.places).communes;
+  const inside =
+    main?.communes.filter((one) => frame === 'perimeter' && (own?.has(one.code) ?? one.inPerimeter)) ?? [];
   const [view = main] = viewsOf(inside.map((one) => ({ ...one, listed: counts.get(one.code) ?? 0 })));
   const layout = view && layoutOf(withNeighbours(view, communes), counts, 'print', '');
   if (!layout || layout.discs.length === 0) return null;

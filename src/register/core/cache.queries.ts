@@ -14,7 +14,7 @@ import { compareTexts, exchangeRows, placeOf } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, preparedIfFew } from '#kit/db/parameters.ts';
 import { registerChanges } from './changes.queries.ts';
-import { cacheKey, owned, type Reader, territoriesCached } from './territory.queries.ts';
+import { cacheKey, owned, type Reader, territoriesCached, withoutPlaces } from './territory.queries.ts';
 import { publicReader } from './visibility.queries.ts';
 
 /** What an edit or a new link writes. Each row either marks its actors as changed, or changes nothing that was there before. */
@@ -67,7 +67,7 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
   const reloads = (table: string): boolean =>
     read.reloadOn?.includes(table) === true || read.reloadUnless?.includes(table) === false;
   return async (asking, ...args) => {
-    const reader = read.hasTeamCopy ? asking : publicReader(asking);
+    const reader = withoutPlaces(read.hasTeamCopy ? asking : publicReader(asking));
     if (isInTransaction(reader)) return read.load(reader, ...args);
     const [reloadedAt, { step, actors, tables, ...changes }] = await Promise.all([
       read.reloadAfter && latestEntry(reader, read.reloadAfter),

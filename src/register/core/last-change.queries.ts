@@ -1,6 +1,6 @@
 import { cached, latestEntry } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { cacheKey, type Reader, readerDay, territoriesCached } from './territory.queries.ts';
+import { cacheKey, type Reader, readerDay, territoriesCached, withoutPlaces } from './territory.queries.ts';
 import { publicReader } from './visibility.queries.ts';
 
 /** When the register last changed, by the journal; null for one that nothing was ever written in. */
@@ -14,7 +14,7 @@ export function keptUntilAct<T>(read: (ctx: Reader) => Promise<T>): (ctx: Reader
     dependsOn: ['register'],
     key: cacheKey,
     limit: territoriesCached,
-    load: (ctx: Reader) => read(publicReader(ctx)),
+    load: (ctx: Reader) => read(withoutPlaces(publicReader(ctx))),
   });
 }
 
@@ -25,7 +25,7 @@ export function keptByArguments<Args extends readonly unknown[], T>(
   return cached<Reader, Args, T>({
     dependsOn: ['register'],
     // A filter on needs has other results the next day, without a write.
-    key: (ctx, ...args) => cacheKey(ctx, readerDay(ctx), ...args),
+    key: (ctx, ...args) => cacheKey(ctx, readerDay(ctx), ctx.places, ...args),
     limit: 16,
     load: (ctx, ...args) => read(publicReader(ctx), ...args),
   });

@@ -17,8 +17,15 @@ export interface Reader {
   readonly live?: Ctx['live'];
   /** Set by `teamReader`. */
   readonly seesTeamOnly?: boolean;
+  /** The codes of the places to count in, instead of the territory's perimeter. Set by `inPlaces`. */
+  readonly places?: readonly string[] | undefined;
   /** Set for a read that nobody asked for yet. A long load awaits it between two batches, so that requests go first. */
   readonly giveWay?: () => Promise<void>;
+}
+
+/** For a cache that all of a territory's readers share. */
+export function withoutPlaces(ctx: Reader): Reader {
+  return ctx.places ? { ...ctx, places: undefined } : ctx;
 }
 
 export function readerDay(ctx: Reader): string | null {

@@ -5,6 +5,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { createdIn } from '../actors/active-years.rules.ts';
 import type { Href, Sketch } from '../charts/drawing.component.tsx';
+import { isPartialTotal } from '../figures/lower-bounds.rules.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
@@ -30,6 +31,8 @@ interface ChartValue {
   readonly text: string;
   readonly value: number | null;
   readonly note: string;
+  /** The true value may be higher. */
+  readonly isMinimum?: boolean;
 }
 
 export interface Chart {
@@ -40,6 +43,10 @@ export interface Chart {
   readonly isMain: boolean;
   /** Of a yearly total. Any other chart counts organisations. */
   readonly indicator?: Indicator;
+  /** Its title is only what the organisations are grouped by, such as « Par commune ». */
+  readonly isGrouping?: boolean;
+  /** Its note says no more than that it counts organisations. */
+  readonly hasUsualNote?: boolean;
   readonly note: string;
   readonly height: number;
   values(): ChartValue[];
@@ -77,12 +84,15 @@ function barCharts({ board, leading, lang, href }: Props): Chart[] {
     { key: 'par-couche', title: w.byLayer, lines: facet('layer') },
   ]
     .filter(({ lines }) => lines.some((one) => !one.unknown))
-    .map(({ key, title, note = w.organisations, lines, isMain = false }): Chart => {
+    .map(({ key, title, note: ownNote, lines, isMain = false }): Chart => {
+      const note = ownNote ?? w.organisations;
       const bars = lines.map((line) => barOf(line, lang, href));
       return {
         key,
         title,
         isMain,
+        isGrouping: key !== 'par-stade',
+        hasUsualNote: ownNote === undefined,
         note,
         height: barsHeight(bars),
         values: () => bars.map(({ label, text, count }) => ({ label, text, value: count, note: '' })),
@@ -238,7 +248,8 @@ function creationValues({ numbers: { spans } }: Board, columns: readonly Column[
 
 function indicatorValues(board: Board, indicator: Indicator, lang: Lang): ChartValue[] {
   const w = inLang({ ...dashboardWords, raisedBy: territoryWords.raisedBy }, lang);
-  const isFunds = board.indicators.some(({ code, type }) => code === indicator.code && type === 'round');
+  const type = board.indicators.find(({ code }) => code === indicator.code)?.type ?? null;
+  const isFunds = type === 'round';
   return yearsShown(board, indicator.code).map((year) => {
     const total = totalOf(board, indicator.code, year);
     const { sum, known, expected } = total;
@@ -248,7 +259,9 @@ function indicatorValues(board: Board, indicator: Indicator, lang: Lang): ChartV
     const covered = isFunds ? w.raisedBy(known) : w.coverage(known, formatNumber(known, lang), all);
     return {
       label,
-      text: asMinimum(sumShort(sum, indicator.measure, lang), total, lang),
+      text: sumShort(sum, indicator.measure, lang),
+      // Few companies raise funds in a year, and an own indicator may concern few organisations.
+      isMinimum: isPartialTotal(total, isFunds || type === null ? 0 : coverageBase(board, total)),
       value: Number(sum),
       note: expected === undefined ? covered : `${covered}, ${w.incompleteYear}`,
     };

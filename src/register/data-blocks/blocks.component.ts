@@ -9,6 +9,7 @@ import { documentColours } from '#kit/pdf/document-colours.ts';
 import { mapPicture } from '../charts/map-picture.component.tsx';
 import { isClosedOn } from '../core/closure.rules.ts';
 import { countIn } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
 import { type Chart, dashboardCharts } from '../dashboards/charts.component.tsx';
 import { readBoard } from '../dashboards/dashboard.queries.ts';
@@ -19,7 +20,7 @@ import { observatoryAnswers } from '../dashboards/observatory/answers.component.
 import { readObservatory } from '../dashboards/observatory/queries.ts';
 import { observatoryPath, sinceParameter, usualSince } from '../dashboards/observatory/rules.ts';
 import { figureTotals } from '../dashboards/totals.queries.ts';
-import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { isPartialTotal, lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { perimeterName } from '../figures/territory-totals.rules.ts';
@@ -63,17 +64,21 @@ export async function directoryBlock(reader: Ctx, id: string): Promise<Directory
   return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : observatoryBlock(ctx, measured, id);
 }
 
+type OwnTexts = Omit<BlockTexts, 'perimeter' | 'source'>;
+
 function blockOf(
   kind: DirectoryBlock['kind'],
   { day, perimeter }: DirectoryMeasure,
   totals: readonly FigureTotal[],
-  texts: (lang: Lang) => Omit<BlockTexts, 'perimeter' | 'source'>,
+  texts: (lang: Lang) => OwnTexts,
+  /** Who is counted, where two blocks could seem to disagree. It is printed beside the block. */
+  population?: Said,
 ): DirectoryBlock | null {
   const sources = [...new Set(totals.flatMap((one) => one.sources))];
   const others = sources.splice(sourcesMax).length;
   const whole = (lang: Lang): BlockTexts => ({
     ...texts(lang),
-    perimeter: perimeterName(perimeter)[lang],
+    perimeter: perimeterName(perimeter)[lang] + (population ? ` (${population[lang]})` : ''),
     source: [blockWords.directory[lang], ...sources, others > 0 && dashboardWords.otherGroups[lang](others)]
       .filter(Boolean)
       .join(' · '),
@@ -85,6 +90,17 @@ function blockOf(
 function countItem(label: string, count: number, lang: Lang, note = ''): BlockItem {
   return { label, text: formatNumber(count, lang), value: count, note };
 }
+
+function valueText(text: string, isMinimum: boolean | undefined, lang: Lang): string {
+  return isMinimum ? `${lowerBoundWords.atLeast[lang]} ${text}` : text;
+}
+
+const countsOf: Readonly<Record<string, NonNullable<BlockItem['counts']>>> = {
+  companies: 'companies',
+  headcount: 'jobs',
+  startups: 'startups',
+  organisations: 'actors',
+};
 
 function definitionOf({ definition, counted }: Indicator, lang: Lang): string {
   return `${definition[lang]} ${counted[lang]}`;
@@ -99,16 +115,23 @@ async function figuresBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Direc
   const shown = all.filter((one) => one.isHeadline && one.indicator.type !== null);
   // The home page also counts the whole directory, which the block's perimeter would misname.
   const isOfPerimeter = (one: LargeFigure): boolean =>
-    one.href !== '/acteurs' || measured.perimeter.codes.length === 0;
+    one.key !== 'organisations' || measured.perimeter.codes.length === 0;
   const totals = shown.map((one) => one.total);
+  const isMinimum = ({ key }: LargeFigure): boolean =>
+    key !== 'round' &&
+    shown.some((one) => one.indicator.type === key && isPartialTotal(one.total, measured.companies.length));
   return blockOf('figures', measured, totals, (lang) => ({
     title: blockWords.figures[lang],
-    items: figures[lang].filter(isOfPerimeter).map(({ label, value, isMinimum, note, href: path }) => ({
-      label,
-      text: isMinimum ? `${lowerBoundWords.atLeast[lang]} ${value}` : value,
-      value: null,
-      note: path.startsWith('/acteurs/carte') ? blockWords.townsNote[lang] : note,
-    })),
+    items: figures[lang].filter(isOfPerimeter).map((one) => {
+      const counts = countsOf[one.key ?? ''];
+      return {
+        label: one.label,
+        text: valueText(one.value, isMinimum(one), lang),
+        value: null,
+        note: one.key === 'towns' ? blockWords.townsNote[lang] : one.note,
+        ...(counts && { counts }),
+      };
+    }),
     definition: [
       territoryWords.companiesDefinition[lang],
       ...shown.map(({ indicator }) => definitionOf(indicator, lang)),
@@ -130,7 +153,7 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
   const all = measured.companies.length;
   const listed = picture.towns.slice(0, townsMax);
   const others = listed.reduce((rest, town) => rest - town.count, towns.length);
-  const block = blockOf('map', measured, [], (lang) => {
+  const texts = (lang: Lang): OwnTexts => {
     const w = inLang(blockWords, lang);
     const coverage = w.onMap(formatNumber(picture.shown, lang), formatNumber(all, lang));
     return {
@@ -142,7 +165,8 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
       ].filter(({ text }) => text !== '0'),
       definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
     };
-  });
+  };
+  const block = blockOf('map', measured, [], texts, blockWords.activeOnly);
   return block && { ...block, svg: picture.svg, credit: picture.credit };
 }
 
@@ -174,11 +198,12 @@ async function landscapeBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Dir
         names: named.map((row) => row.name).join(', ') + (count > named.length ? '…' : ''),
       };
     });
-  return blockOf('figures', measured, [], (lang) => ({
+  const texts = (lang: Lang): OwnTexts => ({
     title: blockWords.landscape[lang],
     items: sectors.map(({ label, count, names }) => countItem(label[lang], count, lang, names)),
     definition: `${blockWords.organisationsDefinition[lang]} ${blockWords.landscapeDefinition[lang]}`,
-  }));
+  });
+  return blockOf('figures', measured, [], texts, blockWords.withClosed);
 }
 
 async function readCharts(ctx: Ctx): Promise<Said<Chart[]>> {
@@ -191,9 +216,9 @@ function chartId({ key }: Chart): string {
   return `chart-${key}`;
 }
 
-function chartTitle({ title, indicator }: Chart, lang: Lang): string {
+function chartTitle({ title, indicator, isGrouping }: Chart, lang: Lang): string {
   if (indicator) return blockWords.yearly[lang](title);
-  return /^(Par|By) /.test(title) ? blockWords.organisations[lang](title) : title;
+  return isGrouping ? blockWords.organisations[lang](title) : title;
 }
 
 async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Promise<DirectoryBlock | null> {
@@ -201,17 +226,26 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
   const [fr, en] = [charts.fr, charts.en].map((all) => all.find((one) => chartId(one) === id));
   if (!fr || !en) return null;
   const totals = (await figureTotals(ctx, localActors)).filter((one) => one.code === fr.indicator?.code);
-  return blockOf('chart', measured, totals.map(quoted), (lang) => {
+  const texts = (lang: Lang): OwnTexts => {
     const chart = { fr, en }[lang];
-    const note = chart.note === dashboardWords.organisations[lang] ? '' : ` (${chart.note})`;
+    const note = chart.hasUsualNote ? '' : ` (${chart.note})`;
     return {
       title: chartTitle(chart, lang),
-      items: chart.values(),
+      items: chart
+        .values()
+        .map(({ isMinimum, ...one }) => ({ ...one, text: valueText(one.text, isMinimum, lang) })),
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
         : blockWords.organisationsDefinition[lang] + note,
     };
-  });
+  };
+  return blockOf(
+    'chart',
+    measured,
+    totals.map(quoted),
+    texts,
+    fr.isGrouping ? blockWords.withClosed : undefined,
+  );
 }
 
 /** A block of outcomes names its first year, which then stays the same as time passes. */
@@ -227,7 +261,7 @@ async function observatoryChoices(ctx: Ctx, lang: Lang): Promise<{ id: string; l
 }
 
 async function observatoryBlock(
-  ctx: Ctx,
+  ctx: Ctx & Reader,
   measured: DirectoryMeasure,
   id: string,
 ): Promise<DirectoryBlock | null> {
@@ -241,12 +275,13 @@ async function observatoryBlock(
     const { title, figures, definition, coverage } = observatoryAnswers(observatory, lang)[topic];
     return {
       title,
-      items: figures.map(({ key, label, text, note }) => ({
+      items: figures.map(({ key, label, text, note, isMinimum }) => ({
         label,
-        text,
+        text: valueText(text, isMinimum, lang),
         note,
         value: null,
-        path: `${base}/${key}${query}`,
+        // Those pages list the territory's own perimeter.
+        ...(!ctx.places && { path: `${base}/${key}${query}` }),
       })),
       definition: `${definition} ${coverage}`,
     };

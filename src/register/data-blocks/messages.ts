@@ -15,6 +15,11 @@ export const blockWords = {
     fr: 'Organisations publiées dans l’annuaire et situées dans le territoire, de tous types, y compris celles qui ont fermé. L’annuaire n’est pas un recensement.',
     en: 'Organisations of every type that the directory lists in the territory, including those that have closed. The directory is not a census.',
   },
+  withClosed: {
+    fr: 'organisations de tous types, même fermées',
+    en: 'organisations of every type, including closed ones',
+  },
+  activeOnly: { fr: 'entreprises en activité', en: 'active companies' },
   landscapeDefinition: {
     fr: 'Chacune est comptée dans chacun de ses domaines. Celles qui ont le plus d’emplois connus sont citées en premier.',
     en: 'Each is counted in each of its sectors. Those with the most known jobs are named first.',

@@ -7,6 +7,8 @@ export interface BlockItem {
   /** The length of its bar. Null where it is unknown, or has no bar. */
   readonly value: number | null;
   readonly note: string;
+  /** What it counts, where a dossier can present the same count as a figure. */
+  readonly counts?: 'companies' | 'jobs' | 'startups' | 'actors';
   /** The page of this site that lists what it counts. */
   readonly path?: string;
 }

@@ -24,6 +24,14 @@ export function atLowerBound(year: YearFigures): CountedYear {
   return { type: year.type, year: year.year, shown: [{ ...figure, content }], competing, isLowerBound: true };
 }
 
+/** Whether a sum over `companies` is a floor: some have no figure, or only a bracket. A dossier then says « au moins ». */
+export function isPartialTotal(
+  { known, inBrackets = 0 }: { readonly known: number; readonly inBrackets?: number | undefined },
+  companies: number,
+): boolean {
+  return inBrackets > 0 || known < companies;
+}
+
 export const lowerBoundWords = {
   atLeast: { fr: 'au moins', en: 'at least' },
   rule: {

@@ -6,9 +6,23 @@ import type { Reader } from '../core/territory.queries.ts';
 import { absenceOf, type CountedPerimeter, perimeterOf } from './in-perimeter.rules.ts';
 import { perimeterCodes } from './perimeter.queries.ts';
 
-export const countedPerimeter: (ctx: Reader) => Promise<CountedPerimeter> = keptDuringEdits(async (ctx) =>
+const storedPerimeter: (ctx: Reader) => Promise<CountedPerimeter> = keptDuringEdits(async (ctx) =>
   perimeterOf(await perimeterCodes(ctx)),
 );
+
+export async function countedPerimeter(ctx: Reader): Promise<CountedPerimeter> {
+  return ctx.places ? perimeterOf(ctx.places) : storedPerimeter(ctx);
+}
+
+/** The same reader, which counts in these places, such as a candidature's. Without any, it keeps the territory's perimeter. */
+export async function inPlaces<Context extends Reader>(
+  ctx: Context,
+  places: readonly string[],
+): Promise<Context> {
+  const { codes } = await storedPerimeter(ctx);
+  const isOther = places.length > 0 && places.toSorted().join() !== codes.toSorted().join();
+  return isOther ? { ...ctx, places } : ctx;
+}
 
 type Rows = readonly ListedRow[];
 

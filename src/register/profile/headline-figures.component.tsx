@@ -25,6 +25,7 @@ const countTowns = memoize(({ companies, perimeter }: DirectoryMeasure): number 
 type Reading = Pick<Visit, 'ctx' | 'lang' | 'href'>;
 
 export interface LargeFigure {
+  readonly key?: 'companies' | 'headcount' | 'round' | 'turnover' | 'startups' | 'organisations' | 'towns';
   readonly value: string;
   readonly isMinimum?: boolean;
   readonly label: string;
@@ -38,7 +39,14 @@ export async function headlineFigures(visit: Reading): Promise<LargeFigure[]> {
   const w = inLang(headlineFigureWords, visit.lang);
   const total = (await listedRows(visit.ctx)).length;
   if (total === 0) return [];
-  const count = (value: number, label: string, note: string, path: string): LargeFigure => ({
+  const count = (
+    key: NonNullable<LargeFigure['key']>,
+    value: number,
+    label: string,
+    note: string,
+    path: string,
+  ): LargeFigure => ({
+    key,
     value: formatNumber(value, visit.lang),
     label,
     note,
@@ -51,14 +59,16 @@ export async function headlineFigures(visit: Reading): Promise<LargeFigure[]> {
   const where =
     territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
   const figures = [
-    companies > 0 && count(companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
+    companies > 0 &&
+      count('companies', companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
     ...(await sums(visit, measured.largeWithoutJobs)),
     // A small share more often means that most kinds are unknown.
     startups > companies / 2 &&
       startups < companies &&
-      count(startups, w.startups, where, `${countedCompaniesPath}?kind=startup`),
-    total > companies && count(total, w.organisations, territoryWords.inDirectory[visit.lang], '/acteurs'),
-    towns > 1 && count(towns, w.towns, w.onMap, '/acteurs/carte?local=yes'),
+      count('startups', startups, w.startups, where, `${countedCompaniesPath}?kind=startup`),
+    total > companies &&
+      count('organisations', total, w.organisations, territoryWords.inDirectory[visit.lang], '/acteurs'),
+    towns > 1 && count('towns', towns, w.towns, w.onMap, '/acteurs/carte?local=yes'),
   ].filter((one) => one !== false);
   return figures.slice(0, 4);
 }
@@ -99,6 +109,7 @@ async function sums({ ctx, lang, href }: Reading, largeLeftOut: number): Promise
     const { total, latest: known } = found;
     const period = known ? ageText(known, lang) : w.inYear(total.year);
     return {
+      key: type,
       value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
       isMinimum: Boolean(total.inBrackets),
       label: type === 'headcount' ? w.jobs : headlineWords[type][lang],

@@ -54,6 +54,7 @@ onPeople('each value that a team enters reaches those who need it, and no other 
   const briefing = briefingPath('repetition', 'member');
   compare('expertPage', await readPages(expert, inBothLanguages(review, `${review}/${letter}`)));
   compare('expertPdf', await readPdfs(expert, inBothLanguages(`${review}/dossier.pdf`)));
+  compare('expertPdf', await readPdfs(expert, inBothLanguages(`${review}/dossier-complet.pdf`)));
   compare('expertZip', await readZips(expert, inBothLanguages(`${review}/dossier.zip`)));
   compare('briefingPage', await readPages(expert, inBothLanguages(briefing)));
   compare('briefingPdf', await readPdfs(expert, inBothLanguages(`${briefing}.pdf`)));

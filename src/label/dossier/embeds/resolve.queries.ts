@@ -2,28 +2,26 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findScope } from '#people/public.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import type { AnswerBlock, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
+import { directoryReader, presentedOwnFigures } from '../figures/counts.queries.ts';
+import { kindOf } from '../figures/counts.rules.ts';
+import { countText } from '../figures/figure.component.tsx';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
 import { readAssets } from './queries.ts';
 
-type Dossier = Pick<Candidature, 'id' | 'organisationId'>;
+type Dossier = Pick<Candidature, 'id'>;
 
 export interface BlockChoice {
   readonly id: string;
   readonly label: string;
 }
 
-async function inTerritory(ctx: Ctx, { organisationId }: Dossier): Promise<Ctx | null> {
-  const territory = await findScope(ctx, 'territory', organisationId);
-  return territory ? { ...ctx, territory } : null;
-}
-
 export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): Promise<BlockChoice[]> {
-  const ctx = await inTerritory(reader, dossier);
+  const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return [];
   const champions = hasArea(ctx, 'champions') ? [{ id: championsId, label: championsWords.title[lang] }] : [];
   return (await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions);
@@ -37,7 +35,29 @@ export async function findBlock(
 ): Promise<AnswerBlock | null> {
   const imported = assets.filter((one) => one.kind === 'block').find((one) => one.content.id === id);
   if (imported) return imported.content;
-  const ctx = await inTerritory(reader, dossier);
+  const block = await countedBlock(reader, dossier, id);
+  return block && withPresentedCounts(reader, dossier, block);
+}
+
+/** A dossier gives one count of each thing: where it presents an earlier count as a figure, a block gives that one, with its date. */
+async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBlock): Promise<AnswerBlock> {
+  if (!block.fr.items.some((one) => one.counts)) return block;
+  const presented = (await presentedOwnFigures(ctx, dossier.id)).map((one) => one.figure);
+  const texts = (lang: Lang): AnswerBlock[Lang] => ({
+    ...block[lang],
+    items: block[lang].items.map((item) => {
+      const figure = presented.find((one) => kindOf(one) === item.counts);
+      const text = figure && countText(figure, { fr: '', en: '' }, lang);
+      if (!figure || !text || text === item.text) return item;
+      return { ...item, text, note: `${figure.perimeter[lang]}, ${formatPartialDate(figure.asOf, lang)}` };
+    }),
+  });
+  return { ...block, fr: texts('fr'), en: texts('en') };
+}
+
+/** As the public directory gives it today, in the candidature's places. */
+export async function countedBlock(reader: Ctx, dossier: Dossier, id: string): Promise<AnswerBlock | null> {
+  const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return null;
   if (id === championsId) return championsBlock(ctx);
   const block = await directoryBlock(ctx, id);

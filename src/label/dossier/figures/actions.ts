@@ -15,21 +15,14 @@ import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
-import { countDefinitions } from '../../model/definitions.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
 import { lockDraft } from '../draft.actions.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
-import { registerCountWords } from './messages.ts';
-import {
-  evidenceSlug,
-  figuresForFile,
-  isCounted,
-  type OfferedFigure,
-  otherFigures,
-  type RegisterCount,
-  registerCount,
-} from './queries.ts';
+import { type RegisterCount, registerCount } from './counts.queries.ts';
+import { countKinds, kindDefinitions, proposedCount } from './counts.rules.ts';
+import { countUnits, registerCountWords } from './messages.ts';
+import { evidenceSlug, figuresForFile, type OfferedFigure, otherFigures } from './queries.ts';
 
 /** A figure of evidence, or a blank with its reason: never both, never neither (constraint `figure_or_reason`). */
 export type Choice = { readonly figureId: string } | { readonly blankReason: string };
@@ -127,6 +120,8 @@ interface Accepted {
   readonly slug: string;
   /** Of the call. */
   readonly indicator: string;
+  /** One of `countKinds`. Empty for the one that is proposed for the indicator. */
+  readonly kind: string;
   /** The number that the person read. */
   readonly seen: string;
   /** Also makes it the figure that the dossier presents. */
@@ -142,7 +137,7 @@ interface Accepted {
 export async function acceptCount(
   ctx: Ctx,
   viewer: Viewer,
-  { slug, indicator, seen, isPresented, once, publicUrl }: Accepted,
+  { slug, indicator, kind, seen, isPresented, once, publicUrl }: Accepted,
 ): Promise<Result<null, AcceptCountRefusal | Repeated>> {
   await ownCandidature(ctx, viewer, slug);
   const {
@@ -151,14 +146,15 @@ export async function acceptCount(
     call,
   } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const asked = found(call.content.indicators.find((one) => one.key === indicator));
-  const evidence = evidenceSlug(asked);
-  if (!isCounted(evidence)) throw new Stop('NOT_FOUND');
+  const proposed = proposedCount(evidenceSlug(asked));
+  const counted = found(kind === '' ? proposed : countKinds.find((one) => one === kind));
   if (!mayStillChange(state)) return refuse('DRAFT_CLOSED');
-  const count = await registerCount(ctx, candidatureId, evidence);
+  const count = await registerCount(ctx, candidatureId, counted);
   if (count === null || String(count.value) !== seen) return refuse('COUNT_CHANGED');
   const at = ctx.now();
   const cited = citedIndicator(asked, at);
-  const figure = figureOf(count, cited.id, at, publicUrl);
+  const unit = counted === proposed ? null : countUnits[counted];
+  const figure = { ...figureOf(count, cited.id, at, publicUrl), unit };
   return runAction<null, AcceptCountRefusal>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once,
@@ -249,7 +245,7 @@ function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
     ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
-    ...(count.counted !== 'research' && { definition: countDefinitions[count.counted] }),
+    definition: kindDefinitions[count.counted],
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { MethodLink, privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -12,6 +11,7 @@ import { byField } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -26,19 +26,12 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { reasonMax } from '../answers/rules.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
 import { acceptCount, chooseFigure } from './actions.ts';
+import { type RegisterCount, registerCount } from './counts.queries.ts';
+import { type CountKind, countKinds, proposedCount } from './counts.rules.ts';
 import { figureEntry } from './entry.page.ts';
-import { FigureSource, figureText, saidFigure } from './figure.component.tsx';
-import { registerCountWords } from './messages.ts';
-import {
-  countOf,
-  evidenceSlug,
-  figuresForFile,
-  isCounted,
-  type OfferedFigure,
-  otherFigures,
-  type RegisterCount,
-  registerCount,
-} from './queries.ts';
+import { countText, FigureSource, figureText, saidFigure } from './figure.component.tsx';
+import { countUnits, registerCountWords } from './messages.ts';
+import { evidenceSlug, figuresForFile, type OfferedFigure, otherFigures } from './queries.ts';
 import { ShortFigureEntry } from './short-entry.page.tsx';
 import { figureUpdate } from './update.page.ts';
 
@@ -47,7 +40,7 @@ type Props = {
   /** The page of the figure. */
   readonly path: string;
   readonly count: RegisterCount;
-  readonly unit: string;
+  readonly unit: Said;
   /** The dossier has no answer yet, so taking the count is the page's main action. */
   readonly isProposed: boolean;
 };
@@ -57,16 +50,12 @@ export function CountedInRegister({ visit, path, count, unit, isProposed }: Prop
   const { lang, ctx } = visit;
   const w = inLang(registerCountWords, lang);
   const places = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
-  const more = count.precision === 'exact' ? '' : lang === 'fr' ? 'plus de ' : 'more than ';
   return (
     <section class="panel" aria-labelledby="counted">
       <h2 id="counted">{w.title}</h2>
       <p>
-        <strong>
-          {more}
-          {`${formatNumber(count.value, lang)} ${unit}`.trim()}
-        </strong>
-        . {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.
+        <strong>{countText(count, unit, lang)}</strong>.{' '}
+        {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.
       </p>
       <p>{count.counted !== 'jobs' ? w[count.counted] : w.jobs(count.year, count.known, count.all)}</p>
       <p>
@@ -75,10 +64,51 @@ export function CountedInRegister({ visit, path, count, unit, isProposed }: Prop
       <MethodLink visit={visit} section={count.counted === 'research' ? 'origins' : 'territory'} />
       <acceptance.Form
         visit={visit}
-        thing={{ path, seen: String(count.value), isPresented: true }}
+        thing={{ path, kind: '', seen: String(count.value), isPresented: true }}
         button={{ label: w.accept, kind: isProposed ? undefined : 'secondary' }}
       />
     </section>
+  );
+}
+
+/** The directory's other counts, which the team may find right for this indicator. */
+function OtherCounts({
+  visit,
+  path,
+  counts,
+}: Pick<Props, 'visit' | 'path'> & { readonly counts: readonly RegisterCount[] }): VNode | null {
+  if (counts.length === 0) return null;
+  const { lang } = visit;
+  const w = inLang(registerCountWords, lang);
+  const said = (count: RegisterCount): string => countText(count, countUnits[count.counted], lang);
+  return (
+    <details>
+      <summary>{w.others}</summary>
+      <DataTable
+        caption={w.title}
+        rows={counts}
+        columns={[
+          { head: w.value, cell: said },
+          {
+            head: dossierWords.perimeter[lang],
+            text: true,
+            cell: (count) => count.territories.map((one) => one.name).join(', ') || w.wholeRegister,
+          },
+          {
+            head: w.action,
+            cell: (count) => (
+              <acceptance.Form
+                visit={visit}
+                thing={{ path, kind: count.counted, seen: String(count.value), isPresented: true }}
+                intro=""
+                about={said(count)}
+                button={{ label: w.useCount, kind: 'secondary' }}
+              />
+            ),
+          },
+        ]}
+      />
+    </details>
   );
 }
 
@@ -219,17 +249,26 @@ async function choose(
 const acceptance = fieldForm({
   load: async (visit) => ({
     path: figurePath(visit),
+    kind: await hiddenField(visit, 'kind'),
     seen: await hiddenField(visit, 'seen'),
     isPresented: (await hiddenField(visit, 'present')) !== '',
   }),
-  form: ({ lang }, { path, seen, isPresented }) => ({
+  form: ({ lang }, { path, kind, seen, isPresented }) => ({
     path: `${path}/registre`,
-    hidden: { seen, present: isPresented ? 'yes' : '' },
+    hidden: { kind, seen, present: isPresented ? 'yes' : '' },
     intro: registerCountWords.presentMeans[lang],
     button: { label: registerCountWords.accept[lang], kind: 'secondary' },
   }),
-  act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { seen, isPresented }, { once }) =>
-    acceptCount(ctx, viewer, { slug, indicator: key, seen, isPresented, once, publicUrl: site.publicUrl }),
+  act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { kind, seen, isPresented }, { once }) =>
+    acceptCount(ctx, viewer, {
+      slug,
+      indicator: key,
+      kind,
+      seen,
+      isPresented,
+      once,
+      publicUrl: site.publicUrl,
+    }),
   refusals: figureRefusals,
   back: (_, { path }) => path,
 });
@@ -269,7 +308,7 @@ function Proposals({
           visit={visit}
           path={path}
           count={count}
-          unit={indicator.unit[visit.lang]}
+          unit={indicator.unit}
           isProposed={isFirst}
         />
       )}
@@ -284,18 +323,35 @@ function Proposals({
   );
 }
 
+async function readCounts(
+  { ctx }: Visit,
+  { id }: Candidature,
+  proposed: CountKind | null,
+): Promise<{ count: RegisterCount | null; otherCounts: RegisterCount[] }> {
+  const all: (RegisterCount | null)[] = [];
+  for (const kind of countKinds) all.push(await registerCount(ctx, id, kind));
+  const counts = all.filter((one) => one !== null);
+  return {
+    count: counts.find((one) => one.counted === proposed) ?? null,
+    otherCounts: counts.filter((one) => one.counted !== proposed),
+  };
+}
+
 async function draw(visit: Visit, choices: Choices): Promise<Response> {
   const { candidature, indicator, path, offered, others, saved } = choices;
   const { ctx, lang } = visit;
   const w = inLang(dossierWords, lang);
-  const { slug } = candidature;
   const showsOthers = visit.url.searchParams.has('autres');
-  const count = await registerCount(ctx, candidature.id, evidenceSlug(indicator));
+  const proposed = proposedCount(evidenceSlug(indicator));
+  const { count, otherCounts } = await readCounts(visit, candidature, proposed);
   const waiver = (await listWaivers(ctx, candidature.id)).find((one) => one.item === indicator.key);
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
   const proposesFirst = (saved === null || gone) && !showsOthers && (count !== null || offered.length === 0);
   const proposals = mayStillChange(candidature.state) && (
-    <Proposals visit={visit} choices={choices} count={count} isFirst={proposesFirst} />
+    <>
+      <Proposals visit={visit} choices={choices} count={count} isFirst={proposesFirst} />
+      <OtherCounts visit={visit} path={path} counts={otherCounts} />
+    </>
   );
   return page(visit, {
     title: indicator.name[lang],
@@ -341,12 +397,12 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
         ) : (
           <Notice kind="warning" text={w.closed} />
         )}
-        {count === null && isCounted(evidenceSlug(indicator)) && (
-          <p class="muted">{registerCountWords[countOf(indicator) ? 'nothing' : 'noResearch'][lang]}</p>
+        {count === null && proposed && (
+          <p class="muted">{registerCountWords[proposed === 'research' ? 'noResearch' : 'nothing'][lang]}</p>
         )}
         {!proposesFirst && proposals}
         <p>
-          <a href={visit.href(`/candidatures/${slug}/dossier`)}>{w.backToTasks}</a>
+          <a href={visit.href(`/candidatures/${candidature.slug}/dossier`)}>{w.backToTasks}</a>
         </p>
       </>
     ),

@@ -5,14 +5,18 @@ import { withUnit } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { lowerBoundWords } from '#register/public.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { Mark } from '../../model/call-content.rules.ts';
+import { isCountedMinimum } from './counts.rules.ts';
 import type { OfferedFigure } from './queries.ts';
 
 /** A figure as a choice or as a frozen version shows it: never without perimeter, source and date. */
 export interface SaidFigure {
   readonly value: number | null;
   readonly precision: 'exact' | 'about' | 'more_than';
+  /** Says « au moins » in place of « plus de ». */
+  readonly isMinimum?: boolean;
   readonly text: Said | null;
   readonly unit: Said;
   readonly perimeter: Said;
@@ -28,17 +32,31 @@ const precisions = {
   more_than: { fr: 'plus de ', en: 'more than ' },
 } as const;
 
+function precisionText(
+  { precision, isMinimum }: Pick<SaidFigure, 'precision' | 'isMinimum'>,
+  lang: Lang,
+): string {
+  return isMinimum ? `${lowerBoundWords.atLeast[lang]} ` : precisions[precision][lang];
+}
+
+type FigureValue = Pick<SaidFigure, 'value' | 'precision' | 'isMinimum' | 'text' | 'unit'>;
+
+/** A count of the directory, as the dossier will print it. */
+export function countText(count: Pick<SaidFigure, 'value' | 'precision'>, unit: Said, lang: Lang): string {
+  return figureText({ ...count, isMinimum: count.precision === 'more_than', text: null, unit }, lang);
+}
+
 /** The value on a page: « environ 400 organisations », "about €200M". */
-export function figureText(figure: SaidFigure, lang: Lang): string {
+export function figureText(figure: FigureValue, lang: Lang): string {
   return lang === 'en' && figure.value !== null && figure.unit.en.endsWith('€')
-    ? precisions[figure.precision].en + withUnit(formatNumber(figure.value, lang), figure.unit.en, lang)
+    ? precisionText(figure, lang) + withUnit(formatNumber(figure.value, lang), figure.unit.en, lang)
     : exportedFigure(figure, lang);
 }
 
 /** In documents and exports, the unit always comes last. */
-export function exportedFigure(figure: SaidFigure, lang: Lang): string {
+export function exportedFigure(figure: FigureValue, lang: Lang): string {
   if (figure.value === null) return figure.text?.[lang] ?? (lang === 'fr' ? 'non connu' : 'not known');
-  return `${precisions[figure.precision][lang]}${formatNumber(figure.value, lang)} ${figure.unit[lang]}`.trim();
+  return `${precisionText(figure, lang)}${formatNumber(figure.value, lang)} ${figure.unit[lang]}`.trim();
 }
 
 /** Where the value comes from, on one line. */
@@ -84,6 +102,7 @@ export function saidFigure(figure: OfferedFigure): SaidFigure {
   const { source } = figure;
   return {
     ...figure,
+    isMinimum: isCountedMinimum(figure),
     note: figure.isPrivate ? figure.note : null,
     source: source && { name: source.publisher, url: source.url },
   };

@@ -11,8 +11,9 @@ import { findCandidature } from '../../candidatures/queries.ts';
 import { dossierWords as w } from '../../core/dossier.messages.ts';
 import { readFiling } from '../../filing/queries.ts';
 import { frozenPart } from '../../model/deposit-content.rules.ts';
+import { registerCount } from './counts.queries.ts';
+import { proposedCount } from './counts.rules.ts';
 import { registerCountWords } from './messages.ts';
-import { registerCount } from './queries.ts';
 
 const pathOf = (key) => `${rehearsalFile}/dossier/chiffres/${key}`;
 const source = { sourceTitleFr: 'Enquête 2026', sourceUrl: 'https://exemple.invalid/enquete' };
@@ -136,7 +137,11 @@ story('a count taken from the directory replaces a blank', async (world) => {
 
 story('an indicator of companies from public research is offered the dashboard’s count', async (world) => {
   const candidature = await findCandidature(world.ctx, rehearsalFile.split('/').at(-1));
-  const count = await registerCount(world.ctx, candidature.id, 'start-up-issues-de-la-recherche-publique');
+  const count = await registerCount(
+    world.ctx,
+    candidature.id,
+    proposedCount('start-up-issues-de-la-recherche-publique'),
+  );
   assert.equal(count.value, (await observed(world)).recherche);
   assert.equal((await world.visitor().get(count.path)).status, 200);
 });

@@ -17,6 +17,11 @@ export const registerCountWords = {
     en: 'This figure cannot be calculated from the directory. Add organisations with their type, their municipality and, for jobs, their headcount.',
   },
   companies: territoryWords.companiesDefinition,
+  startups: {
+    fr: `${territoryWords.companiesDefinition.fr} Seules celles de type « Start-up » sont comptées.`,
+    en: `${territoryWords.companiesDefinition.en} Only those of the type “Startup” are counted.`,
+  },
+  others: { fr: 'Choisir un chiffre de l’annuaire', en: 'Choose a figure from the directory' },
   research: {
     fr: 'Entreprises en activité du territoire qui ont un lien public « Issu de » vers un laboratoire, une université ou une école. Ce chiffre est un minimum.',
     en: 'The territory’s active companies with a public “Spun off from” link to a laboratory, a university or a school. This figure is a minimum.',
@@ -35,6 +40,8 @@ export const registerCountWords = {
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
   see: { fr: 'Voir les organisations prises en compte', en: 'See the organisations included' },
   accept: { fr: 'Utiliser ce chiffre', en: 'Use this figure' },
+  action: { fr: 'Action', en: 'Action' },
+  useCount: { fr: 'Choisir', en: 'Choose' },
   another: { fr: 'Ou un autre chiffre', en: 'Or another figure' },
   own: { fr: 'Votre chiffre', en: 'Your figure' },
   value: { fr: 'Valeur', en: 'Value' },
@@ -55,4 +62,13 @@ export const registerCountWords = {
     en: 'Your application will present this figure, with its scope and date. It will not be published.',
   },
   publisher: { fr: 'Annuaire', en: 'Register of organisations' },
+} as const;
+
+/** The unit of a count that is taken for an indicator of another name. */
+export const countUnits = {
+  companies: { fr: 'entreprises', en: 'companies' },
+  startups: { fr: 'start-up', en: 'startups' },
+  jobs: { fr: 'emplois', en: 'jobs' },
+  research: { fr: 'entreprises issues de la recherche', en: 'companies spun off from research' },
+  actors: { fr: 'organisations', en: 'organisations' },
 } as const;

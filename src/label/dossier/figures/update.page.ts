@@ -12,6 +12,7 @@ export const figureUpdate = fieldForm({
     indicator: visit.params['key'] ?? '',
     figure: await hiddenField(visit, 'figure'),
     count: await hiddenField(visit, 'count'),
+    kind: await hiddenField(visit, 'kind'),
     replaces: await hiddenField(visit, 'replaces'),
   }),
   form: ({ lang }, { slug, indicator, ...hidden }) => ({
@@ -21,7 +22,7 @@ export const figureUpdate = fieldForm({
   }),
   act: async (
     visit,
-    { slug, indicator, figure, count, replaces },
+    { slug, indicator, figure, count, kind, replaces },
     { key },
   ): Promise<Result<unknown, 'OFFER_CHANGED'>> => {
     const { ctx, viewer, site } = visit;
@@ -38,6 +39,7 @@ export const figureUpdate = fieldForm({
       : await acceptCount(ctx, viewer, {
           slug,
           indicator,
+          kind,
           seen: count,
           isPresented: true,
           once: key,

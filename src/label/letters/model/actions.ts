@@ -7,7 +7,7 @@ import { those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import type { LetterModel } from './rules.ts';
 
-export async function storeModel(tx: Tx, candidatureId: string, model: LetterModel): Promise<void> {
+export async function storeModel(tx: Tx, candidatureId: string, model: Partial<LetterModel>): Promise<void> {
   await sql`insert into label.letter_model (candidature_id, content) values (${candidatureId}, ${JSON.stringify(model)}::jsonb)
     on conflict (candidature_id) do update set content = letter_model.content || excluded.content`.execute(
     tx,

@@ -4,6 +4,8 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 export interface LetterModel {
   readonly summary: Said;
   readonly body: Said;
+  /** The summary of the last imported dossier. It opens the dossier unless the team wrote one on this site. */
+  readonly importedSummary?: Said | null;
   /** The team's words in its last requests from the table. They are proposed again for a request that changes address. */
   readonly message?: string | undefined;
   /** The team's own deadline for letters. Absent from a form that does not have the field, which keeps the stored one. */

@@ -11,6 +11,8 @@ interface WordedFigure {
   readonly label: string;
   readonly text: string;
   readonly note: string;
+  /** It counts only those for which the fact is recorded. */
+  readonly isMinimum?: boolean;
 }
 
 interface Answer {
@@ -42,7 +44,10 @@ function originsAnswer({ origins, active, withOrigin }: Observatory, lang: Lang)
       const { size } = origins[key];
       return size === 0
         ? []
-        : figure(key, formatNumber(size, lang), w.shareOf(share(size, active, lang), all), lang);
+        : {
+            ...figure(key, formatNumber(size, lang), w.shareOf(share(size, active, lang), all), lang),
+            isMinimum: size < active,
+          };
     }),
     coverage: w.withOrigin(formatNumber(withOrigin, lang), all),
     definition: observatoryDefinitions.origins[lang],
@@ -79,7 +84,11 @@ function fundingAnswer({ funding, basedHere }: Observatory, lang: Lang): Answer 
   const { companies, medianAge, topCount, topCents, cents } = funding;
   const shareFigure = (key: FigureKey, part: number, whole: number): WordedFigure =>
     figure(key, share(part, whole, lang), w.outOf(number(part), number(whole)), lang);
-  const figures = companies.length > 0 ? [shareFigure('financees', companies.length, basedHere)] : [];
+  const funded = {
+    ...shareFigure('financees', companies.length, basedHere || 1),
+    isMinimum: companies.length < basedHere,
+  };
+  const figures: WordedFigure[] = companies.length > 0 ? [funded] : [];
   if (medianAge !== null) {
     const known = w.knownFor(number(funding.withAge), number(companies.length));
     figures.push(figure('age', w.years(number(medianAge), medianAge), known, lang));
