@@ -1,15 +1,16 @@
 // Finds the pictures and counts the blocks that a draft's answers name. An id means something within its own dossier only.
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
+import { lowerBoundWords } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import type { AnswerBlock, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
 import { directoryReader, presentedOwnFigures } from '../figures/counts.queries.ts';
-import { kindOf } from '../figures/counts.rules.ts';
-import { countText } from '../figures/figure.component.tsx';
+import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
 import { readAssets } from './queries.ts';
 
@@ -47,8 +48,10 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
     ...block[lang],
     items: block[lang].items.map((item) => {
       const figure = presented.find((one) => kindOf(one) === item.counts);
-      const text = figure && countText(figure, { fr: '', en: '' }, lang);
-      if (!figure || !text || text === item.text) return item;
+      if (!figure || figure.value === null) return item;
+      const number = formatNumber(figure.value, lang);
+      const text = isCountedMinimum(figure) ? `${lowerBoundWords.atLeast[lang]} ${number}` : number;
+      if (text === item.text) return item;
       return { ...item, text, note: `${figure.perimeter[lang]}, ${formatPartialDate(figure.asOf, lang)}` };
     }),
   });
