@@ -224,5 +224,5 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await prepareCandidature({ user: userOf });
   await anna.follow('Mon espace', 'Compléter le dossier de candidature');
   await anna.follow('Emplois de l’écosystème');
-  anna.sees(`plus de ${jobs}`);
+  anna.sees(`au moins ${jobs}`);
 });

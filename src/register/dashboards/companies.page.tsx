@@ -15,7 +15,7 @@ import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
 import { withoutLocal } from '../model/local-filter.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import { perimeterOf } from '../places/in-perimeter.rules.ts';
-import { findTerritory } from '../places/territory-codes.rules.ts';
+import { askedPlaces } from './asked-places.page.ts';
 import { coverageSaid } from './cards.component.tsx';
 import { CountedApart, LinesTable } from './counted.component.tsx';
 import { countedWords } from './counted.messages.ts';
@@ -30,8 +30,7 @@ export async function showCompanies(visit: Visit, board: Board): Promise<Respons
   const w = inLang({ ...territoryWords, ...countedWords }, lang);
   const today = civilDay(ctx.now());
   const day = board.isYearAsked ? measuredDay(board.year, today) : today;
-  const typed = new Set(url.searchParams.get('lieux')?.split(','));
-  const codes = [...typed].map((code) => found(findTerritory(code)).code);
+  const codes = askedPlaces(url);
   const measured = await measureTerritory(ctx, day, {
     filters: withoutLocal(board.filters),
     ...(codes.length > 0 && { perimeter: perimeterOf(codes) }),

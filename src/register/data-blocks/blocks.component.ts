@@ -270,7 +270,12 @@ async function observatoryBlock(
   if (topic !== 'origins' && topic !== 'outcomes' && topic !== 'funding') return null;
   const observatory = await readObservatory(ctx, measured.day, { since: year ? Number(year) : undefined });
   const base = ctx.territory ? scopedPath('territory', ctx.territory, observatoryPath) : observatoryPath;
-  const query = topic === 'outcomes' ? `?${sinceParameter}=${observatory.since}` : '';
+  const query = [
+    topic === 'outcomes' && `${sinceParameter}=${observatory.since}`,
+    ctx.places && `lieux=${ctx.places}`,
+  ]
+    .filter(Boolean)
+    .join('&');
   return blockOf('figures', measured, [], (lang) => {
     const { title, figures, definition, coverage } = observatoryAnswers(observatory, lang)[topic];
     return {
@@ -280,8 +285,7 @@ async function observatoryBlock(
         text: valueText(text, isMinimum, lang),
         note,
         value: null,
-        // Those pages list the territory's own perimeter.
-        ...(!ctx.places && { path: `${base}/${key}${query}` }),
+        path: `${base}/${key}${query && `?${query}`}`,
       })),
       definition: `${definition} ${coverage}`,
     };

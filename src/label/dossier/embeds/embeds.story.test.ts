@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
 import { imageRefusals } from '#kit/files/images.ts';
+import { perimeterOf } from '#register/places/in-perimeter.rules.ts';
+import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { addFact } from '../../../../test/harness/fact-steps.ts';
 import { rehearsalFile as file, fileRehearsal } from '../../../../test/harness/filed-candidature.ts';
@@ -26,6 +28,8 @@ import { embedWords as w } from './messages.ts';
 
 const question = `${file}/dossier/questions/directeur`;
 const table = 'Filière\tEntreprises\tEmplois\nLogiciel\t12\t450\nÉnergie\t\t210';
+/** The example's candidature names it, and its territory has no perimeter. */
+const metropolis = '200040715';
 const cells = ['Logiciel', '12', '450', 'Énergie', '', '210'];
 const stored = (world) => storedRow(world, 'label.answer', { question: 'directeur' });
 const figuresOn = (page) => page.root.querySelectorAll('.answer-figures strong').map((one) => one.text);
@@ -53,11 +57,13 @@ story(
     assert.deepEqual(cellsOn(filed), cells);
     for (const src of picturesOn(filed).filter((one) => !one.startsWith('data:')))
       assert.equal((await office.raw(src)).headers.get('cache-control'), 'private, no-store');
+    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: metropolis });
     const onHome = (await office.get('/')).root
       .querySelectorAll('.territory-figures strong')
       .map((one) => one.text);
     assert.ok(onHome.length > 0);
-    assert.deepEqual(figuresOn(filed), onHome);
+    // The home page ends with a count of the whole directory.
+    assert.deepEqual(figuresOn(filed), onHome.slice(0, 3));
     const docx = unzipSync(await office.download(`${file}/depots/1/dossier.docx`));
     assert.equal(Object.values(docx).filter((bytes) => bytes[0] === 0xff && bytes[1] === 0xd8).length, 3);
     assert.match(strFromU8(docx['word/document.xml']), />450<.*Plan &lt;du&gt; totem/s);
@@ -80,18 +86,25 @@ story('a block follows public figures in the draft, and is frozen at filing', as
   const staff = { date: '2026', value: '444' };
   (await addFact(lead, 'lumivane-fictive', 'headcount', { ...staff, confidential: 'yes' })).withStatus(200);
   assert.deepEqual(await now(), before);
-  (await addFact(lead, 'kalray', 'headcount', staff)).withStatus(200);
+  (await addFact(lead, 'xenocs', 'headcount', staff)).withStatus(200);
   assert.notDeepEqual(await now(), before);
   assert.deepEqual(barsOn(await lead.get(`${file}/depots/1`)), before);
 });
 
-story('the chart of creations counts every organisation that has a founding date', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const { root } = await lead.get(`${file}/dossier/blocs/chart-creations`);
-  const total = root.querySelectorAll('.answer-bars strong').reduce((sum, one) => sum + Number(one.text), 0);
-  const actors = await storedRows(world, 'register.actor', { state: 'listed', visibility: 'public' });
-  assert.equal(total, actors.filter((one) => one.active_from !== null).length);
-});
+story(
+  'the chart of creations counts every organisation of the candidature’s places that has a founding date',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const { root } = await lead.get(`${file}/dossier/blocs/chart-creations`);
+    const total = root
+      .querySelectorAll('.answer-bars strong')
+      .reduce((sum, one) => sum + Number(one.text), 0);
+    const actors = await storedRows(world, 'register.actor', { state: 'listed', visibility: 'public' });
+    const { communes } = perimeterOf([metropolis]);
+    const inside = actors.filter((one) => one.commune_code === null || communes.has(one.commune_code));
+    assert.equal(total, inside.filter((one) => one.active_from !== null).length);
+  },
+);
 
 story('a picture is served only to the readers of a text that shows it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

@@ -85,7 +85,7 @@ export async function registerCount(
   }
   if (counted === 'research') {
     const value = (await readObservatory(ctx, day)).origins.recherche.size;
-    const path = at(`${observatoryPath}/recherche`);
+    const path = at(`${observatoryPath}/recherche${query && `?${query}`}`);
     return value === 0
       ? null
       : { counted, value, precision: value < all ? 'more_than' : 'exact', territories, path };

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { privateFigureWords, privateFigureRefusals as refusals } from '#evidence/parts.tsx';
+import { observatoryWords } from '#register/dashboards/observatory/messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { linkWith } from '../../../../test/harness/corrections.ts';
 import { fileRehearsal, rehearsalFile } from '../../../../test/harness/filed-candidature.ts';
@@ -142,8 +143,9 @@ story('an indicator of companies from public research is offered the dashboardâ€
     candidature.id,
     proposedCount('start-up-issues-de-la-recherche-publique'),
   );
-  assert.equal(count.value, (await observed(world)).recherche);
-  assert.equal((await world.visitor().get(count.path)).status, 200);
+  assert.equal((await world.visitor().get(count.path)).rows(observatoryWords.companies).length, count.value);
+  // The example's candidature names fewer places than its directory has.
+  assert.ok(count.value < (await observed(world)).recherche);
 });
 
 story('a reason without a text stays a blank under any button, and a text replaces it', async (world) => {

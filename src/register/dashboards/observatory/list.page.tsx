@@ -16,7 +16,9 @@ import { byName, countIn, type ListedRow, listedRows } from '../../core/listed.q
 import { publicReader } from '../../core/visibility.queries.ts';
 import { perimeterName } from '../../figures/territory-totals.rules.ts';
 import { picturePaths } from '../../model/pictures.rules.ts';
+import { inPlaces } from '../../places/local-rows.queries.ts';
 import { readLooking } from '../../search/filters.queries.ts';
+import { askedPlaces } from '../asked-places.page.ts';
 import { readBoard } from '../dashboard.queries.ts';
 import { behindWords } from '../messages.ts';
 import { territoryToken } from '../request.rules.ts';
@@ -124,7 +126,8 @@ export const showObservatoryList: Screen = async (visit) => {
     territoryToken,
   );
   const day = measured?.day ?? today;
-  const observatory = await readObservatory(ctx, day, { filters, since: askedSince(visit, day) });
+  const reader = await inPlaces(ctx, askedPlaces(url));
+  const observatory = await readObservatory(reader, day, { filters, since: askedSince(visit, day) });
   const [topic, lines] = linesOf(observatory, key);
   const { title, figures, coverage, definition } = observatoryAnswers(observatory, lang)[topic];
   const figure = figures.find((one) => one.key === key);
