@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { languages } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { declaredDocuments } from '#kit/context/declared-tables.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { setTimeZone, timeZone } from '#kit/dates/instant.ts';
 import { issuedBytes } from '#people/documents/actions.ts';
 import { missingFiles } from '#people/documents/queries.ts';
@@ -26,21 +27,23 @@ export async function storeIssuedDocuments(world: World): Promise<void> {
   }
 }
 
-/** The hash of every file that can be downloaded, by kind, record, variant, language and format. It fails if one has to be rendered. */
+/** The hash of every file that the task stores, by kind, record, variant, language and format. It fails if one has to be rendered. */
 export async function issuedHashes(world: World): Promise<Record<string, string>> {
   const hashes: Record<string, string> = {};
   for (const declared of declaredDocuments(world.ctx.data)) {
     const kind = { ...declared, describe: () => assert.fail(`a ${declared.name} was rendered again`) };
-    const issued = await sqlOn<{ record: string; variant: string }>(
+    const issued = await sqlOn<{ record: string; variant: string; at: Date }>(
       world,
-      `select record, variant from (${kind.issued}) as issued (record, variant, at)`,
+      `select record, variant, at from (${kind.issued}) as issued (record, variant, at)`,
     );
-    for (const { record, variant } of issued)
+    for (const { record, variant, at } of issued) {
+      if (kind.isNewIn09 && (await issuedBefore09(world.ctx, new Date(at)))) continue;
       for (const lang of languages)
         for (const format of kind.formats)
           hashes[[kind.name, record, variant, lang, format].join(' ')] = sha256(
             await issuedBytes(world.ctx, kind, { record, variant, lang, format }),
           );
+    }
   }
   return hashes;
 }
