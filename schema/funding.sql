@@ -145,11 +145,13 @@ CREATE TABLE funding.approval (
   at timestamptz NOT NULL,
   salt uuid NOT NULL DEFAULT gen_random_uuid(),
   account_reason text,
+  unsigned text,
   CONSTRAINT order_approved_once PRIMARY KEY (order_id),
   FOREIGN KEY (account_id) REFERENCES funding.bank_account(id),
   FOREIGN KEY (order_id) REFERENCES funding.entry(id),
   FOREIGN KEY (person_id) REFERENCES people.person(id),
-  CHECK (account_reason <> '')
+  CHECK (account_reason <> ''),
+  CHECK (unsigned IN ('confirmed', 'unconfirmed'))
 );
 CREATE TRIGGER approval_by_another BEFORE INSERT ON funding.approval FOR EACH ROW EXECUTE FUNCTION funding.check_approval();
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.approval FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
@@ -776,6 +778,7 @@ CREATE TABLE funding.proposal (
   on_day date NOT NULL,
   at timestamptz NOT NULL,
   yearly_report_on date,
+  repayment jsonb,
   PRIMARY KEY (id),
   UNIQUE (application_id, version),
   UNIQUE (id, application_id),
@@ -1024,6 +1027,18 @@ CREATE TABLE funding.request_turn (
   CHECK (version > 1)
 );
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.request_turn FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE funding.resending (
+  order_id uuid NOT NULL,
+  former_file_id uuid NOT NULL,
+  file_id uuid NOT NULL,
+  CONSTRAINT order_resent_once PRIMARY KEY (order_id, former_file_id),
+  FOREIGN KEY (file_id) REFERENCES funding.payment_file(id),
+  FOREIGN KEY (former_file_id) REFERENCES funding.payment_file(id),
+  FOREIGN KEY (order_id) REFERENCES funding.sending(order_id),
+  CHECK (file_id <> former_file_id)
+);
+CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.resending FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE funding.sending (
   order_id uuid NOT NULL,

@@ -16,6 +16,7 @@ export const passkeyProtected: Readonly<Record<string, Protection>> = {
     when: (form) => !['convention', 'rapport', 'ordre', 'confirmation'].includes(form.text('act')),
   },
   '/financements/paiements/envois/:id': { action: 'sendPayments' },
+  '/financements/paiements/fichiers/:id/remplacement': { action: 'sendPayments' },
   '/financements/dossiers/:id/attribution': { action: 'award' },
   '/financements/dossiers/:id/refus': { action: 'refuseApplication' },
   '/financements/dossiers/selection/attribution': { action: 'award', when: isConfirmation },

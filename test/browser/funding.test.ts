@@ -96,6 +96,7 @@ async function orderIsApproved(): Promise<void> {
   await operator.opens(payments);
   const keys = keyboardOf(operator.page);
   await keys.enters('link', 'Approuver l’ordre');
+  await keys.ticks('checkbox', /^J’approuve ce paiement sans convention/);
   await keys.enters('button', 'Approuver l’ordre');
   await operator.reads('Ordres à envoyer');
 }

@@ -93,6 +93,7 @@ export async function invest(
   (await manager.get(path)).shows(paymentWords.awaitsApproval);
   const approved = await saves(operator, (await operator.get(path)).link(paymentWords.approve), {
     checked: 'yes',
+    unsigned: 'yes',
   });
   await saves(operator, approved.link(paymentWords.confirm), { bankReference: name });
   return path;

@@ -49,6 +49,7 @@ export async function payableLoans(world: World, borrowers: readonly (1 | 2 | 3 
         tranches: [9000.5, 6000],
         days: -40,
         until: 'payable',
+        papers: true,
       }),
     );
   const [manager, operator] = [

@@ -4,6 +4,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { proposedText } from '../model/resolution-text.rules.ts';
+import type { ItemNow } from '../model/sitting.rules.ts';
 import { NoteText } from './item.component.tsx';
 import { itemPapersWords } from './papers.messages.ts';
 import { itemPapersPath, type SharedText } from './papers.rules.ts';
@@ -76,6 +77,25 @@ export function ReadPapersLink({ visit, slug, rank }: Pick<LinksProps, 'visit' |
   return (
     <p>
       <a href={visit.href(itemPapersPath(slug, rank))}>{itemPapersWords.read[visit.lang]}</a>
+    </p>
+  );
+}
+
+/** A fund's committee votes on an application, whose own page decides who may read it. */
+export function ApplicationLink({
+  visit,
+  item,
+}: {
+  readonly visit: Visit;
+  readonly item: Pick<ItemNow, 'rank' | 'subject'>;
+}): VNode | null {
+  if (!item.subject?.startsWith('funding/')) return null;
+  return (
+    <p>
+      <a href={visit.href(`/sujets/${item.subject}`)}>
+        {itemPapersWords.application[visit.lang]}
+        <span class="visually-hidden"> {item.rank}</span>
+      </a>
     </p>
   );
 }

@@ -11,7 +11,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
-import { DraftResolution, PaperLinks } from '../agenda/papers.component.tsx';
+import { ApplicationLink, DraftResolution, PaperLinks } from '../agenda/papers.component.tsx';
 import { itemPapersWords } from '../agenda/papers.messages.ts';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { Panel } from '../core/panel.component.tsx';
@@ -33,7 +33,7 @@ interface ConvenedItemMoreProps {
   readonly visit: Visit;
   readonly slug: string;
   readonly convocation: Convocation;
-  readonly item: Pick<ItemNow, 'id' | 'rank' | 'object' | 'carriedFrom'>;
+  readonly item: Pick<ItemNow, 'id' | 'rank' | 'object' | 'subject' | 'carriedFrom'>;
   readonly personalLink?: string | undefined;
 }
 
@@ -59,6 +59,7 @@ export function ConvenedItemMore({ visit, slug, convocation, item, personalLink 
         </p>
       )}
       <p>{item.object}</p>
+      <ApplicationLink visit={visit} item={item} />
       {sent.note !== null && (
         <details>
           <summary>

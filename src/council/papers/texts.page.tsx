@@ -9,7 +9,7 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
-import { DraftResolution, draftBlocks, PaperLinks } from '../agenda/papers.component.tsx';
+import { ApplicationLink, DraftResolution, draftBlocks, PaperLinks } from '../agenda/papers.component.tsx';
 import { itemPapersWords } from '../agenda/papers.messages.ts';
 import { sharedPapersOf } from '../agenda/papers.queries.ts';
 import { itemPapersPath } from '../agenda/papers.rules.ts';
@@ -49,6 +49,7 @@ export const showItemTexts: Screen = async (visit) => {
     ],
     body: (
       <>
+        <ApplicationLink visit={visit} item={item} />
         {(note !== null || draft) && (
           <PaperLinks visit={visit} slug={sitting.slug} rank={item.rank} hasSlides={hasSlides} />
         )}

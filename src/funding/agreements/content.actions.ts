@@ -22,6 +22,8 @@ import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
 import { demandNames } from '../calls/messages.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { repaymentFacts, repaymentNames } from '../core/repayment.messages.ts';
+import { conditionSaid } from '../core/tranche.messages.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
 import {
   type Application,
@@ -33,7 +35,7 @@ import {
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation, conditionIn } from '../model/call.rules.ts';
 import { grantEquivalent, isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
-import type { DocumentContent } from '../model/document.rules.ts';
+import type { DocumentContent, SpecialClauses } from '../model/document.rules.ts';
 import {
   type LetterParties,
   type Parties,
@@ -43,16 +45,23 @@ import {
   unknownParties,
 } from '../model/parties.rules.ts';
 import { rateOf } from '../model/rate.rules.ts';
+import { isRepayable } from '../model/repayment.rules.ts';
 import { measures, measuresChosen, namesStartups } from '../model/results.rules.ts';
 import { firstYearlyDay } from '../model/yearly-report.rules.ts';
 import { quotedAnswer } from './answer-fields.rules.ts';
 import { budgetAnnex } from './budget-annex.actions.ts';
-import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
+import {
+  agreementTitles,
+  clauses,
+  deMinimisRegulations,
+  documentNames,
+  documentWords,
+} from './documents.messages.ts';
 import { missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
 
 /** What the manager chooses for the documents of a decision. */
-export interface DocumentOptions {
+export interface DocumentOptions extends SpecialClauses {
   readonly template: LetterTemplate;
   /** The name and position of whoever signs for the funder. */
   readonly signatory: string | null;
@@ -60,11 +69,6 @@ export interface DocumentOptions {
   readonly score?: string;
   /** What is not typed comes from `Application.known`. */
   readonly parties: TypedParties;
-  readonly inKind: string | null;
-  /** To whom the grant may be passed on; null forbids it. */
-  readonly passingOn: string | null;
-  /** Of the unspent grant, what a non-profit may keep, in hundredths of a per cent. */
-  readonly keptShare: number | null;
 }
 
 export interface AmendmentText {
@@ -74,6 +78,8 @@ export interface AmendmentText {
   readonly reasons: string;
   readonly day: string;
   readonly parties?: Parties | null;
+  /** Its draft may have been given out for signature by release 0.8, and keeps that wording. */
+  readonly isBefore09?: boolean;
   /** Worded in the document's language. */
   readonly changes: readonly { readonly label: string; readonly before: string; readonly after: string }[];
 }
@@ -260,7 +266,7 @@ function yearlyClauses(award: Award, lang: Lang): (PdfBlock | Absent)[] {
 }
 
 /** Without the tranches that an amendment removed. */
-function schedule({ proposal }: Award, lang: Lang): PdfBlock {
+function schedule({ proposal }: Award, lang: Lang, isBefore09 = false): PdfBlock {
   const w = inLang(applicationWords, lang);
   return {
     kind: 'table',
@@ -270,7 +276,7 @@ function schedule({ proposal }: Award, lang: Lang): PdfBlock {
       .filter((one) => one.cents > 0n)
       .map((one) => [
         `${one.rank}`,
-        conditionIn(one.condition, lang),
+        isBefore09 ? conditionIn(one.condition, lang) : conditionSaid(one, lang),
         formatPartialDate(one.dueOn, lang),
         formatAmount(one.cents, lang),
       ]),
@@ -283,20 +289,27 @@ function awardSections(award: Award, { template: { lang }, inKind }: DocumentOpt
   const day = acceptBy(award);
   return [
     [applicationWords.terms[lang], ...amountClauses(award, lang, inKind), schedule(award, lang)],
+    repaymentSection(award, lang),
     deMinimisSection(award, lang, award.decision.day),
     award.agreedOn === null && [
       w.acceptance,
       say('accept'),
-      award.instrument === 'grant' &&
-        say('signAbove', { text: thresholdText(award.call.rules.threshold, lang) }),
+      award.instrument === 'grant'
+        ? say('signAbove', { text: thresholdText(award.call.rules.threshold, lang) })
+        : say('signAlways'),
       day !== null && say('acceptBy', { day }),
     ],
   ];
 }
 
-function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlock | Absent)[] {
+function amountClauses(
+  award: Award,
+  lang: Lang,
+  inKind: string | null,
+  isBefore09 = false,
+): (PdfBlock | Absent)[] {
   const say = clausesIn(lang);
-  const { cents, stake, seat, partners } = award.proposal;
+  const { cents, stake, seat, pariPassu, partners } = award.proposal;
   const share = award.call.rules.costShareMax;
   const rate = rateOf(award);
   const rows = [
@@ -306,6 +319,9 @@ function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlo
       label: applicationWords.partner[lang],
       value: one.cents === null ? one.name : `${one.name} (${formatAmount(one.cents, lang)})`,
     })),
+    ...(pariPassu === null || isBefore09
+      ? []
+      : [{ label: demandNames.pari_passu[lang], value: applicationWords[pariPassu][lang] }]),
   ];
   const text = instrumentNames[award.instrument][lang].toLowerCase();
   return [
@@ -315,6 +331,31 @@ function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlo
     inKind !== null && say('inKind', { text: inKind }),
     rows.length > 0 && { kind: 'facts', rows },
   ];
+}
+
+/** How the money comes back, in the manager's words or by a contract. A loan or an advance without either says so. */
+function repaymentSection({ instrument, proposal: { repayment } }: Award, lang: Lang): Section | Absent {
+  if (instrument === 'grant' || (!repayment && !isRepayable(instrument))) return null;
+  const say = clausesIn(lang);
+  const facts = repaymentFacts(instrument, repayment, lang);
+  const rows = facts.flatMap(({ name, label, value }) =>
+    name === 'rate' || name === 'lastDay' ? { label, value } : [],
+  );
+  const { conditions, contract } = repayment ?? {};
+  return [
+    repaymentNames[instrument].title[lang],
+    isRepayable(instrument) && say(repayment ? 'repaid' : 'repaymentNotSet'),
+    rows.length > 0 && { kind: 'facts', rows },
+    !!conditions && paragraph(conditions),
+    !!contract && say('contract', { text: contract.name }),
+    !!contract && { kind: 'hash', label: documentWords.contractChecksum[lang], value: contract.sha256 },
+  ];
+}
+
+function passingOnClause({ instrument }: Award, text: string | null, lang: Lang): PdfBlock | Absent {
+  const say = clausesIn(lang);
+  if (text === null) return instrument === 'grant' && say('noPassingOn');
+  return say(instrument === 'grant' ? 'passingOn' : 'passingOnFunds', { text });
 }
 
 function letterValues(application: Decided, options: DocumentOptions): LetterValues & { signatory: string } {
@@ -347,7 +388,7 @@ export function letterMailText(application: Decided, options: DocumentOptions): 
 }
 
 export function letterContent(application: Decided, options: DocumentOptions): DocumentContent {
-  const { template } = options;
+  const { template, inKind, passingOn, keptShare } = options;
   const { lang } = template;
   const w = inLang(documentWords, lang);
   const { decision } = application;
@@ -375,6 +416,7 @@ export function letterContent(application: Decided, options: DocumentOptions): D
       { kind: 'signatures', text: '', signers: [signer] },
       ...sections(notices, false),
     ],
+    ...(award && { clauses: { inKind, passingOn, keptShare } }),
   };
 }
 
@@ -400,12 +442,8 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       annex.length > 0 && say('budgetAnnexed'),
     ],
     [w.payment, ...paymentClauses(award, lang), schedule(award, lang), isGrant && say('paymentDelay')],
-    [
-      w.use,
-      say('use'),
-      isGrant && (passingOn === null ? say('noPassingOn') : say('passingOn', { text: passingOn })),
-      isGrant && say('republicanContract'),
-    ],
+    repaymentSection(award, lang),
+    [w.use, say('use'), passingOnClause(award, passingOn, lang), isGrant && say('republicanContract')],
     [
       w.control,
       ...yearlyClauses(award, lang),
@@ -416,15 +454,18 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       isGrant && say('disclosure'),
     ],
     [
-      w.unspent,
+      isGrant ? w.unspent : w.breach,
       isGrant && (keptShare === null ? say('nothingKept') : say('partKept', { share: keptShare })),
       say('recovery'),
     ],
     deMinimisSection(award, lang, award.decision.day),
-    [w.duration, beforeSignatures(clauses.duration[lang])],
+    [
+      w.duration,
+      beforeSignatures(clauses[award.instrument === 'equity' ? 'durationOfStake' : 'duration'][lang]),
+    ],
   ];
   const body = {
-    ...frame(award, lang, isGrant ? w.grantAgreement : w.fundingAgreement),
+    ...frame(award, lang, agreementTitles[award.instrument][lang]),
     meta: [...references(award, lang), ...amendmentReferences(award, lang)],
     blocks: [...amendedNotice(award, lang), ...sections(articles, true)],
   };
@@ -440,7 +481,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
 /** `award` has the terms as amended. */
 export function amendmentContent(award: Award, amendment: AmendmentText, lang: Lang): DocumentContent {
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
-  const { number, act, reasons, day, changes } = amendment;
+  const { number, act, reasons, day, changes, isBefore09 = false } = amendment;
   const title = worded(documentNames.amendment, { text: `${number}` }, lang);
   const rows = changes.map(({ label, before, after }) => [label, before, after]);
   const articles: (Section | Absent)[] = [
@@ -455,10 +496,11 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
     ],
     [
       applicationWords.terms[lang],
-      ...amountClauses(award, lang, null),
-      schedule(award, lang),
+      ...amountClauses(award, lang, null, isBefore09),
+      schedule(award, lang, isBefore09),
       ...yearlyClauses(award, lang),
     ],
+    award.proposal.repayment !== null && repaymentSection(award, lang),
     deMinimisSection(award, lang, day),
     [w.otherClauses, beforeSignatures(clauses.unchanged[lang])],
   ];

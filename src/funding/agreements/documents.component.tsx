@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { LetterKind, LetterTemplate } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -13,10 +14,10 @@ import { stepTitles, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
-import { documentEnd, documentFormats, documentPath } from '../model/document.rules.ts';
+import { documentEnd, documentFormats, documentPath, type SpecialClauses } from '../model/document.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
-import { copySlot, copyState } from '../model/signed-copy.rules.ts';
+import { type CopyReview, copySlot, copyState } from '../model/signed-copy.rules.ts';
 import { documentNames } from './documents.messages.ts';
 import { agreementWords, copyReviewNames, copyStateNames } from './messages.ts';
 import { partyQuestions } from './parties.component.tsx';
@@ -147,7 +148,10 @@ export function MissingFilesNotice({
 const copyTones = { waiting: 'info', accepted: 'success', rejected: 'error' };
 
 /** Each copy that the beneficiary sent with its reviews, the latest first. */
-export function SignedCopies(reading: Reading): VNode | null {
+export function SignedCopies({
+  checkerOf,
+  ...reading
+}: Reading & { readonly checkerOf?: (review: CopyReview) => string | undefined }): VNode | null {
   const { lang } = reading.visit;
   const { signedCopies } = reading.application;
   const state = copyState(signedCopies);
@@ -167,6 +171,7 @@ export function SignedCopies(reading: Reading): VNode | null {
           {reviews.map((review, rank) => (
             <div key={rank}>
               <strong>{worded(copyReviewNames[review.outcome], review, lang)}</strong>
+              {checkerOf?.(review) && ` (${checkerOf(review)})`}
               {review.reasons && <TypedText text={review.reasons} />}
             </div>
           ))}
@@ -174,6 +179,36 @@ export function SignedCopies(reading: Reading): VNode | null {
       ))}
     </section>
   );
+}
+
+/** Asks only for what the agreement of one of these applications will print. */
+function clausesQuestion(applications: readonly Application[], lang: Lang): Question {
+  const w = inLang(agreementWords, lang);
+  const hasGrant = applications.some((one) => one.instrument === 'grant');
+  const questions: Question[] = [
+    { kind: 'long', name: 'inKind', label: w.inKind, hint: w.inKindHint, optional: true },
+  ];
+  if (applications.length > 0) {
+    const hint = hasGrant ? w.passingOnHint : w.passingOnFundsHint;
+    questions.push({ kind: 'long', name: 'passingOn', label: w.passingOn, hint, optional: true });
+  }
+  if (hasGrant)
+    questions.push({
+      kind: 'number',
+      name: 'keptShare',
+      label: w.keptShare,
+      hint: w.keptShareHint,
+      optional: true,
+    });
+  return { kind: 'group', name: 'clauses', label: w.clauses, folded: true, questions };
+}
+
+export function clauseValues(clauses: SpecialClauses | null, lang: Lang): Record<string, string> {
+  return {
+    inKind: clauses?.inKind ?? '',
+    passingOn: clauses?.passingOn ?? '',
+    keptShare: clauses?.keptShare ? formatShare(clauses.keptShare, lang) : '',
+  };
 }
 
 /** The fields that `readDocumentOptions` reads. `applications` come from `withKnownDetails`. */
@@ -187,20 +222,11 @@ export function documentQuestions(
   const choices = templates
     .filter((one) => one.kind === kind)
     .map((one) => ({ value: one.id, label: one.title }));
-  const clauses: Question = {
-    kind: 'group',
-    name: 'clauses',
-    label: w.clauses,
-    folded: true,
-    questions: [
-      { kind: 'long', name: 'inKind', label: w.inKind, hint: w.inKindHint, optional: true },
-      { kind: 'long', name: 'passingOn', label: w.passingOn, hint: w.passingOnHint, optional: true },
-      { kind: 'number', name: 'keptShare', label: w.keptShare, hint: w.keptShareHint, optional: true },
-    ],
-  };
+  // An accepted award gets a new letter, and keeps its agreement.
+  const unaccepted = applications.filter((one) => one.agreedOn === null);
   return [
     { kind: 'choice', name: 'template', label: w.template, choices, prompt: false },
-    ...(kind === 'award' ? partyQuestions(applications, lang) : []),
+    ...(kind === 'award' ? partyQuestions(unaccepted, lang) : []),
     {
       kind: 'text',
       name: 'signatory',
@@ -208,6 +234,6 @@ export function documentQuestions(
       optional: true,
       hint: kind === 'award' ? w.signatoryHint : w.refusalSignatoryHint,
     },
-    ...(kind === 'award' ? [clauses] : []),
+    ...(kind === 'award' ? [clausesQuestion(unaccepted, lang)] : []),
   ];
 }

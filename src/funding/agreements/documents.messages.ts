@@ -8,9 +8,17 @@ export const documentNames = {
   cost_statement: { fr: 'Décompte des dépenses', en: 'Statement of costs' },
 } as const;
 
+export const agreementTitles = {
+  grant: { fr: 'Convention de subvention', en: 'Grant agreement' },
+  loan: { fr: 'Convention de prêt', en: 'Loan agreement' },
+  equity: { fr: 'Convention de prise de participation', en: 'Equity investment agreement' },
+  recoverable_advance: { fr: 'Convention d’avance récupérable', en: 'Recoverable advance agreement' },
+  guarantee: { fr: 'Convention de garantie', en: 'Guarantee agreement' },
+} as const;
+
 export const documentWords = {
-  grantAgreement: { fr: 'Convention de subvention', en: 'Grant agreement' },
-  fundingAgreement: { fr: 'Convention de financement', en: 'Funding agreement' },
+  contractChecksum: { fr: 'Empreinte du contrat (SHA-256)', en: 'Checksum of the contract (SHA-256)' },
+  breach: { fr: 'Non-respect des conditions', en: 'Breach of the conditions' },
   funder: { fr: 'Financeur', en: 'Funder' },
   recipient: { fr: 'Destinataire', en: 'To' },
   decision: { fr: 'Décision', en: 'Decision' },
@@ -122,6 +130,22 @@ export const clauses = {
     fr: 'Il est expressément autorisé à reverser la subvention (code général des collectivités territoriales, art. L1611-4) dans les conditions suivantes : {text}',
     en: 'The beneficiary is expressly allowed to pass the grant on (French local authorities code, art. L1611-4) on these terms: {text}',
   },
+  passingOnFunds: {
+    fr: 'Il est autorisé à reverser ces fonds à des tiers dans les conditions suivantes : {text}',
+    en: 'The beneficiary may pass this money on to others on these terms: {text}',
+  },
+  repaid: {
+    fr: 'Le bénéficiaire rembourse au financeur les sommes versées, aux conditions suivantes.',
+    en: 'The beneficiary repays the funder the money that it received, on the following terms.',
+  },
+  repaymentNotSet: {
+    fr: 'Les sommes versées sont remboursables. La décision ne fixe ni le taux, ni les échéances : ils feront l’objet d’un avenant.',
+    en: 'The money paid is repayable. The decision sets neither the rate nor the repayment dates, which an amendment will set.',
+  },
+  contract: {
+    fr: 'Les parties appliquent le contrat « {text} », joint au dossier, qui fait partie de la convention.',
+    en: 'The parties are bound by the contract “{text}”, which is on the application’s page and forms part of the agreement.',
+  },
   republicanContract: {
     fr: 'S’il est une association ou une fondation, le bénéficiaire déclare, en acceptant la subvention, avoir souscrit le contrat d’engagement républicain (loi n° 2000-321, art. 10-1).',
     en: 'By accepting the grant, a beneficiary that is an association or a foundation declares that it has signed up to the “contrat d’engagement républicain” (law 2000-321, art. 10-1).',
@@ -177,6 +201,14 @@ export const clauses = {
   duration: {
     fr: 'La convention prend effet à sa signature. Elle prend fin lorsque le rapport final est accepté et que toutes les sommes dues sont réglées. Toute modification fait l’objet d’un avenant numéroté.',
     en: 'The agreement takes effect when it is signed. It ends when the final report is accepted and all sums due are settled. Any change requires a numbered amendment.',
+  },
+  durationOfStake: {
+    fr: 'La convention prend effet à sa signature. Elle prend fin lorsque le rapport final est accepté, que le financeur ne détient plus de participation et que toutes les sommes dues sont réglées. Toute modification fait l’objet d’un avenant numéroté.',
+    en: 'The agreement takes effect when it is signed. It ends when the final report is accepted, the funder no longer holds a stake and all sums due are settled. Any change requires a numbered amendment.',
+  },
+  signAlways: {
+    fr: 'Joignez la convention signée à votre acceptation, ou envoyez-la depuis la même page avant le premier versement.',
+    en: 'Attach the signed agreement to your acceptance, or send it from the same page before the first payment.',
   },
   accept: {
     fr: 'Acceptez l’attribution sur la page de votre dossier et indiquez votre compte bancaire. Les conditions de l’aide figurent dans la convention, disponible sur la même page.',

@@ -20,6 +20,10 @@ export const agreementWords = {
     fr: 'PDF, PNG ou JPEG ; 20 fichiers de 20 Mo au plus.',
     en: 'PDF, PNG or JPEG. Up to 20 files of up to 20 MB each.',
   },
+  copyExpected: {
+    fr: 'Elle est attendue avant le premier versement. Si elle n’est pas encore signée, vous pourrez l’envoyer depuis votre dossier.',
+    en: 'It is needed before the first payment. If it is not signed yet, you can send it later from your application’s page.',
+  },
   outcome: { fr: 'Décision', en: 'Decision' },
   accepted: { fr: 'Accepter la convention', en: 'Accept the agreement' },
   rejected: { fr: 'Refuser et demander un nouvel exemplaire', en: 'Reject it and ask for a new copy' },
@@ -44,10 +48,14 @@ export const agreementWords = {
     fr: 'La décision d’attribution doit indiquer leur valeur (loi 2000-321, art. 9-1).',
     en: 'The award decision must state the value of these contributions (law 2000-321, art. 9-1).',
   },
-  passingOn: { fr: 'Reversement autorisé à des tiers', en: 'Passing the grant on to others' },
+  passingOn: { fr: 'Reversement autorisé à des tiers', en: 'Passing the money on to others' },
+  passingOnFundsHint: {
+    fr: 'Indiquez à qui et à quelles conditions. Si ce champ est vide, la convention n’en parle pas.',
+    en: 'Say to whom and on what terms. If you leave this blank, the agreement does not mention it.',
+  },
   passingOnHint: {
-    fr: 'Indiquez à qui et à quelles conditions. Si ce champ est vide, la convention l’interdit (CGCT, art. L1611-4).',
-    en: 'Say to whom and on what terms. If you leave this blank, the agreement forbids it (CGCT, art. L1611-4).',
+    fr: 'Indiquez à qui et à quelles conditions. Si ce champ est vide, une convention de subvention l’interdit (CGCT, art. L1611-4).',
+    en: 'Say to whom and on what terms. If you leave this blank, a grant agreement forbids it (CGCT, art. L1611-4).',
   },
   keptShare: {
     fr: 'Part de la subvention non dépensée qu’un organisme à but non lucratif peut conserver',

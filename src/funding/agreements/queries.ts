@@ -3,7 +3,8 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { letterheadOf } from '#people/public.ts';
-import type { DocumentKind } from '../model/document.rules.ts';
+import type { DocumentKind, SpecialClauses } from '../model/document.rules.ts';
+import { applicationSubject } from '../model/paths.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -50,4 +51,20 @@ export async function agreementLang({ db }: Db, applicationId: string): Promise<
     where application_id = ${applicationId} and kind in ('agreement', 'award_letter')
     order by kind = 'agreement' desc, seq desc limit 1`.execute(db);
   return rows[0]?.lang ?? 'fr';
+}
+
+/** Null for an award letter from before they were kept with it. */
+export async function lastClauses({ db }: Db, applicationId: string): Promise<SpecialClauses | null> {
+  const { rows } = await sql<{ clauses: SpecialClauses | null }>`select content -> 'clauses' as clauses
+    from funding.document where application_id = ${applicationId} and kind = 'award_letter'
+    order by seq desc limit 1`.execute(db);
+  return rows[0]?.clauses ?? null;
+}
+
+/** The person behind each review of a signed copy, oldest first. */
+export async function copyReviewers({ db }: Db, applicationId: string): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`select author_id as id from journal.entry
+    where subject = ${applicationSubject(applicationId)} and event in ('signed_copy.reviewed', 'signed_copy.reopened')
+    order by seq`.execute(db);
+  return rows.map((row) => row.id);
 }

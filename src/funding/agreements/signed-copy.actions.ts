@@ -12,6 +12,7 @@ import {
   stepAction,
 } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { fileFacts, mailFact } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { advancePostings, tranchesNow } from '../model/application-state.rules.ts';
@@ -75,7 +76,7 @@ export function stepWithCopy(
   };
 }
 
-/** Replaces a copy that was rejected, or that still waits for its review. */
+/** Gives a copy that is missing, or replaces one that was rejected or still waits for its review. */
 export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, row }, fault) => {
   if (fault) return refuse(fault);
   if (files.length === 0) return refuse({ field: 'files', code: 'COPY_REQUIRED' });
@@ -84,7 +85,7 @@ export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, ro
     event: 'signed_copy.sent',
     rows: { signed_copy: [{ ...row, number }] },
     slot: copySlot(number),
-    news: { to: ['manager'], subject: 'copySent', says: mailWords.copySent },
+    news: { to: ['manager'], subject: 'copySent', says: mailWords.copySent, facts: fileFacts(files) },
   });
 });
 
@@ -100,11 +101,13 @@ function review(
   const subject = ({ accepted: 'copyAccepted', rejected: 'copyRejected', reopened: 'copyReopened' } as const)[
     outcome
   ];
+  const postings = outcome === 'accepted' ? advancePostings(application) : [];
+  const facts = postings.map((one) => mailFact('advance', { amount: one.cents }));
   return read.result({
     event: outcome === 'reopened' ? 'signed_copy.reopened' : 'signed_copy.reviewed',
     rows: { signed_copy_review: [{ ...row, number: signedCopies.length, rank, outcome, reasons }] },
-    postings: outcome === 'accepted' ? advancePostings(application) : [],
-    news: { to: ['applicant'], subject, says: mailWords[subject], text: reasons ?? '' },
+    postings,
+    news: { to: ['applicant'], subject, says: mailWords[subject], text: reasons ?? '', facts },
   });
 }
 

@@ -15,6 +15,7 @@ import { attachmentOf } from '../applications/queue.actions.ts';
 import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
 import { reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
+import { mailFact, trancheFact } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import {
   amendmentAct,
@@ -27,73 +28,79 @@ import { type Amendment, type Award, isAward } from '../model/application.rules.
 import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { readParties } from '../model/parties.rules.ts';
+import { contractSlot } from '../model/repayment.rules.ts';
 import { documentParts, draftAndIssuedPdfs } from './document.actions.ts';
 import { amendmentMails } from './messages.ts';
 import { amendmentObstacles, possibleHolders } from './queries.ts';
 import { addedAdvance, changePostings, readChange, unchanged } from './rules.ts';
 
 /** Drafts an amendment, in place of any earlier draft. Nothing changes until it is approved. */
-export const draftAmendment = stepAction('amend', async ({ hand, db, form, application: award, row }) => {
-  assert(isAward(award), 'only an award is amended');
-  const read = new FormReader<FundingRefusal>(form);
-  const last = award.amendments.at(-1)?.terms ?? award.proposal;
-  if (form.text('seen') !== last.id) read.object(null, 'CHANGED_MEANWHILE');
-  const holderIds = (await possibleHolders({ db }, award, hand.today)).map((one) => one.id);
-  const typed = read.result({
-    change: readChange(read, award, holderIds),
-    reasons: read.text('reasons', 5000),
-    parties: readParties(read),
-  });
-  if (!typed.ok) return typed;
-  const { change, reasons } = typed.value;
-  const amended = await withOwnDetails({ db }, { ...award, ...change.holder });
-  const parties = partiesWith(amended, typed.value.parties);
-  const correctsParties = !isDeepStrictEqual(parties, amended.known?.parties);
-  if (isDeepStrictEqual(change, unchanged(award)) && !correctsParties)
-    return refuse({ field: null, code: 'NO_CHANGE' });
-  const obstacles = await amendmentObstacles({ db }, hand, award, change);
-  if (obstacles.length > 0) return refuse(...obstacles);
-  const { terms, holder } = change;
-  const id = newId(row.at);
-  const proposal = {
-    ...row,
-    id,
-    version: last.version + 1,
-    asked_cents: award.askedCents,
-    cents: terms.cents,
-    stake: terms.stake,
-    seat: award.proposal.seat,
-    pari_passu: award.proposal.pariPassu,
-    final_report_on: terms.finalReportOn,
-    yearly_report_on: terms.yearlyReportOn,
-  };
-  const amendment = {
-    ...row,
-    proposal_id: id,
-    reasons,
-    parties: JSON.stringify(parties),
-    organisation_id: holder.organisationId,
-    beneficiary: holder.beneficiary,
-    siret: holder.siret,
-    country: holder.country,
-    registration: holder.registration,
-    de_minimis_cents: holder.deMinimisCents,
-  };
-  return ok({
-    event: 'application.examined',
-    rows: {
-      proposal: [proposal],
-      tranche: terms.tranches.map(({ dueOn, ...one }) => ({
-        ...one,
-        id: newId(row.at),
-        proposal_id: id,
-        due_on: dueOn,
-      })),
-      partner: terms.partners.map((one, index) => ({ ...one, proposal_id: id, rank: index + 1 })),
-      amendment: [amendment],
-    },
-  });
-});
+export const draftAmendment = stepAction(
+  'amend',
+  async ({ hand, db, form, files, application: award, row }) => {
+    assert(isAward(award), 'only an award is amended');
+    const read = new FormReader<FundingRefusal>(form);
+    const last = award.amendments.at(-1)?.terms ?? award.proposal;
+    if (form.text('seen') !== last.id) read.object(null, 'CHANGED_MEANWHILE');
+    const holderIds = (await possibleHolders({ db }, award, hand.today)).map((one) => one.id);
+    const typed = read.result({
+      change: readChange(read, { form, files }, award, holderIds),
+      reasons: read.text('reasons', 5000),
+      parties: readParties(read),
+    });
+    if (!typed.ok) return typed;
+    const { change, reasons } = typed.value;
+    const amended = await withOwnDetails({ db }, { ...award, ...change.holder });
+    const parties = partiesWith(amended, typed.value.parties);
+    const correctsParties = !isDeepStrictEqual(parties, amended.known?.parties);
+    if (isDeepStrictEqual(change, unchanged(award)) && !correctsParties)
+      return refuse({ field: null, code: 'NO_CHANGE' });
+    const obstacles = await amendmentObstacles({ db }, hand, award, change);
+    if (obstacles.length > 0) return refuse(...obstacles);
+    const { terms, holder } = change;
+    const id = newId(row.at);
+    const proposal = {
+      ...row,
+      id,
+      version: last.version + 1,
+      asked_cents: award.askedCents,
+      cents: terms.cents,
+      stake: terms.stake,
+      seat: award.proposal.seat,
+      pari_passu: award.proposal.pariPassu,
+      repayment: terms.repayment && JSON.stringify(terms.repayment),
+      final_report_on: terms.finalReportOn,
+      yearly_report_on: terms.yearlyReportOn,
+    };
+    const amendment = {
+      ...row,
+      proposal_id: id,
+      reasons,
+      parties: JSON.stringify(parties),
+      organisation_id: holder.organisationId,
+      beneficiary: holder.beneficiary,
+      siret: holder.siret,
+      country: holder.country,
+      registration: holder.registration,
+      de_minimis_cents: holder.deMinimisCents,
+    };
+    return ok({
+      event: 'application.examined',
+      rows: {
+        proposal: [proposal],
+        tranche: terms.tranches.map(({ dueOn, ...one }) => ({
+          ...one,
+          id: newId(row.at),
+          proposal_id: id,
+          due_on: dueOn,
+        })),
+        partner: terms.partners.map((one, index) => ({ ...one, proposal_id: id, rank: index + 1 })),
+        amendment: [amendment],
+      },
+      slot: contractSlot,
+    });
+  },
+);
 
 export const approveAmendment = stepWithCopy('approveAmendment', approve, draftAndIssuedPdfs);
 
@@ -122,23 +129,29 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
     closed_account_id: closedAccount?.id ?? null,
   };
   const lang = await agreementLang({ db }, award.id);
-  const parts = documentParts(
-    await withOwnDetails({ db }, award),
-    draft,
-    { act: typed.value.act, day: hand.today },
-    lang,
-  );
+  const parts = await documentParts({ db }, award, draft, { act: typed.value.act, day: hand.today }, lang);
   const document = amendmentDocument(row, ...parts, lang);
   const news = {
     to: ['applicant'],
     subject: 'amended',
     amount: draft.terms.cents,
     text: `${typed.value.number}`,
+    after: { ...award, ...draft.holder, proposal: draft.terms },
   } as const;
   const { organisationId } = draft.holder;
   const says = closedAccount ? amendmentMails.received : amendmentMails.amended;
+  const facts = draft.terms.tranches.filter((one) => one.cents > 0n).map((one) => trancheFact(one));
+  const isUnsigned = files.length === 0 && award.instrument !== 'grant' && award.agreedOn !== null;
+  if (isUnsigned) facts.push(mailFact('sendSigned'));
   const letters = [
-    { ...news, hand, says, attachment: attachmentOf(document), application: { ...award, organisationId } },
+    {
+      ...news,
+      hand,
+      says,
+      attachment: attachmentOf(document),
+      facts,
+      application: { ...award, organisationId },
+    },
     ...(organisationId === award.organisationId
       ? []
       : [{ ...news, hand, says: amendmentMails.moved, application: award }]),

@@ -4,10 +4,12 @@ import { formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import { applicationWords, stepWords } from '../applications/messages.ts';
-import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import type { Amendment } from '../model/application.rules.ts';
+import { repaymentFacts } from '../core/repayment.messages.ts';
+import { conditionSaid } from '../core/tranche.messages.ts';
+import type { Amendment, Proposal } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import type { Instrument } from '../model/call.rules.ts';
 import { amendmentWords } from './messages.ts';
 
 export function amendmentTitle({ decision }: Amendment, lang: Lang): string {
@@ -60,4 +62,24 @@ export function changesOf(amendment: Amendment, lang: Lang): [string, string, st
     ),
     row(said.finalReportOn, ({ terms }) => formatPartialDate(terms.finalReportOn, lang)),
   ].filter(([, from, to]) => from !== to);
+}
+
+/** The same for the repayment terms, which the public does not read. */
+export function repaymentChanges(
+  { before, terms }: Amendment,
+  instrument: Instrument,
+  lang: Lang,
+): [string, string, string][] {
+  const sideOf = ({ repayment }: Proposal): Map<string, string> =>
+    new Map(
+      repaymentFacts(instrument, repayment, lang).map(({ name, label, value }) => [
+        label,
+        // Two versions of a contract may have the same name.
+        name === 'contract' ? `${value} (${repayment?.contract?.sha256.slice(0, 8)})` : value,
+      ]),
+    );
+  const [was, now] = [sideOf(before.terms), sideOf(terms)];
+  return [...new Set([...was.keys(), ...now.keys()])]
+    .map((label): [string, string, string] => [label, was.get(label) ?? '—', now.get(label) ?? '—'])
+    .filter(([, from, to]) => from !== to);
 }

@@ -2,6 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { type AmendmentText, amendmentContent } from '../agreements/content.actions.ts';
 import { withOwnDetails } from '../agreements/parties.queries.ts';
@@ -10,21 +11,24 @@ import { issuedPdfs } from '../agreements/signed-copy.actions.ts';
 import { renderDraft } from '../applications/issued.queries.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, type Application, type Award, isAward } from '../model/application.rules.ts';
-import { changesOf } from './changes.messages.ts';
+import { changesOf, repaymentChanges } from './changes.messages.ts';
 import { amendmentWords } from './messages.ts';
 
 /** What the document of a draft says once approved under that act: the award as amended, and the amendment's own text. */
-export function documentParts(
+export async function documentParts(
+  ctx: Pick<Ctx, 'db'>,
   award: Award,
   draft: Amendment,
   { act, day }: { readonly act: string; readonly day: string },
   lang: Lang,
-): [Award, AmendmentText] {
-  const changes = changesOf(draft, lang).map(([label, before, after]) => ({ label, before, after }));
+): Promise<[Award, AmendmentText]> {
+  const rows = [...changesOf(draft, lang), ...repaymentChanges(draft, award.instrument, lang)];
+  const isBefore09 = await issuedBefore09(ctx, new Date(draft.at));
+  const changes = rows.map(([label, before, after]) => ({ label, before, after }));
   const number = approvedAmendments(award).length + 1;
   return [
-    { ...award, ...draft.holder, proposal: draft.terms },
-    { number, act, day, reasons: draft.reasons, parties: draft.parties, changes },
+    { ...(await withOwnDetails(ctx, award)), ...draft.holder, proposal: draft.terms },
+    { number, act, day, reasons: draft.reasons, parties: draft.parties, changes, isBefore09 },
   ];
 }
 
@@ -36,8 +40,9 @@ export async function draftDocument(
   const draft = pendingAmendment(application);
   if (!draft || !isAward(application)) return null;
   const lang = await agreementLang(ctx, application.id);
-  const parts = documentParts(
-    await withOwnDetails(ctx, application),
+  const parts = await documentParts(
+    ctx,
+    application,
     draft,
     { act: amendmentWords.draft[lang], day: draft.day },
     lang,

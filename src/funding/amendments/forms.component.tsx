@@ -10,6 +10,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { partyQuestions } from '../agreements/parties.component.tsx';
 import { partnersQuestion, partnerValues } from '../agreements/partners-question.component.ts';
+import { repaymentQuestions, repaymentValues } from '../agreements/repayment.component.tsx';
 import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
@@ -85,6 +86,7 @@ export function draftForm(
       finalReportOn: terms.finalReportOn,
       stake: terms.stake === null ? '' : formatShare(terms.stake, lang),
       ...partnerValues(terms.partners, lang),
+      ...repaymentValues(terms.repayment),
       organisation: holder.organisationId,
       beneficiary: holder.beneficiary,
       siret: holder.siret ?? '',
@@ -115,6 +117,7 @@ export function draftForm(
         ],
       },
       ...termQuestions(application, lang),
+      ...repaymentQuestions(application.instrument, terms.repayment, lang),
       {
         kind: 'group',
         name: 'holder',

@@ -1,11 +1,12 @@
 import { sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { readPartners } from '../applications/forms.rules.ts';
+import { readPartners, readRepayment } from '../applications/forms.rules.ts';
 import { type CeilingRefusal, ceilingsPassed, shareOf } from '../calls/ceilings.rules.ts';
 import { checkBases, type ScheduleRefusal } from '../calls/schedule.rules.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
-import { isOtherHolder } from '../model/amendment.rules.ts';
+import { isOtherHolder, pendingAmendment } from '../model/amendment.rules.ts';
 import {
   type Application,
   type Award,
@@ -24,6 +25,7 @@ import {
 import { trancheBases } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { openRecovery } from '../model/recovery.rules.ts';
+import type { Contract, RepaymentRefusal } from '../model/repayment.rules.ts';
 import { blocksPayment } from '../model/signed-copy.rules.ts';
 
 export type AmendmentRefusal =
@@ -36,12 +38,15 @@ export type AmendmentRefusal =
   | 'HOLDER_INTERESTED'
   | 'OVER_ENVELOPE';
 
-type Reader = Omit<FormReader<IdentityRefusal | ScheduleRefusal | 'DAY_BEFORE'>, 'result'>;
+type Reader = Omit<FormReader<IdentityRefusal | ScheduleRefusal | RepaymentRefusal>, 'result'>;
 
 /** What an amendment can change. */
 export interface Change {
   readonly holder: Holder;
-  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn' | 'yearlyReportOn' | 'partners'> & {
+  readonly terms: Pick<
+    Proposal,
+    'cents' | 'stake' | 'finalReportOn' | 'yearlyReportOn' | 'partners' | 'repayment'
+  > & {
     readonly tranches: readonly Omit<Tranche, 'id'>[];
   };
 }
@@ -58,10 +63,18 @@ export function unchanged(award: Award): Change {
       basis,
     }))
     .filter((one) => one.cents > 0n);
-  const { stake, finalReportOn, yearlyReportOn, partners } = proposal;
+  const { stake, finalReportOn, yearlyReportOn, partners, repayment } = proposal;
   return {
     holder: { organisationId, beneficiary, siret, country, registration, deMinimisCents },
-    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn, yearlyReportOn, partners },
+    terms: {
+      tranches,
+      cents: awardTotals(award).committed,
+      stake,
+      finalReportOn,
+      yearlyReportOn,
+      partners,
+      repayment,
+    },
   };
 }
 
@@ -74,7 +87,12 @@ function readYearlyDay(read: Reader, { proposal, filedOn }: Award): string | nul
 }
 
 /** A tranche's rank is its row in the form. A row left blank, or at zero, is removed. */
-export function readChange(read: Reader, award: Award, organisationIds: readonly string[]): Change {
+export function readChange(
+  read: Reader,
+  { form, files }: { readonly form: Form; readonly files: readonly Contract[] },
+  award: Award,
+  organisationIds: readonly string[],
+): Change {
   let latest = award.filedOn;
   const nextDay = (field: string): string => {
     const day = read.day(field);
@@ -106,6 +124,13 @@ export function readChange(read: Reader, award: Award, organisationIds: readonly
         : nextDay('finalReportOn'),
     partners: read.has('asksPartners') ? readPartners(read) : award.proposal.partners,
     yearlyReportOn: readYearlyDay(read, award),
+    repayment: readRepayment(read, form, {
+      instrument: award.instrument,
+      held: (pendingAmendment(award)?.terms ?? award.proposal).repayment,
+      earliestEnd: tranches.at(-1)?.dueOn ?? award.filedOn,
+      files,
+      mayStayBlank: award.proposal.repayment === null,
+    }),
   };
   const isKept =
     (award.siret !== null || isKnownByName(award)) &&

@@ -6,6 +6,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { ContractLink } from '../agreements/repayment.component.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
@@ -14,7 +15,7 @@ import { actSaid } from '../ledger/acts.rules.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, isImported } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
-import { amendmentTitle, changesOf } from './changes.messages.ts';
+import { amendmentTitle, changesOf, repaymentChanges } from './changes.messages.ts';
 import { amendmentWords } from './messages.ts';
 
 export const amendmentSteps = ['approveAmendment', 'amend', 'abandonAmendment'] as const;
@@ -53,6 +54,9 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
   const { decision } = amendment;
   const title = amendmentTitle(amendment, lang);
   const [amount, limit] = [amendment.terms.cents, application.askedCents];
+  const privateChanges =
+    reading.reader === 'public' ? [] : repaymentChanges(amendment, application.instrument, lang);
+  const contract = privateChanges.length > 0 && amendment.terms.repayment?.contract;
   return (
     <article class="panel stack" data-gap="small">
       <Heading>{title}</Heading>
@@ -77,13 +81,14 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
       </dl>
       <DataTable
         caption={`${w.changes} (${title})`}
-        rows={changesOf(amendment, lang)}
+        rows={[...changesOf(amendment, lang), ...privateChanges]}
         columns={[w.item, w.before, w.after].map((head, column) => ({
           head,
           cell: (row: readonly string[]) => row[column],
         }))}
       />
-      {!decision && (
+      {contract && <ContractLink {...reading} contract={contract} />}
+      {!decision && !reading.filePath && (
         <DocumentLinks
           visit={visit}
           path={`${applicationPath(application.id)}/avenants/projet`}

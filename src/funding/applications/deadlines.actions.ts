@@ -5,6 +5,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { reminderWords } from '../core/mail.messages.ts';
+import { trancheFactsOf } from '../core/mail-facts.messages.ts';
 import { storedActs } from '../ledger/acts.rules.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { writeEntries } from '../ledger/record.actions.ts';
@@ -64,6 +65,7 @@ async function settle(
       says: reminderWords[what][stage],
       day,
       text: String(rank),
+      facts: trancheFactsOf(award, rank),
       about: lapses ? undefined : mailAbout({ name: dueTopicName }, award.id, about),
     },
   ]);

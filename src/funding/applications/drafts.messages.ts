@@ -42,6 +42,11 @@ export const filingWords = {
   },
   receipt: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },
   downloadReceipt: { fr: 'Télécharger le récépissé (PDF)', en: 'Download the receipt (PDF)' },
+  downloadApplication: {
+    fr: 'Télécharger la demande complète (PDF)',
+    en: 'Download the whole application (PDF)',
+  },
+  correctedOn: { fr: 'Corrigée le', en: 'Corrected on' },
   received: { fr: 'Reçue le', en: 'Received on' },
   callVersion: { fr: 'Règles en vigueur au dépôt', en: 'Rules in force when submitted' },
   answers: { fr: 'Réponses au questionnaire', en: 'Answers to the questionnaire' },

@@ -105,6 +105,13 @@ export async function filingDetails(reading: Reading): Promise<VNode | null> {
   return (
     <>
       <Replies {...reading} />
+      {!isImported(application) && (
+        <p class="no-print">
+          <a href={href(`${applicationPath(id)}/demande.pdf`)} data-turbo="false">
+            {w.downloadApplication}
+          </a>
+        </p>
+      )}
       <dl class="facts">
         <Fact term={w.contacts}>
           {team.map(({ mandateId, name, email }) => (

@@ -4,7 +4,7 @@ export const one = (query: string): string => `(select to_json(one) from (${quer
 export const all = (query: string): string => `to_json(array(select one from (${query}) as one))`;
 
 /** Of the row `proposal`. */
-export const termsColumns = `id, version, cents, stake, seat, pari_passu as "pariPassu", final_report_on as "finalReportOn",
+export const termsColumns = `id, version, cents, stake, seat, pari_passu as "pariPassu", repayment, final_report_on as "finalReportOn",
   yearly_report_on as "yearlyReportOn",
   ${all('select name, cents from funding.partner where proposal_id = proposal.id order by rank')} as partners,
   ${all('select id, rank, cents, due_on as "dueOn", condition, basis from funding.tranche where proposal_id = proposal.id order by rank')} as tranches`;

@@ -14,6 +14,13 @@ import type { Posting } from '../model/entry.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
+import {
+  type Contract,
+  isRepayable,
+  type Repayment,
+  type RepaymentRefusal,
+  requiredRepaymentFields,
+} from '../model/repayment.rules.ts';
 import { measures, measuresAsked, measuresOf, type Results } from '../model/results.rules.ts';
 import { readClaimedCosts, spentField } from './costs.rules.ts';
 
@@ -149,7 +156,7 @@ type TermsRefusal =
   | 'NOT_THE_SCHEDULE'
   | CeilingRefusal
   | 'NOT_ELIGIBLE'
-  | 'DAY_BEFORE'
+  | RepaymentRefusal
   | 'OVER_ASKED'
   | 'SEAT_REQUIRED'
   | 'PARI_PASSU_REQUIRED'
@@ -172,7 +179,13 @@ export function readPartners(read: Pick<FormReader, 'rows' | 'text' | 'optional'
 }
 
 /** The terms that a manager proposes, held to the rules of the call (FND-02, FND-03). The amount is the sum of the tranches. */
-export function readTerms(form: Form, application: Application, awards: readonly Award[], today: string) {
+export function readTerms(
+  form: Form,
+  application: Application,
+  awards: readonly Award[],
+  today: string,
+  files: readonly Contract[] = [],
+) {
   const { rules } = application.call;
   const read = new FormReader<TermsRefusal>(form);
   if (form.text('seen') !== (application.proposal?.id ?? '')) read.object(null, 'CHANGED_MEANWHILE');
@@ -208,6 +221,12 @@ export function readTerms(form: Form, application: Application, awards: readonly
     stake: application.instrument === 'equity' ? read.share('stake') : null,
     seat: read.optional('text', 'seat'),
     pariPassu: read.has('pariPassu') ? read.choice('pariPassu', ['yes', 'no']) : null,
+    repayment: readRepayment(read, form, {
+      instrument: application.instrument,
+      held: application.proposal?.repayment ?? null,
+      earliestEnd: tranches.at(-1)?.dueOn ?? today,
+      files,
+    }),
   };
 
   if (terms.cents > application.askedCents)
@@ -224,4 +243,43 @@ export function readTerms(form: Form, application: Application, awards: readonly
   for (const one of ceilingsPassed(application, terms, awards, today))
     if (one.code !== 'DE_MINIMIS_UNEXPLAINED') read.object(one.field, one.code, one);
   return read.result(terms);
+}
+
+/** A post from before these fields existed has none of them. */
+export function asksRepayment(form: Form): boolean {
+  return 'repayment' in form.values;
+}
+
+interface RepaymentContext {
+  readonly instrument: Instrument;
+  readonly held: Repayment | null;
+  /** The date of the last tranche, before which nothing can be fully repaid. */
+  readonly earliestEnd: string;
+  readonly files?: readonly Contract[];
+  /** For an amendment to terms that never had any. */
+  readonly mayStayBlank?: boolean;
+}
+
+/** A post without the fields keeps the terms that are held. */
+export function readRepayment(
+  read: Pick<FormReader<RepaymentRefusal>, 'has' | 'text' | 'optional' | 'object' | 'sound'>,
+  form: Form,
+  { instrument, held, earliestEnd, files: [file] = [], mayStayBlank = false }: RepaymentContext,
+): Repayment | null {
+  if (instrument === 'grant') return null;
+  if (!asksRepayment(form)) return held;
+  const kept = read.has('dropsContract') ? null : (held?.contract ?? null);
+  const repayment = {
+    rate: isRepayable(instrument) ? read.optional('text', 'interestRate') : null,
+    lastDay: isRepayable(instrument) ? read.optional('day', 'repaidBy') : null,
+    conditions: read.has('repayment') ? read.text('repayment', 5000) : null,
+    contract: file ? { name: file.name, sha256: file.sha256 } : kept,
+  };
+  if (repayment.lastDay && read.sound('repaidBy') && repayment.lastDay < earliestEnd)
+    read.object('repaidBy', 'DAY_BEFORE', { day: earliestEnd });
+  const isBlank = Object.values(repayment).every((value) => value === null);
+  if (!repayment.contract && !(isBlank && mayStayBlank))
+    for (const field of requiredRepaymentFields[instrument] ?? [])
+      if (!read.has(field)) read.object(field, 'REPAYMENT_REQUIRED');
+  return isBlank ? null : repayment;
 }

@@ -319,8 +319,8 @@ export const stepLeads = {
     en: 'Read the terms, then enter the bank account that payments should go to.',
   },
   sendCopy: {
-    fr: 'Cet exemplaire remplace le précédent. Le gestionnaire le vérifie avant tout paiement.',
-    en: 'This copy replaces the previous one. The manager checks it before any payment.',
+    fr: 'Joignez la convention et ses avenants signés. Cet exemplaire remplace tout envoi précédent. Le gestionnaire le vérifie avant tout paiement.',
+    en: 'Attach the signed agreement and its signed amendments. This copy replaces any earlier one. The manager checks it before any payment.',
   },
   reviewCopy: {
     fr: 'Vérifiez que la convention est complète et signée. Aucun paiement n’est possible avant son acceptation.',

@@ -8,8 +8,8 @@ import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
 import { addMessages, type MailAttachment, type Message } from '#people/writes.ts';
 import { mailSubjects, mailWords } from '../core/mail.messages.ts';
+import { applicationLines, type MailedApplication } from '../core/mail-facts.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import type { Application } from '../model/application.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -22,6 +22,10 @@ export interface News extends Particulars {
   readonly says: Said;
   /** When `says` is written for the applicant: the manager's own text, or a copy that is marked as one. */
   readonly toManager?: Said | 'copy' | undefined;
+  /** Lines after the text: which tranche, report or account it is about. */
+  readonly facts?: readonly Said[] | undefined;
+  /** The application as this act leaves it, where the act changes what `applicationLines` says. */
+  readonly after?: MailedApplication | undefined;
   /** Sent right after this one, to the same sides. */
   readonly next?: Omit<News, 'to'> | undefined;
   readonly about?: Message['about'];
@@ -31,7 +35,7 @@ export interface News extends Particulars {
 /** News of an application, from the act that gives it. */
 export interface Letter extends News {
   readonly hand: ActionContext;
-  readonly application: Pick<Application, 'id' | 'title' | 'call' | 'organisationId'>;
+  readonly application: MailedApplication;
 }
 
 const rolesOf: Record<Side, readonly Role[]> = {
@@ -120,13 +124,21 @@ function messagesOf(letter: Letter): ReturnType<typeof messageOf>[] {
   return [messageOf(letter, new Date(at.getTime() - 1)), messageOf({ ...next, hand, application, to }, at)];
 }
 
-function messageOf({ hand, application, toManager, ...news }: Letter, at: Date) {
+function messageOf({ hand, toManager, facts = [], ...news }: Letter, at: Date) {
+  const application = news.after ?? news.application;
   const isCopy = toManager === 'copy';
   const says = isCopy ? news.says : (toManager ?? news.says);
   const path = applicationPath(application.id);
   const mail = translatedMail((lang) => ({
     subject: `${mailSubjects[news.subject][lang]}${isCopy ? mailWords.copyMark[lang] : ''} – ${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
-    body: `${isCopy ? `${mailWords.copyLead[lang]}\n\n` : ''}${worded(says, news, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
+    body: [
+      isCopy && mailWords.copyLead[lang],
+      worded(says, news, lang),
+      facts.map((one) => one[lang]).join('\n'),
+      [...applicationLines(application, lang), `${hand.publicUrl}${addressIn(lang, path)}`].join('\n'),
+    ]
+      .filter(Boolean)
+      .join('\n\n'),
   }));
   return { ...mail, attachment: news.attachment, at };
 }

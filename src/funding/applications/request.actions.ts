@@ -19,6 +19,7 @@ import { recordAct } from '../ledger/record.actions.ts';
 import { decisionRound, type Request } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
+import { contractSlot } from '../model/repayment.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { attachedFiles, deadlineFor } from './drafts.queries.ts';
@@ -93,7 +94,15 @@ export async function fileApplication(
     const filed = filedFiles(request, ownFields, files);
     for (const file of files.filter((one) => !filed.includes(one)))
       await withdrawDocuments(tx, hand, applicationSubject(id), file.id);
-    const application = { id, call, organisationId, title: said.title };
+    const application = {
+      ...sent.values,
+      id,
+      call,
+      organisationId,
+      filedOn: hand.today,
+      decision: null,
+      proposal: null,
+    };
     const news = { hand, application, amount: askedCents, day: hand.today };
     await tell(tx, [
       { ...news, to: ['applicant'], subject: 'receipt', says: mailWords.receipt },
@@ -110,10 +119,17 @@ export async function fileApplication(
 /** Finds an application eligible and proposes its terms. Other terms are another version, on which no vote was taken yet. */
 export const proposeTerms = stepAction('propose', planTerms);
 
-export async function planTerms({ hand, form, application, awards, row }: StepScene): Promise<StepResult> {
-  const terms = readTerms(form, application, await awards(), hand.today);
+export async function planTerms({
+  hand,
+  form,
+  files,
+  application,
+  awards,
+  row,
+}: StepScene): Promise<StepResult> {
+  const terms = readTerms(form, application, await awards(), hand.today, files);
   if (!terms.ok) return terms;
-  const { tranches, partners, pariPassu, finalReportOn, yearlyReportOn, ...same } = terms.value;
+  const { tranches, partners, pariPassu, repayment, finalReportOn, yearlyReportOn, ...same } = terms.value;
   const id = newId(row.at);
   const version = (application.proposal?.version ?? application.lapsedTerms) + 1;
   const proposal = {
@@ -123,6 +139,7 @@ export async function planTerms({ hand, form, application, awards, row }: StepSc
     version,
     asked_cents: application.askedCents,
     pari_passu: pariPassu,
+    repayment: repayment && JSON.stringify(repayment),
     final_report_on: finalReportOn,
     yearly_report_on: yearlyReportOn,
   };
@@ -136,6 +153,7 @@ export async function planTerms({ hand, form, application, awards, row }: StepSc
         .map(ranked),
       partner: partners.map(ranked),
     },
+    slot: contractSlot,
   });
 }
 

@@ -28,6 +28,7 @@ type Sequel = Pick<
   | 'withdrawnRefusals'
   | 'agreedOn'
   | 'signedCopies'
+  | 'signedSlots'
   | 'accounts'
   | 'reports'
   | 'valuations'
@@ -60,9 +61,11 @@ const columns = `
     and not exists (select from funding.amendment where proposal_id = proposal.id) order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.standing_decision ${its}`)} as decision,
   (select on_day from funding.agreement ${its}) as "agreedOn",
-  ${all(`select number, on_day as day,
+  ${all(`select number, on_day as day, at,
       ${all(`select outcome, reasons, on_day as day from funding.signed_copy_review ${its} and number = copy.number order by rank`)} as reviews
     from funding.signed_copy as copy ${its} order by number`)} as "signedCopies",
+  to_json(array(select distinct slot from evidence.piece where subject = 'funding/application/' || asked
+    and (slot = 'agree' or slot in (select proposal_id::text from funding.amendment ${its})) order by slot)) as "signedSlots",
   ${all(`select on_day as day, id, iban, holder, details, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
   ${one(`select on_day as day, reason, highest_cents as "highestCents", counted_cents as "countedCents"
     from funding.de_minimis_check ${its} order by seq desc limit 1`)} as "deMinimisCheck",
@@ -254,6 +257,8 @@ const certificate = sql.raw(
     from funding.certificate where order_id = asked order by version desc limit 1`),
 );
 
+const formerFiles = sql`select former_file_id from funding.resending where order_id = asked`;
+
 /** The approvals of the orders of these awards, by award. */
 export async function readApprovals(
   ctx: Pick<Ctx, 'db'>,
@@ -265,8 +270,11 @@ export async function readApprovals(
   if (ids.length === 0) return new Map();
   const { rows } = await sql<Approval>`
     ${prepared} select order_id as "orderId", person_id as "personId", on_day as day, account_id as "accountId",
-      account_reason as "accountReason", ${certificate} as certificate,
-      (select file_id from funding.sending where order_id = approval.order_id) as "fileId"
+      account_reason as "accountReason", unsigned, ${certificate} as certificate,
+      coalesce(
+        (select file_id from funding.resending where order_id = asked and file_id not in (${formerFiles})),
+        (select file_id from funding.sending where order_id = asked)) as "fileId",
+      to_json(array(${formerFiles})) as "formerFileIds"
     from unnest(${idArray(ids)}) as asked, lateral (select * from funding.approval where order_id = asked limit 1) as approval`.execute(
     ctx.db,
   );

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { signatureWords } from '../core/signature.messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
@@ -17,6 +18,7 @@ import { editTitles, stepTitles } from './messages.ts';
 export function stepTitle(application: Application, step: Step): Said {
   if (step === 'amend' && pendingAmendment(application)) return editTitles.amend;
   if (step === 'waiveReport' && application.reportWaiver) return editTitles.waiveReport;
+  if (step === 'sendCopy' && application.signedCopies.length === 0) return signatureWords.sendFirst;
   return step === 'claim' && openClaim(application) ? editTitles.claim : stepTitles[step];
 }
 

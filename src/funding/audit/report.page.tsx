@@ -14,7 +14,7 @@ import { programmeLetterhead } from '#people/public.ts';
 import { duesOf } from '../applications/deadlines.rules.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
-import { fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
+import { fundingWords, instrumentNames, totalMeanings, totalNames } from '../core/messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
 import { entryName } from '../ledger/entries.component.tsx';
@@ -121,6 +121,7 @@ function awardBlocks(award: Award, lang: Lang): PdfBlock[] {
       ? { label: fundingWords.registration[lang], value: formatIdentity(award, lang) }
       : { label: 'SIRET', value: award.siret },
     { label: fundingWords.envelope[lang], value: award.call.envelope.name[lang] },
+    { label: fundingWords.instrument[lang], value: instrumentNames[award.instrument][lang] },
     { label: w.decision, value: `${act}, ${formatPartialDate(day, lang)}` },
     { label: w.vote, value: voted ?? w.noVote },
     ...spendingTotals.map((one) => ({

@@ -129,7 +129,8 @@ export const rowsChecks = [
 
   // An order that no longer looks sent would go to the bank again.
   sql`select 'SENDING_DIFFERS' as fault, coalesce(order_id::text, told.id) as subject
-    from funding.sending full join (
+    from (select order_id, file_id from funding.sending union all select order_id, file_id from funding.resending) as sending
+    full join (
       select jsonb_array_elements_text(data -> 'orders') as id, coalesce(data ->> 'file', data ->> 'sealed') as file
       from ${eventRows('orders.sent')} as sent
     ) as told on told.id = order_id::text and file = file_id::text

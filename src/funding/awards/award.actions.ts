@@ -23,6 +23,7 @@ import {
 import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { mailFact, trancheFact } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { hasAccount, statementSlot } from '../model/account-check.rules.ts';
 import { decisionRound, isAward } from '../model/application.rules.ts';
@@ -122,6 +123,8 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
       to: ['applicant'],
       subject: 'awarded',
       amount: proposal.cents,
+      after: award,
+      facts: proposal.tranches.map((one) => trancheFact(one)),
       ...(day && { day }),
       says: letter === null ? says : { fr: `{text}\n\n${says.fr}`, en: `{text}\n\n${says.en}` },
       text: letter ?? '',
@@ -145,6 +148,7 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
   const typed = read.result(account);
   if (!typed.ok) return typed;
   const given = accountRow(scene, account);
+  const withoutCopy = application.instrument === 'grant' ? mailWords.agreed : mailWords.agreedUnsigned;
   return ok({
     event: 'award.accepted',
     rows: {
@@ -158,7 +162,8 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
     news: {
       to: ['manager'],
       subject: 'agreed',
-      says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed,
+      says: files.length > 0 ? mailWords.agreedWithCopy : withoutCopy,
+      facts: [mailFact('account', { text: accountEnding(account) })],
     },
   });
 });
@@ -181,6 +186,7 @@ export const changeAccount = stepAction('changeAccount', async (scene) => {
       subject: isSame ? 'accountGivenAgain' : 'accountChanged',
       says: isSame ? accountWords.givenAgain : mailWords.accountChanged,
       text: accountEnding(account.value),
+      facts: isSame ? [] : [mailFact('changedOn', { day: scene.hand.today })],
     },
   });
 });
@@ -223,9 +229,13 @@ export const decommitAward = stepAction('decommit', async ({ form, application }
     form.text('seenCents') !== `${sumCents(left.map((one) => one.balances.committed))}`
   )
     read.object(null, 'CHANGED_MEANWHILE');
-  const postings = left
-    .filter((one) => chosen === 'all' || one.id === chosen)
-    .map((one) => ({ kind: 'decommitment' as const, trancheId: one.id, cents: one.balances.committed, act }));
+  const released = left.filter((one) => chosen === 'all' || one.id === chosen);
+  const postings = released.map((one) => ({
+    kind: 'decommitment' as const,
+    trancheId: one.id,
+    cents: one.balances.committed,
+    act,
+  }));
   const amount = sumCents(postings.map((one) => one.cents));
   return read.result({
     event: 'award.reduced',
@@ -236,6 +246,10 @@ export const decommitAward = stepAction('decommit', async ({ form, application }
       says: mailWords.decommitted,
       amount,
       text: act,
+      facts: [
+        ...released.map((one) => trancheFact(one, one.balances.committed)),
+        mailFact('stillAwarded', { amount: awardTotals(application).committed - amount }),
+      ],
     },
   });
 });

@@ -29,7 +29,7 @@ import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/p
 import { insolvencyDeadlines } from '../model/recovery.rules.ts';
 import { mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { selectionPath, waitsFor } from '../model/selection.rules.ts';
-import { copyState } from '../model/signed-copy.rules.ts';
+import { awaitsCopy } from '../model/signature.rules.ts';
 import { mayApprove } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
@@ -57,7 +57,7 @@ function awaitedSteps(application: Application, today: string): Step[] {
     agree: true,
     approveAmendment: true,
     reviewCopy: true,
-    sendCopy: copyState(application.signedCopies) === 'rejected',
+    sendCopy: awaitsCopy(application),
     review: true,
     notifyRecovery: debt === 'to_notify' || hasClosed,
     decommit: hasClosed || waitsFor(application, 'cloture'),

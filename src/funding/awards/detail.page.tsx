@@ -16,9 +16,10 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { issuedDownload } from '#people/documents/actions.ts';
-import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
+import { Documents, StepLink } from '../agreements/documents.component.tsx';
 import { partiesParts } from '../agreements/parties.component.tsx';
 import { awardDocument, documentsOf } from '../agreements/queries.ts';
+import { signatureSection } from '../agreements/signature.component.tsx';
 import { draftDocument } from '../amendments/document.actions.ts';
 import { Amendments } from '../amendments/section.component.tsx';
 import { contactNotice } from '../applicants/contact.page.tsx';
@@ -66,6 +67,7 @@ import {
   markedFileName,
 } from '../model/document.rules.ts';
 import { applicationSubject, envelopePath, versionPath } from '../model/paths.rules.ts';
+import { contractSlot } from '../model/repayment.rules.ts';
 import {
   isApplicant,
   isInterested,
@@ -186,7 +188,7 @@ async function decisionFiles(reading: Reading, partiesLink: VNode | null): Promi
       <Documents {...reading} documents={await documentsOf(visit.ctx, application.id)} />
       {partiesLink}
       <StepLink {...reading} step="reissue" />
-      <SignedCopies {...reading} />
+      {await signatureSection(reading)}
       <StepLink {...reading} step="sendCopy" />
       <StepLink {...reading} step="reopenCopy" />
     </>
@@ -428,7 +430,8 @@ export const downloadRecoveryLetter: Screen = async (visit) => {
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */
 export const downloadPiece: Screen = async (visit) => {
   const { application, pieces, reader } = await readingOf(visit);
-  const filed = withoutHiddenFiles(application, pieces);
+  const proposed = reader === 'overseer' ? pieces.filter((one) => one.slot === contractSlot) : [];
+  const filed = [...withoutHiddenFiles(application, pieces), ...proposed];
   const piece = found(filed.find((one) => reader !== 'public' && one.id === visit.params['piece']));
   return found(await pieceStream(visit.ctx, piece));
 };

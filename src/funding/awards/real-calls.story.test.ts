@@ -141,7 +141,7 @@ onEmpty(
 
     for (const list of ['/financements/dossiers', '/financements/aides']) {
       const [row = {}] = await exported(manager, await manager.get(list), 'csv');
-      assert.deepEqual(Object.values(row).slice(-6, -1), [
+      assert.deepEqual(Object.values(row).slice(-7, -2), [
         '24000',
         '43000',
         request.description,

@@ -4,6 +4,7 @@ import { aboutOf, dueTopicName, lateReport } from '../applications/deadlines.rul
 import { enqueueForApplication } from '../applications/queue.actions.ts';
 import { outcomeOf, type StepAction } from '../applications/step.actions.ts';
 import { reminderWords } from '../core/mail.messages.ts';
+import { trancheFactsOf } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 
@@ -27,6 +28,7 @@ export const remindBeneficiary: StepAction = (context, seen, sent) => {
           says: reminderWords[due.what].late,
           day: due.day,
           text: `${due.rank}`,
+          facts: trancheFactsOf(application, due.rank),
           about: mailAbout({ name: dueTopicName }, seen.id, aboutOf(due)),
         },
       }),

@@ -2,7 +2,8 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { readFirstYearlyDay } from '../applications/forms.rules.ts';
 import { stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
-import { isFollowed } from '../model/application.rules.ts';
+import { mailFact } from '../core/mail-facts.messages.ts';
+import { finalReportDay, isFollowed } from '../model/application.rules.ts';
 import { acceptedReports } from '../model/application-state.rules.ts';
 
 /** Lets an award close without its final report, or corrects the reasons. Left blank, they withdraw the waiver. */
@@ -10,6 +11,7 @@ export const waiveReport = stepAction('waiveReport', async ({ form, application,
   const read = new FormReader(form);
   const isWithdrawn = application.reportWaiver !== null && !read.has('reasons');
   const reasons = isWithdrawn ? null : read.text('reasons', 2000);
+  const day = finalReportDay(application);
   return read.result({
     event: isWithdrawn ? 'report.required' : 'report.waived',
     rows: { report_waiver: [{ ...row, reasons }] },
@@ -18,6 +20,7 @@ export const waiveReport = stepAction('waiveReport', async ({ form, application,
       subject: 'finalReport',
       says: isWithdrawn ? mailWords.reportRequired : mailWords.reportWaived,
       text: reasons ?? '',
+      facts: isWithdrawn && day ? [mailFact('finalReportDue', { day })] : [],
     },
   });
 });

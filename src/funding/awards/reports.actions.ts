@@ -10,6 +10,7 @@ import { spentField } from '../applications/costs.rules.ts';
 import { readReport } from '../applications/forms.rules.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { reportFacts } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
 import { lastResult } from '../model/application-state.rules.ts';
@@ -90,7 +91,12 @@ export const fileReport = stepAction(
       },
       slot: id,
       otherSlots: new Map([...shown].map((key) => [reportSlot(id, key), filesOf(key)])),
-      news: { to: ['manager'], subject: 'reported', says: mailWords.reported },
+      news: {
+        to: ['manager'],
+        subject: 'reported',
+        says: mailWords.reported,
+        facts: reportFacts(application, { ...typed.value, day: hand.today }),
+      },
     });
   },
 );

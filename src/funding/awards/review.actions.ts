@@ -1,4 +1,5 @@
 // Accepting or returning a report, and correcting its accepted costs.
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { assert, ok, present, refuse } from '#kit/base/result.ts';
@@ -18,6 +19,7 @@ import {
 } from '../applications/step.actions.ts';
 import { ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { mailFact, reportFacts } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { type Application, isAward, type Report } from '../model/application.rules.ts';
 import {
@@ -124,6 +126,10 @@ async function planAcceptance(scene: StepScene, report: Report, acceptance: Acce
       subject: report.review ? 'costsCorrected' : 'reportAccepted',
       says: mailOf(report, outcome),
       text: reasons,
+      facts: [
+        ...reportFacts(application, report),
+        ...(!costs && outcome.toPay > 0n ? [mailFact('payable', { amount: outcome.toPay })] : []),
+      ],
       next: notice?.news,
     },
     elsewhere: async (tx: Tx) => {
@@ -164,6 +170,7 @@ export const reviewReport = stepAction('review', async (scene) => {
   const read = readerOf(scene, report);
   const outcome = read.choice('outcome', ['accepted', 'returned']);
   const reasons = read.text('reasons', 2000);
+  const facts = reportFacts(application, report);
   const reviewed = {
     event: 'report.reviewed',
     rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
@@ -171,7 +178,7 @@ export const reviewReport = stepAction('review', async (scene) => {
   if (outcome !== 'accepted')
     return read.result({
       ...reviewed,
-      news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons },
+      news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons, facts },
     });
   const mustConfirm = read.has('checksTotals') && fallingTotals(application, report).length > 0;
   if (mustConfirm && !read.has('confirmsFall')) read.object('confirmsFall', 'FALL_UNCONFIRMED');
@@ -181,7 +188,7 @@ export const reviewReport = stepAction('review', async (scene) => {
   return ok({
     ...reviewed,
     elsewhere: (tx: Tx) => publishResults(tx, scene, report),
-    news: { to: ['applicant'], subject: 'reportAccepted', says: mailWords.accepted, text: reasons },
+    news: { to: ['applicant'], subject: 'reportAccepted', says: mailWords.accepted, text: reasons, facts },
   });
 });
 

@@ -8,6 +8,7 @@ import type { IssuedDocument } from '../agreements/queries.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import type { NamedStartup, Report } from '../model/application.rules.ts';
+import type { SpecialClauses } from '../model/document.rules.ts';
 import type { LetterParties } from '../model/parties.rules.ts';
 import type { ReviewOutcome } from './settlement.queries.ts';
 
@@ -26,6 +27,8 @@ export interface ReviewPreview {
 export interface StepReading extends Reading {
   readonly templates: readonly LetterTemplate[];
   readonly documents: readonly IssuedDocument[];
+  /** Of the last award letter, in the form that issues it again. */
+  readonly clauses: SpecialClauses | null;
   /** The call's own questions, in a report's form. */
   readonly filling: Filling | null;
   /** The beneficiary's list, in a report's form. */

@@ -13,7 +13,7 @@ import { fileFields } from '#kit/questionnaire/files.ts';
 import { stopUnlessRecentSignIn } from '#people/public.ts';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
-import { agreementLang, documentsOf } from '../agreements/queries.ts';
+import { agreementLang, documentsOf, lastClauses } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
@@ -53,6 +53,9 @@ const files = {
 } as const;
 
 const uploadingSteps: readonly Step[] = ['agree', 'sendCopy', 'changeAccount', 'report', 'replyToRecovery'];
+const pdfSteps: readonly Step[] = ['propose', 'amend', 'approveAmendment'];
+/** They took no file when they were released. */
+const plainPostSteps: readonly Step[] = ['changeAccount', 'propose', 'amend'];
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const awardingSteps: readonly Step[] = ['propose', 'award'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
@@ -111,8 +114,8 @@ export function stepForm(
   return actScreens({
     refusals: { ...fundingRefusals, ...exclusionRefusals },
     ...(uploadingSteps.includes(step) && { files }),
-    ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
-    takesPlainPost: step === 'changeAccount',
+    ...(pdfSteps.includes(step) && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
+    takesPlainPost: plainPostSteps.includes(step),
     load: async (visit) => {
       const reading = await readingOf(visit);
       const hand = actionContextOf(visit);
@@ -132,6 +135,7 @@ export function stepForm(
         nextPath: await nextPathOf(hand, reading.application, step),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
+        clauses: step === 'reissue' ? await lastClauses(visit.ctx, reading.application.id) : null,
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
         startups: step === 'report' ? await listedStartups(visit.ctx, reading.application.id) : [],
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,

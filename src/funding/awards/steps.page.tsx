@@ -4,8 +4,9 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { reissueDocuments } from '../agreements/documents.actions.ts';
-import { documentQuestions } from '../agreements/documents.component.tsx';
+import { clauseValues, documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
 import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
@@ -17,8 +18,10 @@ import { applicationWords, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
-import { isAward, isFollowed } from '../model/application.rules.ts';
+import { repaymentWords } from '../core/repayment.messages.ts';
+import { type Application, isAward, isFollowed } from '../model/application.rules.ts';
 import { type Step, unclaimedTranches } from '../model/application-state.rules.ts';
+import { isRepayable } from '../model/repayment.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import { statementQuestion } from '../payments/account.component.tsx';
@@ -61,12 +64,17 @@ import { stepForm } from './step-form.page.tsx';
 import { Terms } from './summary.component.tsx';
 import { termsForm } from './terms-form.component.tsx';
 
+function lacksRepayment({ instrument, proposal }: Application): boolean {
+  return isRepayable(instrument) && proposal?.repayment === null;
+}
+
 /** /financements/dossiers/:id/<the step's noun> */
 export const stepForms: Readonly<Record<Step, ActScreens>> = {
   propose: stepForm('propose', proposeTerms, termsForm),
   award: stepForm('award', awardApplication, (reading, { ask, w, lang }) => ({
     before: (
       <>
+        {lacksRepayment(reading.application) && <Notice kind="warning" text={repaymentWords.missing[lang]} />}
         <Terms {...reading} />
         {isOnCosts(reading.application) && (
           <p>{isAdvance(reading.application, 1) ? w.withAdvance : w.noAdvance}</p>
@@ -88,7 +96,8 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     ...withdrawalContent(visit, [application].filter(isRefused)),
     hidden: { seen: refusalsVersion([application]) },
   })),
-  reissue: stepForm('reissue', reissueDocuments, ({ application, templates }, { lang }) => ({
+  reissue: stepForm('reissue', reissueDocuments, ({ application, templates, clauses }, { lang }) => ({
+    values: clauseValues(clauses, lang),
     questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang, [application]),
   })),
   withdraw: stepForm('withdraw', withdrawApplication, (_, { ask }) => ({ questions: [ask.reasons] })),
@@ -97,7 +106,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     const rule =
       instrument === 'grant'
         ? worded(stepWords.agreementHint, { text: thresholdText(call.rules.threshold, lang) }, lang)
-        : '';
+        : agreementWords.copyExpected[lang];
     return {
       before: (
         <>
@@ -114,7 +123,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
           name: 'files',
           label: w.agreement,
           hint: `${rule} ${agreementWords.copyHint[lang]}`,
-          optional: rule === '',
+          optional: instrument !== 'grant',
         },
       ],
     };

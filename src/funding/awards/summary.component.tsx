@@ -9,6 +9,7 @@ import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { RepaymentFacts } from '../agreements/repayment.component.tsx';
 import { ForeignReceipts } from '../applications/abroad.component.tsx';
 import { costNames } from '../applications/costs.messages.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
@@ -16,8 +17,8 @@ import { applicationWords, reportNames, stepWords, trancheStateNames } from '../
 import { StepLinks } from '../applications/section.component.tsx';
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
-import { conditionSaid } from '../calls/schedule.messages.ts';
-import { fundingWords } from '../core/messages.ts';
+import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { conditionSaid } from '../core/tranche.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { isImported, presentName, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
@@ -183,6 +184,7 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
           <>
             <Fact term={applicationWords.filedOn[lang]}>{formatPartialDate(one.filedOn, lang)}</Fact>
             <Fact term={w.track}>{trackName(tracks[one.track])[lang]}</Fact>
+            <Fact term={fundingWords.instrument[lang]}>{instrumentNames[one.instrument][lang]}</Fact>
             <Fact term={w.cost}>{formatAmount(one.costCents, lang)}</Fact>
             <Fact term={w.asked}>{formatAmount(one.askedCents, lang)}</Fact>
           </>
@@ -222,7 +224,9 @@ const trancheTones = {
 };
 
 /** The terms, and each tranche as it was planned beside what became of it. */
-export function Terms({ visit: { lang }, application }: Reading) {
+export function Terms(reading: Reading) {
+  const { application } = reading;
+  const { lang } = reading.visit;
   const { proposal } = application;
   if (proposal === null) return null;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
@@ -262,7 +266,7 @@ export function Terms({ visit: { lang }, application }: Reading) {
             {one.name} ({formatAmount(one.cents, lang)})
           </Fact>
         ))}
-        {proposal.partners.length > 0 && (
+        {(proposal.partners.length > 0 || proposal.pariPassu) && (
           <Fact term={demandNames.pari_passu[lang]}>
             {proposal.pariPassu ? w[proposal.pariPassu] : names.unknown}
           </Fact>
@@ -273,6 +277,7 @@ export function Terms({ visit: { lang }, application }: Reading) {
             {leverage.partial && `(${w.partial})`}
           </Fact>
         )}
+        <RepaymentFacts {...reading} />
         {firstYearlyDay(application) && (
           <Fact term={w.yearlyReportOn}>{formatPartialDate(proposal.yearlyReportOn, lang)}</Fact>
         )}

@@ -4,6 +4,7 @@ import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { partnersQuestion, partnerValues } from '../agreements/partners-question.component.ts';
+import { repaymentQuestions, repaymentValues } from '../agreements/repayment.component.tsx';
 import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import { isOnCosts } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
@@ -75,6 +76,7 @@ export function termsForm(reading: Reading): StepPage {
       { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
       ...(application.instrument === 'equity' ? [stake] : []),
       ...investment.filter((one) => application.instrument !== 'grant' || !one.optional),
+      ...repaymentQuestions(application.instrument, application.proposal?.repayment ?? null, lang),
     ],
   };
 }
@@ -121,5 +123,6 @@ function lastTerms({ proposal, answers }: Application, lang: Lang): Record<strin
       ...trancheValues(proposal.tranches, lang),
     ]),
     ...partnerValues(proposal.partners, lang),
+    ...repaymentValues(proposal.repayment),
   };
 }

@@ -2,10 +2,11 @@ import { closingWords } from '#intake/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { instrumentNames } from '../core/messages.ts';
+import { basisChoices } from '../core/tranche.messages.ts';
 import { shareRules } from '../model/call.rules.ts';
 import { paymentRates } from './form.rules.ts';
 import { callWords, demandNames, purposeNames } from './messages.ts';
-import { basisChoices, rateChoices, scheduleWords } from './schedule.messages.ts';
+import { rateChoices, scheduleWords } from './schedule.messages.ts';
 
 /** The fields of a call, to publish it, to correct it and to compare two versions. */
 export function callQuestions(lang: Lang): Question[] {

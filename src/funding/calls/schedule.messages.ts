@@ -1,13 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { worded } from '#kit/http/objection.ts';
-import type { Tranche } from '../model/application.rules.ts';
-import { basisNames, conditionIn, type ScheduleLine } from '../model/call.rules.ts';
-
-export const basisChoices = {
-  signature: { fr: 'À la signature, sans rapport', en: 'On signature, with no report' },
-  report: { fr: 'Sur un rapport intermédiaire', en: 'On an interim report' },
-  final: { fr: 'Sur le rapport final', en: 'On the final report' },
-} as const;
+import type { ScheduleLine } from '../model/call.rules.ts';
 
 export const rateChoices = {
   call: { fr: 'La part maximale du coût', en: 'The maximum share of the cost' },
@@ -74,11 +67,4 @@ export function scheduleLines(
 export function scheduleSentence(schedule: readonly ScheduleLine[], lang: Lang): string {
   const text = scheduleLines(schedule, lang).join(lang === 'fr' ? ' ; ' : '; ');
   return worded(scheduleWords.fromCall, { text }, lang);
-}
-
-/** A tranche's condition, with when it is paid unless the condition says just that. */
-export function conditionSaid({ condition, basis }: Tranche, lang: Lang): string {
-  const text = conditionIn(condition, lang);
-  if (!basis || text === basisNames[basis][lang]) return text;
-  return `${text} (${basisChoices[basis][lang].toLowerCase()})`;
 }

@@ -44,7 +44,10 @@ onPeople(
 
     const zipPath = await follow(w.certificateZip.fr);
     const files = unzipSync(new Uint8Array(await (await manager.raw(zipPath)).arrayBuffer()));
-    assert.match(Object.keys(files).join(), /^CP-\d+\.pdf,Lettre d’attribution\.pdf$/);
+    assert.match(
+      Object.keys(files).join(),
+      /^CP-\d+\.pdf,Lettre d’attribution\.pdf,1 - .*\.pdf,2 - .*\.txt$/,
+    );
     if (canReadPdf())
       assert.match(
         pdfText(Object.values(files)[0] ?? new Uint8Array()),

@@ -12,6 +12,7 @@ import { hasCertificate } from '../model/certificate.rules.ts';
 import { lastCostReport } from '../model/costs.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
+import { contractSlot } from '../model/repayment.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
 import { copySlot } from '../model/signed-copy.rules.ts';
 import type { CertificateContent } from './rules.ts';
@@ -93,9 +94,12 @@ export async function supportingPieces(
   const amendments = approvedAmendments(award).map((one) => one.terms.id);
   const slots = [copySlot(award.signedCopies.length || 1), ...amendments, ...reportIds];
   const pieces = await piecesOf(ctx, applicationSubject(award.id));
+  const cited = award.proposal?.repayment?.contract?.sha256;
+  const contract = pieces.find((one) => one.slot === contractSlot && one.sha256 === cited);
   const statement = statementOf(award, account, pieces);
   return [
     ...slots.flatMap((slot) => pieces.filter((one) => !one.withdrawal && one.slot === slot)),
+    ...(contract ? [contract] : []),
     ...(statement ? [statement] : []),
   ];
 }

@@ -11,19 +11,32 @@ import { endMandates, openMandate } from '#people/writes.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { partiesOf } from '../model/amendment.rules.ts';
-import { proposalSubject } from '../model/committee.rules.ts';
+import { type AgendaItem, proposalSubject } from '../model/committee.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { endSecretariat } from './members.actions.ts';
-import { agendaItem, type CommitteeRefusal, committeeWords } from './messages.ts';
-import { assemblyAt, type CommitteeFile, committeeFiles, committeeOf, draftOf } from './queries.ts';
+import { type CommitteeRefusal, committeeWords } from './messages.ts';
+import {
+  assemblyAt,
+  type CommitteeFile,
+  committeeFiles,
+  committeeOf,
+  draftOf,
+  type InvestmentCommittee,
+} from './queries.ts';
 import type { CommitteeTables } from './tables.ts';
 
+type ItemWriter = (hand: ActionContext, file: CommitteeFile) => Promise<AgendaItem>;
 type Reader = FormReader<CommitteeRefusal>;
 const moved = { field: null, code: 'AGENDA_MOVED' } as const;
 
 /** Puts the ticked terms on the sitting being prepared, or on a new one. Whoever does so keeps the secretariat. */
-export async function putOnSitting(outside: ActionContext, envelope: Envelope, sent: Sent) {
+export async function putOnSitting(
+  outside: ActionContext,
+  envelope: Envelope,
+  sent: Sent,
+  itemOf: ItemWriter,
+) {
   if (!manages(outside, envelope)) throw new Stop('FORBIDDEN');
   const at = outside.ctx.now();
   return recordAct<CommitteeRefusal | FieldRefusal>(
@@ -57,7 +70,7 @@ export async function putOnSitting(outside: ActionContext, envelope: Envelope, s
         urgencyReason: null,
       } as const);
       if (!plan.ok) return plan;
-      const items = files.map((one) => ({ ...agendaItem(one, one.proposal), id: one.proposal.id }));
+      const items = await itemsOf(hand, committee, files, itemOf);
       await tx
         .withTables<CommitteeTables>()
         .insertInto('funding.referral')
@@ -83,6 +96,22 @@ export async function putOnSitting(outside: ActionContext, envelope: Envelope, s
     },
     { AGENDA_FROZEN: moved, sitting_slug_key: moved },
   );
+}
+
+/** Terms that come back keep the note of their first referral, which `lastVote` looks for. */
+async function itemsOf(
+  hand: ActionContext,
+  { questions }: InvestmentCommittee,
+  files: readonly CommitteeFile[],
+  itemOf: ItemWriter,
+): Promise<(AgendaItem & { readonly id: string })[]> {
+  const items = [];
+  for (const file of files) {
+    const item = await itemOf(hand, file);
+    const first = questions.get(item.subject);
+    items.push({ ...item, ...(first && { object: first.question, note: first.note }), id: file.proposal.id });
+  }
+  return items;
 }
 
 function readMeeting(read: Reader, { ctx, today }: ActionContext) {

@@ -6,6 +6,7 @@ import { committeeVotes, constituteCommittee } from '../../../test/harness/inves
 import { taskButtons } from '../../../test/harness/task-pages.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { type Fields, Stage } from '../example/example.ts';
+import { proposalSubject } from '../model/committee.rules.ts';
 import { taskWords } from '../overview/workspace.messages.ts';
 import { committeeOf, lastVote } from './queries.ts';
 
@@ -42,11 +43,11 @@ story(
     const { base, members } = await committeeVotes(world, slug, 'for');
     for (const [personId, member] of members)
       assert.equal(
-        /212 345 €.*Bail signé.*Réponse du demandeur/.test((await member.get(base)).text),
+        /212 345 €.*Bail signé.*Conditions d’éligibilité/.test((await member.get(base)).text),
         personId !== exampleId('person/beneficiary-2'),
       );
     const address = `/financements/dossiers/${id}`;
-    const { title, description } = await new Stage(world.ctx).application(id);
+    const { title, description, proposal } = await new Stage(world.ctx).application(id);
     const [, member] = present(
       [...members].find(([one]) => one !== exampleId('person/beneficiary-2')),
       'a member',
@@ -56,6 +57,12 @@ story(
     read.shows(description);
     assert.equal((await member.get(`${address}/comite/${exampleId('none')}`)).status, 404);
     assert.equal((await world.visitor().get(address)).status, 404);
+    const subject = `/sujets/${proposalSubject(proposal?.id ?? '')}`;
+    assert.equal((await member.get(subject)).path, address);
+    const outsiders = [members.get(exampleId('person/beneficiary-2')), await world.enter('mandate/expert')];
+    for (const outsider of outsiders) assert.notEqual((await outsider?.get(subject))?.path, address);
+    for (const who of ['mandate/expert', 'mandate/beneficiary-1'])
+      assert.equal((await (await world.enter(who)).get(`${address}/demande.pdf`)).status, 404);
     const stranger = world.visitor();
     assert.equal((await stranger.get(base)).status, 404);
     assert.doesNotMatch((await stranger.get(path)).text, /second site|Membre 1/);

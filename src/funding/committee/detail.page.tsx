@@ -15,6 +15,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo, type PersonCard, personCards } from '#people/public.ts';
+import { ownApplications } from '../applications/queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { findEnvelope, readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -23,8 +24,8 @@ import { committeePath, mayConstitute, minutesPath } from '../model/committee.ru
 import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationPath, envelopePath } from '../model/paths.rules.ts';
 import type { Naming } from '../model/recount.rules.ts';
-import { keepsBooks, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
-import { putBeforeMember } from './members.queries.ts';
+import { isInterested, keepsBooks, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { applicationIdOf, memberApplications, putBeforeMember } from './members.queries.ts';
 import { committeeRefusals, committeeWords, minutesStateNames, sittingStateNames } from './messages.ts';
 import {
   assemblyAt,
@@ -286,8 +287,17 @@ export const showCommitteeMinutes: Screen = async (visit) => {
   });
 };
 
-/** Where a deliberation's link to its subject leads those who act for a committee. It reads no proposal, so it betrays none. */
+/** Where an item's link to its subject leads: the application for whoever may read it, else the committee that the reader acts for. */
 export const backToCommittee: Screen = async (visit) => {
+  const hand = actionContextOf(visit);
+  const id = await applicationIdOf(visit.ctx, visit.params['id']);
+  const readable = [
+    ...(await memberApplications(hand)).map((one) => one.application),
+    ...(await ownApplications(hand)).filter(
+      (one) => oversees(hand, one.call.envelope) && !isInterested(hand, one),
+    ),
+  ];
+  if (id && readable.some((one) => one.id === id)) return redirect(visit, applicationPath(id));
   const { organisationId } = found(visit.viewer.acting);
   for (const envelope of await readEnvelopes(visit.ctx))
     if ((await committeeOf(visit.ctx, envelope))?.organisationId === organisationId)

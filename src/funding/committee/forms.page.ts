@@ -19,6 +19,7 @@ import { putOnSitting } from './agenda.actions.ts';
 import { committeeCrumbs } from './detail.page.tsx';
 import { constituteCommittee, nameMember, revokeNaming } from './members.actions.ts';
 import { committeeRefusals, committeeWords } from './messages.ts';
+import { agendaItem } from './note.component.ts';
 import { committeeFiles, committeeOf, draftOf, ownPendingApplication, unnamedMembers } from './queries.ts';
 
 const refusals = { ...fundingRefusals, ...committeeRefusals };
@@ -136,7 +137,7 @@ export const agendaForm = actScreens({
       ],
     };
   },
-  act: (visit, { envelope }, sent) => putOnSitting(actionContextOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => putOnSitting(actionContextOf(visit), envelope, sent, agendaItem),
   refusals,
 });
 

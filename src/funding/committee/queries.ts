@@ -192,7 +192,7 @@ export function isKeptOut({ viewer }: ActionContext, places: readonly OnAgenda[]
   return places.some((one) => one.keptOut.includes(viewer.personId ?? ''));
 }
 
-function isToCome({ sitting, state }: OnAgenda): boolean {
+export function isToCome({ sitting, state }: OnAgenda): boolean {
   return sitting.state !== 'closed' && ['scheduled', 'under_discussion', 'voting'].includes(state);
 }
 

@@ -8,4 +8,15 @@ export const projectExportNames = {
   contact: { fr: 'Nom du contact', en: 'Contact name' },
   'courriel-contact': { fr: 'Courriel du contact', en: 'Contact email' },
   renonciation: { fr: 'Renonciation le', en: 'Declined on' },
+  instrument: {
+    fr: 'Instrument',
+    en: 'Instrument',
+    values: {
+      grant: { fr: 'Subvention', en: 'Grant' },
+      equity: { fr: 'Prise de participation', en: 'Equity' },
+      loan: { fr: 'Prêt', en: 'Loan' },
+      recoverable_advance: { fr: 'Avance récupérable', en: 'Recoverable advance' },
+      guarantee: { fr: 'Garantie', en: 'Guarantee' },
+    },
+  },
 } as const satisfies ExportNames;

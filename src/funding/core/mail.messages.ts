@@ -45,6 +45,10 @@ export const mailWords = {
     en: 'The application has been withdrawn. Reasons: {text}',
   },
   agreed: { fr: 'Le bénéficiaire a accepté l’attribution.', en: 'The beneficiary has accepted the award.' },
+  agreedUnsigned: {
+    fr: 'Le bénéficiaire a accepté l’attribution, sans joindre la convention signée. Obtenez-la avant de payer.',
+    en: 'The beneficiary has accepted the award, without attaching the signed agreement. Get it before you pay.',
+  },
   agreedWithCopy: {
     fr: 'Le bénéficiaire a accepté l’attribution. La convention signée est à vérifier.',
     en: 'The beneficiary has accepted the award. Please check the signed agreement.',
@@ -58,8 +62,8 @@ export const mailWords = {
     en: 'The waiver has been withdrawn. Your final report is due again.',
   },
   copySent: {
-    fr: 'Un nouvel exemplaire de la convention signée est à vérifier.',
-    en: 'Please check the new copy of the signed agreement.',
+    fr: 'Un exemplaire de la convention signée est à vérifier.',
+    en: 'Please check the copy of the signed agreement that was sent.',
   },
   copyAccepted: {
     fr: 'Votre convention signée est acceptée.',
@@ -74,8 +78,8 @@ export const mailWords = {
     en: 'Your signed agreement will be checked again. Reason: {text}',
   },
   reissued: {
-    fr: 'De nouveaux documents sont disponibles dans votre dossier.',
-    en: 'New documents are available on your application’s page.',
+    fr: 'Les documents de la décision ont été réédités et remplacent les précédents. La lettre est jointe, et tous sont dans votre dossier.',
+    en: 'The decision’s documents have been issued again, and replace the earlier ones. The letter is attached, and all are on your application’s page.',
   },
   accountChanged: {
     fr: 'Le compte à créditer a changé. Le nouveau numéro se termine par {text}. Si ce changement n’était pas prévu, vérifiez-le par téléphone.',

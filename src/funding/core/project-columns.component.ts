@@ -51,6 +51,11 @@ export async function withProjectColumns<Listed extends List<Application>>(
     { ...named('contact'), type: 'text', value: (one) => contacts(one, 'name') },
     { ...named('courriel-contact'), type: 'text', value: (one) => contacts(one, 'email') },
     { ...named('renonciation'), type: 'date', value: declinedOn },
+    {
+      ...named('instrument'),
+      type: 'text',
+      value: (one) => projectExportNames.instrument.values[one.instrument][lang],
+    },
   ];
   const taken = exportedColumns(dataColumns(list), list.exportNames, lang);
   const heads = distinct([...taken, ...added].map((one) => one.head)).slice(taken.length);

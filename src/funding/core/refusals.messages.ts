@@ -325,6 +325,14 @@ export const fundingRefusals = {
     fr: 'Cette demande a été retirée le {day}. Rien n’a été modifié.',
     en: 'This application was withdrawn on {day}. Nothing was changed.',
   },
+  REPAYMENT_REQUIRED: {
+    fr: 'Remplissez ce champ : la convention doit dire comment la somme est remboursée, sauf si un contrat est joint aux conditions.',
+    en: 'Fill in this field. The agreement must say how the money is repaid, unless a contract is attached to the terms.',
+  },
+  REPAYMENT_FIRST: {
+    fr: 'Les conditions de remboursement ou de sortie ont été écrites pour un autre montant. Modifiez-les sur la page du dossier.',
+    en: 'The repayment or exit terms were written for another amount. Change them on the application’s page.',
+  },
   TERMS_FIRST: {
     fr: 'Proposez d’abord les conditions sur la page du dossier (part du capital, siège ou co-investisseurs).',
     en: 'First propose terms on the application’s page (stake, seat or co-investors).',

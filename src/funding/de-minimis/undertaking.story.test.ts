@@ -109,6 +109,9 @@ onPeople('a loan counts for its gross grant equivalent, once it is recorded', as
   const terms = {
     ...{ 'tranche-1-amount': '350 000', 'tranche-1-day': stage.day(10), 'tranche-1-condition': 'Signature' },
     finalReportOn: stage.day(700),
+    interestRate: '0 %',
+    repaidBy: '2033-12-31',
+    repayment: 'En une fois',
   };
   const propose = () => fills(manager, `${loan}/proposition`, terms);
   assert.deepEqual((await propose()).refusals(deMinimisRefusals), isOver);

@@ -71,6 +71,7 @@ async function planLine(scene: StepScene, bulk: Bulk, line: Line): Promise<StepR
   if (application.call.rules.demands.includes('committee')) return refuse({ field: null, code: 'NO_VOTE' });
   if (!application.proposal && !takesSimpleTerms(application))
     return refuse({ field: null, code: 'TERMS_FIRST' });
+  if (application.proposal?.repayment) return refuse({ field: null, code: 'REPAYMENT_FIRST' });
   if (line.cents === 0n) return refuse({ field: null, code: 'AMOUNT_ZERO' });
   if (line.cents > application.askedCents)
     return refuse({ field: null, code: 'ABOVE_REQUEST', amount: line.cents, limit: application.askedCents });
@@ -98,6 +99,7 @@ function proposalOf({ proposal, tranche = [], partner = [] }: Rows): Proposal {
     stake: row.stake ?? null,
     seat: row.seat ?? null,
     pariPassu: row.pari_passu ?? null,
+    repayment: row.repayment ? JSON.parse(row.repayment) : null,
     finalReportOn: row.final_report_on,
     yearlyReportOn: row.yearly_report_on ?? null,
     partners: partner.map(({ name, cents = null }) => ({ name, cents })),

@@ -24,6 +24,7 @@ import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
+import { sharedRepaymentQuestions } from '../agreements/repayment.component.tsx';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { applicationWords, bulkTitles, stepWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
@@ -176,6 +177,13 @@ export function termsQuestion(open: readonly Application[], lang: Lang): Questio
   };
 }
 
+export function loanQuestions(open: readonly Application[], lang: Lang): Question[] {
+  return sharedRepaymentQuestions(
+    open.filter(takesSimpleTerms).map((one) => one.instrument),
+    lang,
+  );
+}
+
 function questionsOf({ kind, open, templates, exclusions }: Selection, lang: Lang): Question[] {
   const w = inLang(bulkWords, lang);
   const isAward = kind === 'award';
@@ -193,6 +201,7 @@ function questionsOf({ kind, open, templates, exclusions }: Selection, lang: Lan
       questions: open.map((one) => rowQuestion(kind, one, lang)),
     },
     ...(isAward && open.some(takesSimpleTerms) ? [termsQuestion(open, lang)] : []),
+    ...(isAward ? loanQuestions(open, lang) : []),
     ...documentQuestions(kind, templates, lang, open),
     ...(exclusions?.questions ?? []),
   ];
@@ -281,7 +290,7 @@ async function previewOrDecide(
   const { kind, lines, open } = selection;
   const { form } = sent;
   const read = new FormReader<BulkFormRefusal>(form);
-  const typed = read.result(readLines(read, kind, open, hand.today));
+  const typed = read.result(readLines(read, sent.form, kind, open, hand.today));
   const options = await readDocumentOptions({ db: visit.ctx.db, hand, form }, kind);
   const obstacle = obstacleOf(lines.length);
   if (obstacle) return refuse(obstacle);

@@ -14,6 +14,7 @@ import { bulkPaths } from '../model/paths.rules.ts';
 import { bulkRefusals, templateWords, bulkWords as w } from './messages.ts';
 
 const decision = { act: 'Délibération 12', reasons: 'Le projet répond à l’appel.' };
+const repayment = { interestRate: '0 %', repaidBy: '2033-12-31', repayment: 'En une fois' };
 const terms = { dueOn: '30/06/2027', condition: 'Bilan remis', finalReportOn: '2027-12-31', eligible: 'yes' };
 const idOf = (path: string) => path.split('/').at(-1) ?? '';
 const ticked = (...paths: string[]) => paths.map((one) => `ligne=${idOf(one)}`).join('&');
@@ -33,7 +34,7 @@ story(
     const { action, fields } = list.form(bulkTitles.award.fr);
     const form = await manager.get(`${action}?${new URLSearchParams({ ...fields, selection: 'tout' })}`);
     says(form, 200, w.selected.fr(500));
-    const typed = { ...form.form(w.preview.fr).fields, ...decision, ...terms, rate: '50' };
+    const typed = { ...form.form(w.preview.fr).fields, ...decision, ...terms, ...repayment, rate: '50' };
     const preview = await manager.post(action, {
       ...typed,
       [`amount-${ids[0]}`]: '80',

@@ -8,6 +8,7 @@ export const decisionsData: DataDeclaration = {
     'funding.proposal': {
       page: "'/financements/dossiers/' || application_id",
       plain: 'seat pari_passu',
+      text: 'repayment',
     },
     'funding.valuation': { text: 'method', download: { none: 'The fund’s records' } },
   },

@@ -64,7 +64,7 @@ export async function bulksOf(
   const awards = chosen.map(({ id, cents }) => lineOf(applications, id, cents));
   const read = new FormReader<BulkFormRefusal>(form);
   const awarded = awards.map((one) => one.application);
-  if (awards.length > 0) readLines(read, 'award', awarded, hand.today);
+  if (awards.length > 0) readLines(read, form, 'award', awarded, hand.today);
   else if (refused.length > 0) read.text('act');
   const scene = { db: hand.ctx.db, hand };
   const award = await readDocumentOptions({ ...scene, form }, 'award');

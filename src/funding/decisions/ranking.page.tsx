@@ -44,7 +44,7 @@ import { callState, closingOf } from '../model/call.rules.ts';
 import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import { formWith, previewBulk } from './bulk.actions.ts';
-import { termsQuestion } from './bulk.page.tsx';
+import { loanQuestions, termsQuestion } from './bulk.page.tsx';
 import { LetterPreview } from './letter.component.tsx';
 import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
 import {
@@ -112,6 +112,7 @@ function questionsOf(
     { kind: 'long', name: 'reasons', label: w.awardReasons, hint: w.awardReasonsHint },
     { kind: 'text', name: 'act', label: stepWords.reference[lang], hint: agreementWords.referenceHint[lang] },
     ...(open.some(takesSimpleTerms) ? [termsOf(open, lang)] : []),
+    ...loanQuestions(open, lang),
     { kind: 'choice', name: 'refusalTemplate', label: w.refusalTemplate, choices, prompt: false },
     ...documentQuestions('award', templates, lang, open),
   ];

@@ -4,11 +4,13 @@ import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import { namesAnswer } from '../agreements/answer-fields.rules.ts';
+import { asksRepayment, readRepayment } from '../applications/forms.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
 import { scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { basisNames, type Call } from '../model/call.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
+import { isRepayable, type RepaymentRefusal } from '../model/repayment.rules.ts';
 import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 
 export const resultsPath = `${fundingPath}/decisions`;
@@ -73,11 +75,12 @@ export function areScheduled(applications: readonly Application[]): boolean {
   return applications.filter(takesSimpleTerms).every((one) => scheduleOf(one).at(-1)?.basis === 'final');
 }
 
-export type BulkFormRefusal = 'DAY_BEFORE' | 'NOT_ATTESTED' | 'ADVANCE_WHOLE';
+export type BulkFormRefusal = RepaymentRefusal | 'NOT_ATTESTED' | 'ADVANCE_WHOLE';
 
 /** Checks what all the rows share, and gives each its amount: its own, else the rate of what it asked, else the usual one. */
 export function readLines(
   read: FormReader<BulkFormRefusal>,
+  form: Form,
   kind: LetterKind,
   applications: readonly Application[],
   today: string,
@@ -96,6 +99,9 @@ export function readLines(
     if (!isOptional || read.has('condition')) read.text('condition');
     if (read.optional('share', 'advance') === 10_000) read.object('advance', 'ADVANCE_WHOLE');
     if (!read.has('eligible')) read.object('eligible', 'NOT_ATTESTED');
+    const instruments = applications.filter(takesSimpleTerms).map((one) => one.instrument);
+    const instrument = instruments.includes('loan') ? 'loan' : instruments.find(isRepayable);
+    if (instrument) readRepayment(read, form, { instrument, held: null, earliestEnd: dueOn || today });
   }
   return applications.map((application) => {
     const field = rowField(kind, application);
@@ -145,6 +151,15 @@ function simpleTranches(
   return [...first, { cents: rest, dueOn, condition, basis: last?.basis ?? null }];
 }
 
+function sharedRepayment({ instrument }: Application, form: Form): string[][] {
+  if (!isRepayable(instrument) || !asksRepayment(form)) return [];
+  return [
+    ['interestRate', form.text('interestRate')],
+    ['repaidBy', new FormReader(form).optional('day', 'repaidBy') ?? ''],
+    ['repayment', form.text('repayment')],
+  ];
+}
+
 /** The terms form as a manager would fill it in for this amount. Existing terms keep their schedule, with no date in the past. */
 export function termsFields(
   application: Application,
@@ -171,6 +186,7 @@ export function termsFields(
     ['stake', proposal?.stake ? (proposal.stake / 100).toFixed(2) : ''],
     ['seat', proposal?.seat ?? ''],
     ['pariPassu', proposal?.pariPassu ?? ''],
+    ...(proposal ? [] : sharedRepayment(application, form)),
     ...call.rules.checklist.map((_, rank) => [`met${rank}`, isChecked ? 'yes' : '']),
     ...tranches.flatMap(({ dueOn, condition, basis }, index) => [
       [`tranche-${index + 1}-basis`, basis ?? ''],

@@ -225,7 +225,13 @@ export async function rehearsePayment(stage: Stage, awardId: string, days: numbe
   const operator = await stage.hand('operator', days);
   const order = await rehearseOrder(stage, awardId, days);
   const { award } = order;
-  played(await approveOrder(operator, order, stage.sent({ seen: accountInForce(award).id, checked: 'yes' })));
+  played(
+    await approveOrder(
+      operator,
+      order,
+      stage.sent({ seen: accountInForce(award).id, checked: 'yes', unsigned: 'yes' }),
+    ),
+  );
   const paid = { day: operator.today, bankReference: `FICTIF-${order.id.slice(-8)}` };
   played(await confirmPayment(operator, order, stage.sent(paid)));
 }
@@ -315,6 +321,7 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
     ...{ territory: `Territoire ${2 - (by % 2)} (fictif)`, iban: rehearsalIbans[by], deMinimis: '0' },
     ...{ track: '0', asked: `${asked}`, cost: `${asked * 3}`, attests: 'yes', met0: 'yes', met1: 'yes' },
     ...{ act: `Décision de répétition n° ${by}`, finalReportOn: stage.day(days + 720) },
+    repaidBy: stage.day(days + 1825),
     ...{ kind: 'tranche', outcome: 'accepted', amount: `${tranches[0]}` },
     ...Object.fromEntries(
       tranches.flatMap((euros, index) => [

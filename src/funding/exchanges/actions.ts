@@ -28,6 +28,7 @@ import { endsTerms, filedRequest, mayCorrect, owesSiret } from '../applications/
 import { type News, tell } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
+import { fileFacts } from '../core/mail-facts.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { type Application, type Request, storedStatements } from '../model/application.rules.ts';
@@ -192,7 +193,13 @@ export async function answerRequest(hand: ActionContext, seen: Application, sent
     await turnRequest(tx, id, 'answered');
     const addedBy = `person/${hand.viewer.personId}`;
     await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot: id, at, addedBy });
-    return ok({ event: 'request.answered', subject: 'answered', says: exchangeMails.answered });
+    return ok({
+      event: 'request.answered',
+      subject: 'answered',
+      says: exchangeMails.answered,
+      text: said,
+      facts: fileFacts(sent.files),
+    });
   });
 }
 
@@ -275,6 +282,7 @@ export function correctApplication(
       event: 'application.corrected',
       subject: 'corrected',
       says: exchangeMails[lapsedTerms ? 'termsLapsed' : 'corrected'],
+      after: { ...application, ...sent.values },
     });
   });
 }
@@ -296,7 +304,12 @@ export function giveSiret(hand: ActionContext, seen: Application, sent: Submitte
       { ...application, ...sent.values, country: null, registration: null },
       at,
     );
-    return ok({ event: 'application.corrected', subject: 'corrected', says: exchangeMails.corrected });
+    return ok({
+      event: 'application.corrected',
+      subject: 'corrected',
+      says: exchangeMails.corrected,
+      after: { ...application, ...sent.values },
+    });
   });
 }
 
@@ -308,6 +321,11 @@ export async function attachLater(hand: ActionContext, seen: Application, sent: 
     if (!mayCorrect(application, hand.ctx.now())) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
     const [slot, addedBy] = [upload.slot + afterFiling, `person/${hand.viewer.personId}`];
     await attachFiles(tx, upload.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
-    return ok({ event: 'piece.added', subject: 'attached', says: exchangeMails.attached });
+    return ok({
+      event: 'piece.added',
+      subject: 'attached',
+      says: exchangeMails.attached,
+      facts: fileFacts(upload.files),
+    });
   });
 }

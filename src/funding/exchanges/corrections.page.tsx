@@ -10,7 +10,7 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
 import { requestField } from '../applications/request-fields.component.ts';
 import { versionWords } from '../calls/messages.ts';
-import { juryQuestions } from '../jury/application.component.tsx';
+import { juryQuestions } from '../committee/files.component.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { exchangeWords } from './messages.ts';
 import { type Correction, correctionsOf } from './queries.ts';

@@ -76,8 +76,8 @@ export const exchangeMails = {
     en: 'The manager has closed a request. {text}',
   },
   answered: {
-    fr: 'Le demandeur a répondu à votre message.',
-    en: 'The applicant has replied to your message.',
+    fr: 'Le demandeur a répondu à votre message.\n{text}',
+    en: 'The applicant has replied to your message.\n{text}',
   },
   attached: {
     fr: 'Le demandeur a joint un document à sa demande.',

@@ -3,7 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
-import { ranReleaseAt } from '#kit/context/releases.ts';
+import { issuedBefore09, ranReleaseAt } from '#kit/context/releases.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { documentSlots } from '#kit/questionnaire/files.ts';
@@ -12,6 +12,7 @@ import { issuedDownload } from '#people/documents/actions.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
 import { managerLetterhead } from '../applications/issued.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
+import { requestBlocks } from '../calls/request-blocks.component.ts';
 import { type Application, type Request, revivedStatements } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
@@ -57,6 +58,7 @@ async function receiptDocument(ctx: Ctx, application: Application, lang: Lang): 
   );
   const blocks: PdfBlock[] = [{ kind: 'paragraph', text: w.receiptNote }];
   if (call.envelope.standing === 'rehearsal') blocks.push({ kind: 'note', text: w.rehearsal });
+  if (!(await issuedBefore09(ctx, filedAt))) blocks.push(...requestBlocks(call, filed, lang));
   if (rows.length > 0)
     blocks.push({
       kind: 'table',

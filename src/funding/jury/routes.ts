@@ -3,7 +3,7 @@ import { at, everybody, signedIn, those } from '#kit/http/route-line.ts';
 import { grantContactForm } from '../applicants/contact.page.tsx';
 import { showApplication } from '../awards/detail.page.tsx';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { downloadForCommittee, orForCommittee } from './committee.page.tsx';
+import { downloadApplication, downloadForCommittee, orForCommittee } from './committee.page.tsx';
 
 export const assessmentRoutes: readonly Route[] = [
   at('GET', '/financements/dossiers/:id', everybody(), orForCommittee(showApplication), { steady: true }),
@@ -13,5 +13,6 @@ export const assessmentRoutes: readonly Route[] = [
     those(fundingPermissions, 'envelope.manage'),
     grantContactForm.postOn(showApplication),
   ),
+  at('GET', '/financements/dossiers/:id/demande.pdf', signedIn(), downloadApplication),
   at('GET', '/financements/dossiers/:id/comite/:piece', signedIn(), downloadForCommittee),
 ];

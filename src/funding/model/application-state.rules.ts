@@ -8,6 +8,7 @@ import { hasOpenDebt } from './debt.rules.ts';
 import { balancesAfter, isStandingPayment, type Posting } from './entry.rules.ts';
 import { openRecovery, repaidByTranche } from './recovery.rules.ts';
 import type { MeasureName } from './results.rules.ts';
+import { lacksSignature } from './signature.rules.ts';
 import { blocksPayment, copyState } from './signed-copy.rules.ts';
 
 export const applicationStates = [
@@ -108,7 +109,7 @@ export function isOpenTo(application: Application, step: Step): boolean {
     reissue: !isImported(application),
     decline: step === 'decline' && isDeclinable(application),
     recordDecline: step === 'recordDecline' && isDeclinable(application),
-    sendCopy: blocksPayment(application.signedCopies),
+    sendCopy: step === 'sendCopy' && lacksSignature(application),
     reviewCopy: copy === 'waiting',
     reopenCopy: copy !== null && copy !== 'waiting' && paid === 0n,
     report: waitingReport(application) === null,

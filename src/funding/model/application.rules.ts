@@ -7,6 +7,7 @@ import type { Call, Instrument, TrancheBasis } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import type { LetterParties, Parties } from './parties.rules.ts';
 import type { ForeignReceipt } from './receipt.rules.ts';
+import type { Repayment } from './repayment.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { SignedCopy } from './signed-copy.rules.ts';
 
@@ -114,6 +115,7 @@ export interface Proposal {
   readonly stake: number | null;
   readonly seat: string | null;
   readonly pariPassu: 'yes' | 'no' | null;
+  readonly repayment: Repayment | null;
   readonly finalReportOn: string;
   /** When the first yearly report is due; null if none is required. */
   readonly yearlyReportOn: string | null;
@@ -370,6 +372,8 @@ export interface Application extends Request {
   readonly withdrawnRefusals: readonly WithdrawnRefusal[];
   readonly agreedOn: string | null;
   readonly signedCopies: readonly SignedCopy[];
+  /** The slots that hold a file, among the acceptance's and the amendments'. */
+  readonly signedSlots: readonly string[];
   /** The last one is in force. */
   readonly accounts: readonly BankAccount[];
   readonly deMinimisCheck: DeMinimisCheck | null;

@@ -10,6 +10,14 @@ export const minutesPath = (envelope: Envelope, sittingId: string) =>
 /** One version of the terms, not the application: new terms need a new vote. */
 export const proposalSubject = (id: string) => `funding/proposal/${id}`;
 
+export interface AgendaItem {
+  readonly subject: string;
+  readonly titleFr: string;
+  readonly titleEn: string;
+  readonly object: string;
+  readonly note: string;
+}
+
 export const quorums = ['more_than_half', 'half', 'third'] as const;
 
 /** The manager keeps the secretariat, which can seat people: whoever the operator did not name is cited as such. */

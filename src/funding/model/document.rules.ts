@@ -5,10 +5,21 @@ import { applicationPath } from './paths.rules.ts';
 
 export type DocumentKind = 'award_letter' | 'refusal_letter' | 'agreement' | 'amendment' | 'cost_statement';
 
+/** What the manager adds to the standard text of an award. */
+export interface SpecialClauses {
+  readonly inKind: string | null;
+  /** To whom the money may be passed on. Null forbids it for a grant. */
+  readonly passingOn: string | null;
+  /** Of the unspent grant, what a non-profit may keep, in hundredths of a per cent. */
+  readonly keptShare: number | null;
+}
+
 /** The text of an issued document. It is stored, so later changes to a template or to Totem's wording leave it as it is. */
 export type DocumentContent = Omit<PdfDocument, 'at'> & {
   /** In an agreement or an amendment, whose first `blocks` blocks name them. */
   readonly parties?: Parties & { readonly signatory: string | null; readonly blocks: number };
+  /** In an award letter, so that they can be proposed when it is issued again. */
+  readonly clauses?: SpecialClauses;
 };
 
 export const documentFormats = ['pdf', 'docx'] as const;

@@ -15,7 +15,11 @@ export interface Approval {
   /** How a shared or changed account was checked. */
   readonly accountReason: string | null;
   readonly day: string;
+  /** Set if the terms had no signed and checked copy. `unconfirmed`: the approver's program was not shown the warning. */
+  readonly unsigned: 'confirmed' | 'unconfirmed' | null;
   readonly fileId: string | null;
+  /** The transfer files that it was taken out of. */
+  readonly formerFileIds: readonly string[];
   /** The last version. */
   readonly certificate: Certificate | null;
 }

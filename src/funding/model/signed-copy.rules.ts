@@ -10,6 +10,8 @@ export interface SignedCopy {
   /** From 1. */
   readonly number: number;
   readonly day: string;
+  /** ISO 8601. */
+  readonly at: string;
   readonly reviews: readonly CopyReview[];
 }
 

@@ -19,6 +19,7 @@ import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
 import type { Axis, PaymentMethod, Standing } from './envelope.rules.ts';
 import type { Parties } from './parties.rules.ts';
+import type { Repayment } from './repayment.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { CopyReview } from './signed-copy.rules.ts';
 
@@ -121,6 +122,7 @@ export type FundingTables = {
     stake: number | null;
     seat: string | null;
     pari_passu: 'yes' | 'no' | null;
+    repayment: Jsonb<Repayment> | null;
     final_report_on: string;
     yearly_report_on: string | null;
   };
@@ -279,6 +281,7 @@ export type FundingTables = {
     account_id: string;
     person_id: string;
     account_reason: string | null;
+    unsigned: 'confirmed' | 'unconfirmed' | null;
   };
   'funding.balance': { holder_id: string; account: Account; cents: bigint };
 };

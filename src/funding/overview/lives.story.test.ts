@@ -63,7 +63,7 @@ function movesOn(award: Application, today: string) {
     acceptReport: step('review', { outcome: 'accepted' }),
     returnReport: step('review', { outcome: 'returned' }),
     prepare: { who: 'manager', form: /^\/financements\/paiements\/tranches\/[\w-]+$/ },
-    approve: order('operator', 'approbation', { checked: true, accountReason: text }),
+    approve: order('operator', 'approbation', { checked: true, accountReason: text, unsigned: true }),
     send: { who: 'manager', form: /^\/financements\/paiements\/envois\/[\w-]+$/ },
     confirm: order('manager', 'confirmation', { bankReference, day: today, toFormer: true }),
     cancelOrder: order('manager', 'annulation', { act: text, notExecuted: true }),

@@ -8,6 +8,7 @@ import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
+import { signatureWords } from '../core/signature.messages.ts';
 import { type Fields, rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 import { steps } from '../model/application-state.rules.ts';
 import { workspace } from './workspace.page.ts';
@@ -46,6 +47,9 @@ const terms = {
   'tranche-1-day': '2026-12-15',
   'tranche-1-condition': 'Lancement',
   finalReportOn: '2027-06-30',
+  interestRate: '0 %',
+  repaidBy: '2033-12-31',
+  repayment: 'En une fois',
 };
 const conflict = ['Conflit d’intérêts', 'Armor Numérique'];
 
@@ -128,12 +132,12 @@ onEmpty(
     await refusedToAnna(preparation);
     assert.doesNotMatch((await sends(bruno, preparation)).text, /Approuver l’ordre/);
     assert.doesNotMatch((await chloe.get(credits.path)).body, /contrepassation/);
-    assert.deepEqual(await tasksOf(world, 'Bruno'), []);
+    assert.deepEqual(await tasksOf(world, 'Bruno'), [signatureWords.obtain.fr]);
     assert.deepEqual(await tasksOf(world, 'Chloé'), ['Approuver l’ordre 2026-12-15']);
     const approval = linkTo(await chloe.get(payments), 'Approuver l’ordre');
     await refusedToAnna(approval);
     says(await bruno.post(approval, {}), 422, 'une autre personne');
-    const confirmation = linkTo(await sends(chloe, approval), 'Confirmer');
+    const confirmation = linkTo(await sends(chloe, approval, { unsigned: 'yes' }), 'Confirmer');
     await refusedToAnna(confirmation);
     const payment = linkTo(await sends(chloe, confirmation, { bankReference: 'V1' }), 'Payé le');
     await refusedToAnna(`${payment}/contrepassation`);

@@ -11,6 +11,7 @@ import { duesOf, hasLapsed, lateReport } from '../applications/deadlines.rules.t
 import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { ownApplications } from '../applications/queries.ts';
+import { stepTitle } from '../applications/section.component.tsx';
 import { awardObstacle } from '../awards/obstacles.queries.ts';
 import { callDraftWords } from '../calls/drafts.messages.ts';
 import { managedDrafts } from '../calls/drafts.queries.ts';
@@ -18,6 +19,7 @@ import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
 import { actTitles } from '../core/messages.ts';
+import { signatureWords } from '../core/signature.messages.ts';
 import { registerWords } from '../de-minimis/messages.ts';
 import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
@@ -55,6 +57,7 @@ import {
   callDraftPath,
   deMinimisPath,
   envelopePath,
+  exchangesPath,
   inBooks,
   paymentsPath,
   statementsPath,
@@ -62,7 +65,7 @@ import {
 import { insolvencyDeadlines, openRecovery } from '../model/recovery.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { waitsFor } from '../model/selection.rules.ts';
-import { copyState } from '../model/signed-copy.rules.ts';
+import { awaitsCopy, signatureOf } from '../model/signature.rules.ts';
 import { certificateStepLabel, isUnexplained } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { isSendable } from '../payments/pain-001.rules.ts';
@@ -70,6 +73,7 @@ import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
 import { withCallSteps } from './call-tasks.page.ts';
+import { committeeTasks } from './committee-tasks.page.ts';
 import {
   type FileTask,
   groupTasks,
@@ -138,13 +142,17 @@ function trancheDue(application: Application, trancheId: string | null): string 
   return planned && settled && settled < planned ? settled : planned;
 }
 
+function owesCopy(application: Application): boolean {
+  return isOpenTo(application, 'sendCopy') && awaitsCopy(application);
+}
+
 export function applicantTasks({ today }: ActionContext, application: Application): Task[] {
   const [due] = duesOf(application, today);
   if (isOpenTo(application, 'agree'))
     return hasLapsed(application, today) ? [] : [stepTask(application, 'agree', due?.day)];
-  const isRejected = isOpenTo(application, 'sendCopy') && copyState(application.signedCopies) === 'rejected';
+  const copyPath = `${applicationPath(application.id)}/${steps.sendCopy.noun}`;
   return [
-    ...(isRejected ? [stepTask(application, 'sendCopy')] : []),
+    ...(owesCopy(application) ? [task(copyPath, stepTitle(application, 'sendCopy'), application)] : []),
     ...(due && isOpenTo(application, 'report') ? [stepTask(application, 'report', due.day)] : []),
     ...holderTasks(application),
   ];
@@ -210,6 +218,8 @@ const managerTasks = memoize((application: Application, today: string): readonly
   if (stateOf(application) === 'filed') tasks.push(stepTask(application, 'propose'));
   if (isOpenTo(application, 'reviewCopy'))
     tasks.push(inAwardList(stepTask(application, 'reviewCopy'), 'convention'));
+  if (owesCopy(application) && signatureOf(application) !== 'rejected')
+    tasks.push(task(exchangesPath(application.id), signatureWords.obtain, application));
   if (waitsFor(application, 'cloture')) tasks.push(inAwardList(stepTask(application, 'decommit'), 'cloture'));
   if (awaitsClosing(application)) tasks.push(stepTask(application, 'waiveReport'));
   if (awaitsFollowUp(application)) tasks.push(inReopeningList(stepTask(application, 'reopen')));
@@ -363,8 +373,8 @@ export const workspace: WorkspaceSource = {
   figures: fundingFigures,
   decisions: fundingDecisions,
   changes: fundingChanges,
-  tasks: async (ctx, viewer) =>
-    may(viewer, fundingPermissions, 'applications.list')
-      ? fundingTasks({ ctx, viewer, today: civilDay(ctx.now()), publicUrl: null })
-      : [],
+  tasks: async (ctx, viewer) => {
+    const hand = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
+    return may(viewer, fundingPermissions, 'applications.list') ? fundingTasks(hand) : committeeTasks(hand);
+  },
 };

@@ -82,6 +82,7 @@ export async function recordAmendment(
     asked_cents: award.askedCents,
     cents: sumCents(tranches.map((one) => one.cents)),
     stake: terms.stake,
+    repayment: award.proposal.repayment && JSON.stringify(award.proposal.repayment),
     yearly_report_on: award.proposal.yearlyReportOn,
     final_report_on: award.proposal.finalReportOn,
   };

@@ -103,6 +103,7 @@ onPeople('a shared or changed account is paid only after a second person says wh
     tranches: [700],
     days: -40,
     until: 'payable',
+    papers: true,
     says: { iban: fictitiousIban(78) },
   });
   const second = await open(manager, 'prepare');

@@ -4,11 +4,12 @@ export const paymentsData: DataDeclaration = {
   purpose: 'funding',
   download: { none: 'The fund’s records' },
   tables: {
-    'funding.approval': { text: 'account_reason', authors: { funding: 'person_id' } },
+    'funding.approval': { plain: 'unsigned', text: 'account_reason', authors: { funding: 'person_id' } },
     'funding.bank_account': { text: 'iban holder details', authors: { funding: 'given_by' } },
     'funding.explanation': { text: 'said' },
     'funding.foreign_receipt': { plain: 'currency', text: 'label' },
     'funding.payment_file': { text: 'body' },
+    'funding.resending': {},
     'funding.sending': {},
     'funding.statement': {
       plain: 'iban standing print file_sha256 format',

@@ -1,5 +1,7 @@
 // Programs read these headings and values: add to them, and never reword one.
+
 import type { ExportNames } from '#kit/fields/export-names.ts';
+import { projectExportNames } from '../core/export-names.rules.ts';
 
 export const paymentExportNames = {
   beneficiaire: { fr: 'Bénéficiaire', en: 'Beneficiary' },
@@ -26,4 +28,19 @@ export const paymentExportNames = {
   reference: { fr: 'Référence bancaire', en: 'Bank reference' },
   mandat: { fr: 'Numéro du mandat', en: 'Warrant number' },
   'date-mandat': { fr: 'Date du mandat', en: 'Warrant date' },
+  convention: {
+    fr: 'Convention',
+    en: 'Agreement',
+    values: {
+      checked: { fr: 'Vérifiée', en: 'Checked' },
+      waiting: { fr: 'À vérifier', en: 'To check' },
+      rejected: { fr: 'Refusée', en: 'Rejected' },
+      missing: { fr: 'Non reçue', en: 'Not received' },
+      amendment_missing: { fr: 'Avenant non reçu', en: 'Amendment not received' },
+      unreviewed: { fr: 'Reçue', en: 'Received' },
+      not_required: { fr: 'Non exigée', en: 'Not required' },
+      imported: { fr: 'Aide importée', en: 'Imported award' },
+    },
+  },
+  instrument: projectExportNames.instrument,
 } as const satisfies ExportNames;

@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { BulkAction, List, ListColumn } from '#kit/lists/list.ts';
@@ -15,8 +16,9 @@ import { readAwards } from '../applications/queries.ts';
 import { applicantRecipients } from '../applications/recipients.component.ts';
 import { beneficiaryColumn, filedName } from '../beneficiaries/beneficiary.component.tsx';
 import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
-import { actsDone, actTitles, fundingWords } from '../core/messages.ts';
+import { actsDone, actTitles, fundingWords, instrumentNames } from '../core/messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
+import { signatureNames, signatureWords } from '../core/signature.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { certificateStepPath, certificateSteps, paymentAct } from '../model/certificate.rules.ts';
@@ -31,10 +33,12 @@ import {
 import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { paymentActs, selectionPath } from '../model/selection.rules.ts';
+import { signatureOf } from '../model/signature.rules.ts';
 import { paymentExportNames } from './export-names.rules.ts';
 import { awaitedApprover, Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
 import { bankRefusals, doneWords, paymentStateNames, paymentWords, statementWords } from './messages.ts';
 import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
+import { type FileState, fileStates } from './transfer-file.rules.ts';
 
 /** A tranche that waits for its order, or an order. */
 export type Payment = Order | (Owed & TrancheNow & { readonly state: 'payable' });
@@ -110,6 +114,7 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
     .filter((one) => sectionOf[one.state] === 'regles')
     .sort((a, b) => Number(a.since < b.since) - Number(a.since > b.since));
   const obstacles = await readPaymentObstacles(hand, envelopes);
+  const stateOfFile = fileStates(orders);
   const fileName = lang === 'fr' ? 'paiements' : 'payments';
   return {
     path: paymentsPath,
@@ -126,7 +131,13 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
         orders,
         envelopes.filter((one) => one.standing === standing),
       ),
-      { type: 'links', head: w.next, wraps: true, cell: (one) => nextStep(visit, one, obstacles) },
+      ...awardColumns(lang),
+      {
+        type: 'links',
+        head: w.next,
+        wraps: true,
+        cell: (one) => nextStep(visit, one, obstacles, stateOfFile),
+      },
     ],
     sections: {
       all: [
@@ -272,9 +283,36 @@ function columnsOf(
   ];
 }
 
-function nextStep(visit: Visit, payment: Payment, obstacles: PaymentObstacles): ComponentChildren {
+function awardColumns(lang: Lang): ListColumn<Payment>[] {
+  return [
+    {
+      type: 'choice',
+      id: 'convention',
+      head: signatureWords.agreement[lang],
+      value: (one) => signatureOf(one.award),
+      choices: choicesOf(inLang(signatureNames, lang)),
+      filter: true,
+      exportOnly: true,
+    },
+    {
+      type: 'choice',
+      id: 'instrument',
+      head: fundingWords.instrument[lang],
+      value: (one) => one.award.instrument,
+      choices: choicesOf(inLang(instrumentNames, lang)),
+      exportOnly: true,
+    },
+  ];
+}
+
+function nextStep(
+  visit: Visit,
+  payment: Payment,
+  obstacles: PaymentObstacles,
+  stateOfFile: (fileId: string) => FileState,
+): ComponentChildren {
   if (payment.state !== 'payable') {
-    const links = linksOf(visit, payment, obstacles);
+    const links = linksOf(visit, payment, obstacles, stateOfFile);
     const awaited = awaitedApprover(visit, payment);
     const offered = links.length > 0 && <Links visit={visit} links={links} />;
     return awaited ? (

@@ -8,7 +8,8 @@ import { type Particulars, worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { fundingWords } from '../core/messages.ts';
+import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { signatureNames, signatureWords } from '../core/signature.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { presentName } from '../model/application.rules.ts';
 import {
@@ -20,6 +21,7 @@ import {
 } from '../model/certificate.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import {
+  accountInForce,
   certificateReference,
   hasAccountChanged,
   isPaidByCertificate,
@@ -33,10 +35,12 @@ import {
 } from '../model/order.rules.ts';
 import { applicationPath, entryPath, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { isInterested, keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
+import { lacksSignature, signatureOf } from '../model/signature.rules.ts';
 import { findingWords, orderStateWords, paymentWords, statementWords } from './messages.ts';
 import { isSendable, transferObstacle } from './pain-001.rules.ts';
 import type { PaymentObstacles } from './queries.ts';
 import type { ReconciledLine } from './statements.queries.ts';
+import { type FileState, fileName, fileStates, isReplaceable } from './transfer-file.rules.ts';
 
 /** What an order and a payable tranche have in common. */
 export type Owed = Pick<Order, 'award' | 'rank' | 'cents'>;
@@ -55,6 +59,15 @@ export function owedColumns(visit: Visit): Column<Owed>[] {
       ),
     },
     { head: f.envelope, cell: ({ award }) => award.call.envelope.name[lang] },
+    { head: f.instrument, cell: ({ award }) => instrumentNames[award.instrument][lang] },
+    {
+      head: signatureWords.agreement[lang],
+      cell: ({ award }) => (
+        <a href={visit.href(`${applicationPath(award.id)}?onglet=decision`)}>
+          {signatureNames[signatureOf(award)][lang]}
+        </a>
+      ),
+    },
     { head: f.amount, num: true, cell: ({ cents }) => formatAmount(cents, lang) },
   ];
 }
@@ -71,16 +84,39 @@ export function Links({ visit, links }: { readonly visit: Visit; readonly links:
   );
 }
 
+export function whyHeldBack({ state }: Order, lang: Lang): string {
+  return paymentWords[state === 'voided' ? 'voidedMark' : 'accountChangedMark'][lang];
+}
+
+const namedMax = 5;
+
+/** For an order that waits in this file. */
+function fileWarnings(order: Order, { heldBack, hasPayment, isReplaced }: FileState, lang: Lang): string[] {
+  const w = inLang(paymentWords, lang);
+  const ofFile = hasPayment ? [w.stale] : isReplaced ? [w.fileReplaced] : [];
+  if (hasAccountChanged(order))
+    return [
+      worded(paymentWords.ownAccountChanged, { day: accountInForce(order.award).day }, lang),
+      ...ofFile,
+    ];
+  if (ofFile.length > 0 || heldBack.length === 0) return ofFile;
+  const names = heldBack
+    .slice(0, namedMax)
+    .map((one) => `${presentName(one.award)} (${whyHeldBack(one, lang)})`);
+  const text = [...names, ...(heldBack.length > namedMax ? ['…'] : [])].join(', ');
+  return [worded(paymentWords.heldBackBy, { text }, lang)];
+}
+
 /** Draws the state of one of these orders. */
 export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: Order) => VNode {
   const { lang } = visit;
   const w = inLang(paymentWords, lang);
-  const staleFiles = new Set(
-    orders.filter((one) => one.settlement || hasAccountChanged(one)).map((one) => one.approval?.fileId),
-  );
+  const stateOfFile = fileStates(orders);
   return (order) => {
     const { settlement, approval } = order;
     const mandate = mandateOf(order);
+    const fileId = order.state === 'sent' && approval?.fileId;
+    const warnings = fileId ? fileWarnings(order, stateOfFile(fileId), lang) : [];
     const obstacle = order.state === 'approved' && !isPaidByCertificate(order) && transferObstacle(order);
     return (
       <div>
@@ -97,7 +133,17 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
         {(isWithAccountant(order) || order.state === 'rejected') && hasAccountChanged(order) && (
           <p class="field-error">{w.certificateStale}</p>
         )}
-        {order.state === 'sent' && staleFiles.has(approval?.fileId) && <p class="field-error">{w.stale}</p>}
+        {warnings.map((text) => (
+          <p key={text} class="field-error">
+            {text}
+          </p>
+        ))}
+        {approval?.unsigned ? (
+          <p>{signatureWords.unsignedApproval[lang]}</p>
+        ) : (
+          !settlement &&
+          lacksSignature(order.award) && <p>{signatureNames[signatureOf(order.award)][lang]}</p>
+        )}
       </div>
     );
   };
@@ -134,14 +180,21 @@ export function awaitedApprover(visit: Visit, order: Order): string | null {
   return worded(paymentWords.awaitsApproval, { text: name }, visit.lang);
 }
 
-export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
+export function linksOf(
+  visit: Visit,
+  order: Order,
+  obstacles: PaymentObstacles,
+  stateOfFile: (fileId: string) => FileState,
+): Crumb[] {
   const [hand, w] = [actionContextOf(visit), inLang(paymentWords, visit.lang)];
   const file = order.approval?.fileId;
+  const state = file ? stateOfFile(file) : null;
+  const isArchive = order.settlement || state?.isReplaced || state?.heldBack.length;
   const links = file
     ? [
         {
           path: `${paymentsPath}/fichiers/${file}`,
-          label: `${order.settlement ? w.archive : w.download} ${file.slice(-6)}`,
+          label: `${isArchive ? w.archive : w.download} ${fileName(file)}`,
         },
       ]
     : [];
@@ -159,6 +212,8 @@ export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles)
         label: certificateStepLabel(step, order)[visit.lang],
       });
   }
+  if (state?.sound.includes(order) && isReplaceable(state))
+    links.push({ path: `${paymentsPath}/fichiers/${file}/remplacement`, label: w.replace });
   if (isSendable(order)) links.push({ path: `${paymentsPath}/envois/${order.envelopeId}`, label: w.send });
   for (const verb of Object.keys(orderVerbs) as OrderVerb[])
     if (!orderObstacle(hand, order, verb) && !(verb === 'void' && obstacles.wasDebited(order.id)))

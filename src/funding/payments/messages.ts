@@ -111,16 +111,40 @@ export const paymentWords = {
   download: { fr: 'Télécharger le fichier', en: 'Download the file' },
   archive: { fr: 'Fichier archivé', en: 'Archived file' },
   stale: {
-    fr: 'Un ordre de ce fichier a été payé ou annulé, ou son compte bancaire a changé. Ne remettez pas ce fichier à la banque.',
-    en: 'A payment order in this file has been paid or cancelled, or its bank account has changed. Do not send the file to the bank.',
+    fr: 'Un ordre de ce fichier est déjà payé. Ne remettez pas ce fichier à la banque une seconde fois.',
+    en: 'A payment order in this file is already paid. Do not send the file to the bank again.',
+  },
+  ownAccountChanged: {
+    fr: 'Le compte de ce bénéficiaire a changé le {day}, après l’approbation. Si la banque n’a pas payé cet ordre, annulez-le, puis préparez-le de nouveau.',
+    en: 'This beneficiary’s account changed on {day}, after the approval. If the bank has not paid this order, cancel it, then prepare it again.',
+  },
+  heldBackBy: {
+    fr: 'Cet ordre reste valable, mais son fichier contient un ordre à ne pas payer : {text}. Ne remettez pas ce fichier à la banque : remplacez-le, sauf si elle l’a déjà reçu.',
+    en: 'This order is still valid, but its file contains an order that must not be paid: {text}. Do not send the file to the bank. Replace it, unless the bank already has it.',
+  },
+  accountChangedMark: { fr: 'compte modifié', en: 'account changed' },
+  voidedMark: { fr: 'ordre annulé', en: 'order cancelled' },
+  fileReplaced: {
+    fr: 'Ce fichier a été remplacé. Ne le remettez pas à la banque.',
+    en: 'This file has been replaced. Do not send it to the bank.',
+  },
+  replace: { fr: 'Remplacer le fichier de virements', en: 'Replace the transfer file' },
+  replaceLead: {
+    fr: 'Les ordres valables du fichier {text} passent dans un nouveau fichier, sans nouvelle approbation.',
+    en: 'The valid orders of file {text} move to a new file, with no new approval.',
+  },
+  heldBack: { fr: 'Ordres écartés du nouveau fichier', en: 'Orders left out of the new file' },
+  notSent: {
+    fr: 'J’atteste que l’ancien fichier n’a pas été remis à la banque et ne le sera pas, ou qu’elle l’a rejeté en entier',
+    en: 'I confirm that the former file has not been sent to the bank and will not be, or that the bank rejected all of it',
   },
   byHand: {
     fr: 'Ce compte ou ce montant ne peut pas figurer dans un fichier de virements. Faites le virement directement auprès de la banque.',
     en: 'This account or amount cannot be included in a transfer file. Make the transfer directly with the bank.',
   },
   news: {
-    fr: 'Un virement de {amount} a été effectué sur votre compte se terminant par {text}.',
-    en: '{amount} has been transferred to your account ending in {text}.',
+    fr: 'Un virement de {amount} a été effectué le {day} sur votre compte se terminant par {text}.',
+    en: '{amount} was transferred on {day} to your account ending in {text}.',
   },
 } as const;
 
@@ -178,6 +202,18 @@ export const bankRefusals = {
   ALREADY_ORDERED: {
     fr: 'Un ordre de paiement existe déjà pour cette tranche.',
     en: 'This instalment already has a payment order.',
+  },
+  AGREEMENT_UNSIGNED: {
+    fr: 'Cette aide n’a pas de convention signée et vérifiée. Attendez-la, ou cochez la case pour approuver malgré tout.',
+    en: 'This award has no signed and checked agreement. Wait for it, or tick the box to approve anyway.',
+  },
+  NOTHING_TO_MOVE: {
+    fr: 'Ce fichier ne peut pas être remplacé : il n’a aucun ordre à écarter, il ne lui reste aucun ordre que vous puissiez payer, ou la banque en a déjà exécuté un.',
+    en: 'This file cannot be replaced: it has no order to leave out, it has no order left that you can pay, or the bank has already paid one.',
+  },
+  FILE_MAY_BE_SENT: {
+    fr: 'Cochez l’attestation pour éviter que ces ordres soient payés deux fois.',
+    en: 'Tick the box, to avoid paying these orders twice.',
   },
   ALREADY_APPROVED: { fr: 'Cet ordre est déjà approuvé.', en: 'This payment order is already approved.' },
   NOT_APPROVED: {

@@ -1,13 +1,15 @@
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import { readOnly } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Held } from '../applications/locking.queries.ts';
 import { enqueueForApplication } from '../applications/queue.actions.ts';
 import { outcomeOf } from '../applications/step.actions.ts';
+import { mailFact, trancheFactsOf } from '../core/mail-facts.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { type AccountCheck, checkAccount, warningsVersion } from '../model/account-check.rules.ts';
@@ -16,6 +18,7 @@ import { tranchesNow } from '../model/application-state.rules.ts';
 import { accountEnding } from '../model/bank-account.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import {
+  type Approval,
   accountInForce,
   hasAccountChanged,
   isWithAccountant,
@@ -27,9 +30,10 @@ import {
   trancheObstacle,
 } from '../model/order.rules.ts';
 import { stopIfInterested } from '../model/rights.rules.ts';
+import { lacksSignature } from '../model/signature.rules.ts';
 import { type BankRefusal, paymentWords } from './messages.ts';
 import { pain001 } from './pain-001.rules.ts';
-import { sendableOrders } from './queries.ts';
+import { readReplacement, sendableOrders } from './queries.ts';
 import { unexplainedDebit } from './statements.queries.ts';
 import type { BankTables } from './tables.ts';
 
@@ -99,6 +103,14 @@ function readAccountReason(
   return changes.length === warnings.length ? paymentWords.checked.fr : null;
 }
 
+/** The page sends `signature`, and asks for the box `unsigned`. A post without either is approved, and marked as not warned. */
+function readUnsigned(read: FormReader<BankRefusal>, award: Application): Approval['unsigned'] {
+  if (!lacksSignature(award)) return null;
+  if (read.has('unsigned')) return 'confirmed';
+  if (read.has('signature')) read.object('unsigned', 'AGREEMENT_UNSIGNED');
+  return 'unconfirmed';
+}
+
 /** The second pair of eyes, on the very account that the page showed. The approval also confirms that account. */
 export async function approveOrder(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
@@ -117,6 +129,7 @@ export async function approveOrder(hand: ActionContext, { id, award }: OrderRef,
       order_id: id,
       account_id: account.id,
       account_reason: readAccountReason(read, check),
+      unsigned: readUnsigned(read, order.award),
       person_id,
       on_day: hand.today,
       at: hand.ctx.now(),
@@ -192,6 +205,11 @@ export function paymentOf(order: Order, day: string, bankReference: string) {
       subject: 'paid',
       says: paymentWords.news,
       amount: order.cents,
+      day,
+      facts: [
+        ...trancheFactsOf(order.award, order.rank, order.cents),
+        mailFact('bankReference', { text: bankReference }),
+      ],
       text: accountEnding(order.account),
     },
   } as const;
@@ -209,15 +227,9 @@ export function sendOrders(hand: ActionContext, envelope: Envelope, sent: Sent) 
       const ids = orders.map((one) => one.id);
       if (ids.length === 0) return refuse({ field: null, code: 'NOTHING_TO_SEND' });
       if (ids.join() !== sent.form.text('seen')) return refuse({ field: null, code: 'ORDERS_CHANGED' });
-      const at = hand.ctx.now();
-      const id = newId(at);
-      const body = pain001({ id, at, day: hand.today }, orders[0]?.award.call.envelope ?? envelope, orders);
-      const db = tx.withTables<BankTables>();
-      await db
-        .insertInto('funding.payment_file')
-        .values({ id, envelope_id: envelope.id, body, on_day: hand.today, at })
-        .execute();
-      await db
+      const id = await storeFile(tx, hand, envelope, orders);
+      await tx
+        .withTables<BankTables>()
         .insertInto('funding.sending')
         .values(ids.map((order_id) => ({ order_id, file_id: id })))
         .execute();
@@ -229,4 +241,57 @@ export function sendOrders(hand: ActionContext, envelope: Envelope, sent: Sent) 
     },
     { order_sent_once: { field: null, code: 'ORDERS_CHANGED' } },
   );
+}
+
+/**
+ * Moves the sound orders of a file that the bank never got to a new file. They keep their approval and their identifier. The
+ * others stay in the former file, until they are cancelled or confirmed.
+ */
+export function replaceFile(
+  hand: ActionContext,
+  envelope: Envelope,
+  formerId: string,
+  sent: Submitted<{ readonly seen: string }>,
+): ReturnType<typeof sendOrders> {
+  return recordAct<BankRefusal>(
+    hand,
+    'orders.answer',
+    sent,
+    async (tx) => {
+      await holdEnvelopes(tx, [envelope.id]);
+      const { movable } = await readReplacement({ db: readOnly(tx) }, hand, envelope, formerId);
+      const ids = movable.map((one) => one.id);
+      if (ids.length === 0) return refuse({ field: null, code: 'NOTHING_TO_MOVE' });
+      if (ids.join() !== sent.values.seen) return refuse({ field: null, code: 'ORDERS_CHANGED' });
+      const id = await storeFile(tx, hand, envelope, movable);
+      await tx
+        .withTables<BankTables>()
+        .insertInto('funding.resending')
+        .values(ids.map((order_id) => ({ order_id, former_file_id: formerId, file_id: id })))
+        .execute();
+      return ok({
+        event: 'orders.sent',
+        subject: `funding/envelope/${envelope.id}`,
+        data: { file: id, orders: ids, replaces: formerId },
+      });
+    },
+    { order_resent_once: { field: null, code: 'ORDERS_CHANGED' } },
+  );
+}
+
+async function storeFile(
+  tx: Tx,
+  hand: ActionContext,
+  envelope: Envelope,
+  orders: readonly Order[],
+): Promise<string> {
+  const at = hand.ctx.now();
+  const id = newId(at);
+  const body = pain001({ id, at, day: hand.today }, orders[0]?.award.call.envelope ?? envelope, orders);
+  await tx
+    .withTables<BankTables>()
+    .insertInto('funding.payment_file')
+    .values({ id, envelope_id: envelope.id, body, on_day: hand.today, at })
+    .execute();
+  return id;
 }

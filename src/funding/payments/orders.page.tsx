@@ -4,12 +4,13 @@ import { sumCents } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, personName } from '#people/public.ts';
 import { readOrders } from '../applications/orders.queries.ts';
@@ -18,10 +19,10 @@ import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
 import { toSides } from '../core/mailed.component.ts';
 import { fundingWords } from '../core/messages.ts';
 import { pathAfter, withNextButton } from '../core/next-file.component.ts';
-import { readEnvelopes } from '../ledger/envelopes.queries.ts';
+import { signatureWords } from '../core/signature.messages.ts';
 import { warningsVersion } from '../model/account-check.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
-import { accountEnding, accountNumber, holderOf } from '../model/bank-account.rules.ts';
+import { accountEnding } from '../model/bank-account.rules.ts';
 import type { Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
@@ -39,9 +40,9 @@ import {
   trancheObstacle,
 } from '../model/order.rules.ts';
 import { inBooks, paymentsPath } from '../model/paths.rules.ts';
-import { keepsBooks, manages, oversees, stopIfInterested } from '../model/rights.rules.ts';
+import { oversees, stopIfInterested } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
-import { sepaName } from '../model/sepa-text.rules.ts';
+import { lacksSignature, signatureOf } from '../model/signature.rules.ts';
 import { AccountLines, AccountNotice } from './account.component.tsx';
 import { accountWords } from './account.messages.ts';
 import { type Accounts, readAccounts } from './account.queries.ts';
@@ -49,6 +50,7 @@ import { type Owed, owedColumns } from './lists.component.tsx';
 import { bankRefusals, paymentWords } from './messages.ts';
 import { approveOrder, confirmPayment, prepareOrder, sendOrders, voidOrder } from './orders.actions.ts';
 import { findPaymentFile, readPaymentObstacles, sendableOrders } from './queries.ts';
+import { FileOrders, newFile, payingEnvelope } from './transfer-file.component.tsx';
 
 export function paymentCrumbs(lang: Lang, standing: Standing): Crumb[] {
   return [fundingCrumb(lang), { path: inBooks(paymentsPath, standing), label: paymentWords.payments[lang] }];
@@ -96,6 +98,9 @@ function about(
           </Fact>
           {facts}
         </dl>
+        {verb !== 'void' && lacksSignature(owed.award) && (
+          <Notice kind="warning" text={signatureWords.warning[lang]} />
+        )}
         <AccountNotice {...account} />
       </>
     ),
@@ -228,19 +233,23 @@ function orderForm(
 
 export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award }, accounts) => {
   const check = accounts.accountOf(award);
+  const ofAccount: Question[] = [
+    { kind: 'tick', name: 'checked', label: paymentWords.checked[lang] },
+    {
+      kind: 'text',
+      name: 'accountReason',
+      label: accountWords.reason[lang],
+      hint: accountWords.reasonHint[lang],
+    },
+  ];
+  const unsigned: Question = { kind: 'tick', name: 'unsigned', label: signatureWords.confirms[lang] };
   return {
-    hidden: { seen: accountInForce(award).id, warnings: check ? warningsVersion(check) : '' },
-    questions: check?.needsReason
-      ? [
-          { kind: 'tick', name: 'checked', label: paymentWords.checked[lang] },
-          {
-            kind: 'text',
-            name: 'accountReason',
-            label: accountWords.reason[lang],
-            hint: accountWords.reasonHint[lang],
-          },
-        ]
-      : [],
+    hidden: {
+      seen: accountInForce(award).id,
+      warnings: check ? warningsVersion(check) : '',
+      signature: signatureOf(award),
+    },
+    questions: [...(check?.needsReason ? ofAccount : []), ...(lacksSignature(award) ? [unsigned] : [])],
   };
 });
 
@@ -276,49 +285,22 @@ export const voidForm = orderForm('void', voidOrder, ({ lang }, order) => {
 export const sendForm = actScreens({
   refusals: bankRefusals,
   load: async (visit) => {
-    const hand = actionContextOf(visit);
-    const envelopes = await readEnvelopes(visit.ctx);
-    const envelope = found(
-      envelopes.find((one) => one.id === visit.params['id'] && (keepsBooks(hand) || manages(hand, one))),
-    );
-    const orders = await sendableOrders(visit.ctx, hand, envelope);
-    return {
-      envelope,
-      orders,
-      accounts: await readAccounts(
-        visit,
-        orders.map((one) => one.award),
-      ),
-    };
+    const envelope = await payingEnvelope(visit, visit.params['id']);
+    return newFile(visit, envelope, await sendableOrders(visit.ctx, actionContextOf(visit), envelope));
   },
-  page: (visit, { envelope: { funder, standing }, orders, accounts }) => {
+  page: (visit, file) => {
     const { lang } = visit;
-    const w = inLang(paymentWords, lang);
-    const amount = sumCents(orders.map((one) => one.cents));
-    const account = {
-      head: w.account,
-      cell: (one: Order) => (
-        <>
-          <p>{accountNumber(one.account)}</p>
-          <AccountNotice visit={visit} accounts={accounts} award={one.award} />
-        </>
-      ),
-    };
-    const holder = { head: w.nameInFile, cell: (one: Order) => sepaName(holderOf(one.account, one.award)) };
+    const { funder, standing } = file.envelope;
+    const amount = sumCents(file.orders.map((one) => one.cents));
     return {
-      title: w.send,
+      title: paymentWords.send[lang],
       ...(funder.iban && {
         lead: worded(paymentWords.sendLead, { amount, text: formatIban(funder.iban) }, lang),
       }),
       crumbs: paymentCrumbs(lang, standing),
-      before: (
-        <>
-          {standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-          <DataTable caption={w.toSend} columns={[...owedColumns(visit), holder, account]} rows={orders} />
-        </>
-      ),
-      closed: orders.length === 0 ? bankRefusals.NOTHING_TO_SEND[lang] : null,
-      hidden: { seen: orders.map((one) => one.id).join() },
+      before: <FileOrders visit={visit} {...file} />,
+      closed: file.orders.length === 0 ? bankRefusals.NOTHING_TO_SEND[lang] : null,
+      hidden: { seen: file.orders.map((one) => one.id).join() },
       questions: [],
     };
   },

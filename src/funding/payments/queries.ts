@@ -14,9 +14,10 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { bankId, mayPay, type Order } from '../model/order.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
 import { blocksPayment } from '../model/signed-copy.rules.ts';
-import { isSendable } from './pain-001.rules.ts';
+import { isSendable, transferObstacle } from './pain-001.rules.ts';
 import { unexplainedDebits } from './statements.queries.ts';
 import type { BankTables } from './tables.ts';
+import { fileStates, isReplaceable } from './transfer-file.rules.ts';
 
 /** What this person would put in the envelope's next file. */
 export async function sendableOrders(
@@ -28,6 +29,22 @@ export async function sendableOrders(
   return orders.filter((one) => isSendable(one) && mayPay(hand, one.award));
 }
 
+/** `movable` is what this person would put in a new file: nothing once a statement shows that the bank had the former one. */
+export async function readReplacement(
+  ctx: Pick<Ctx, 'db'>,
+  hand: ActionContext,
+  { id }: Envelope,
+  fileId: string,
+): Promise<Record<'heldBack' | 'movable', readonly Order[]>> {
+  const orders = await readOrders(ctx, await readAwards(ctx, (call) => call.envelope.id === id));
+  const state = fileStates(orders)(fileId);
+  const { heldBack, sound } = state;
+  const debited = new Set((await unexplainedDebits(ctx)).map((one) => one.endToEndId));
+  const isOpen = isReplaceable(state) && ![...heldBack, ...sound].some((one) => debited.has(bankId(one.id)));
+  const isMovable = (one: Order): boolean => mayPay(hand, one.award) && transferObstacle(one) === null;
+  return { heldBack, movable: isOpen ? sound.filter(isMovable) : [] };
+}
+
 /** Null unless it is of an envelope that this person oversees. */
 export async function findPaymentFile(hand: ActionContext, id = '') {
   if (!isId(id)) return null;
@@ -36,7 +53,7 @@ export async function findPaymentFile(hand: ActionContext, id = '') {
     .withTables<BankTables>()
     .selectFrom('funding.payment_file as file')
     .innerJoin('funding.envelope as envelope', 'envelope.id', 'file.envelope_id')
-    .select(['file.id', 'body', 'on_day as day', 'standing'])
+    .select(['file.id', 'body', 'on_day as day', 'standing', 'envelope_id as envelopeId'])
     .where('file.id', '=', id)
     .where(among('envelope_id', theirs))
     .executeTakeFirst();

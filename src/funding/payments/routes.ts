@@ -18,6 +18,7 @@ import {
   showStatements,
   statementForm,
 } from './statements.page.tsx';
+import { replaceForm } from './transfer-file.page.tsx';
 
 const who = (verb: keyof typeof fundingPermissions) => those(fundingPermissions, verb);
 
@@ -33,6 +34,7 @@ export const paymentRoutes: readonly Route[] = [
   ...form('/financements/paiements/ordres/:id/confirmation', who('orders.answer'), confirmForm),
   ...form('/financements/paiements/ordres/:id/annulation', who('orders.answer'), voidForm),
   ...form('/financements/paiements/envois/:id', who('orders.answer'), sendForm),
+  ...form('/financements/paiements/fichiers/:id/remplacement', who('orders.answer'), replaceForm),
   at('GET', '/financements/paiements/fichiers/:id', who('payments.list'), downloadPaymentFile),
   // Envelopes of several managers may share an account: no manager reads its statements.
   at('GET', '/financements/releves', who('books.audit'), showStatements),

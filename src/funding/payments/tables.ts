@@ -7,6 +7,7 @@ import type { StatementFormat } from './statement.rules.ts';
 export type BankTables = FundingTables & {
   'funding.payment_file': { id: string; envelope_id: string; body: string; on_day: string; at: Date };
   'funding.sending': { order_id: string; file_id: string };
+  'funding.resending': { order_id: string; former_file_id: string; file_id: string };
   'funding.statement': {
     id: string;
     iban: string;

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -13,6 +13,7 @@ import { letterParties } from '../agreements/parties.queries.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import type { News } from '../applications/notify.actions.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
+import { mailFact } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { termsAsOf } from '../model/amendment.rules.ts';
 import { type Application, type Claim, isAward, type Recovery } from '../model/application.rules.ts';
@@ -20,6 +21,7 @@ import { awardTotals } from '../model/application-state.rules.ts';
 import { overpaymentOf, overpaymentToNotify } from '../model/debt.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
+import { formatIban } from '../model/identifiers.rules.ts';
 import {
   issuerOf,
   openClaim,
@@ -145,7 +147,12 @@ export const replyToRecovery = stepAction('replyToRecovery', async (scene) => {
     event,
     rows: { recovery_reply: [reply] },
     slot: id,
-    news: { to: ['manager'], subject: 'recoveryReply', says: recoveryMails.replied },
+    news: {
+      to: ['manager'],
+      subject: 'recoveryReply',
+      says: recoveryMails.replied,
+      facts: recoveryFacts(scene.application),
+    },
   });
 });
 
@@ -206,10 +213,22 @@ export const issueClaim = stepAction('claim', async (scene) => {
       amount,
       day: claim.due_on,
       text: claim.reference,
+      facts: [
+        parties.issuer.iban
+          ? mailFact('repayTo', { text: formatIban(parties.issuer.iban) })
+          : mailFact('collected'),
+      ],
       attachment,
     },
   });
 });
+
+function recoveryFacts(application: Application): Said[] {
+  const recovery = openRecovery(application);
+  return recovery
+    ? [mailFact('recovery', { amount: recovery.claim?.cents ?? recovery.cents, day: recovery.day })]
+    : [];
+}
 
 function claimAttachment(scene: Scene, recovery: Recovery, claim: Claim, lang: Lang): MailAttachment {
   const { application } = scene;
@@ -226,7 +245,13 @@ export const abandonRecovery = stepAction('abandonRecovery', async (scene) => {
   return read.result({
     event,
     rows: { recovery_abandonment: [{ recovery_id: recovery.id, reasons, on_day, at }] },
-    news: { to: ['applicant'], subject: 'recoveryAbandoned', says: recoveryMails.abandoned, text: reasons },
+    news: {
+      to: ['applicant'],
+      subject: 'recoveryAbandoned',
+      says: recoveryMails.abandoned,
+      text: reasons,
+      facts: recoveryFacts(scene.application),
+    },
   });
 });
 

@@ -5,6 +5,7 @@ import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { fundingWords } from '../core/messages.ts';
+import { signatureNames, signatureWords } from '../core/signature.messages.ts';
 import { warningsVersion } from '../model/account-check.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
 import {
@@ -15,6 +16,7 @@ import {
   orderObstacle,
   trancheObstacle,
 } from '../model/order.rules.ts';
+import { lacksSignature, signatureOf } from '../model/signature.rules.ts';
 import { accountWords } from '../payments/account.messages.ts';
 import { paymentWords } from '../payments/messages.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
@@ -67,23 +69,36 @@ export const approveAct: SelectionAct = {
       if (code || !check) return refuse({ field: null, code: code ?? 'NEW_ACCOUNT_NEEDED' });
       const confirms = check.needsReason || check.confirmedWith === null;
       const w = inLang(accountWords, lang);
+      const isUnsigned = lacksSignature(award);
+      const attestations = [
+        ...(check.needsReason ? [paymentWords.checked[lang]] : []),
+        ...(isUnsigned ? [signatureWords.confirms[lang]] : []),
+      ];
       return ok({
         order,
         cents: order.cents,
         effects: [
           worded(effectWords[confirms ? 'approvedWithAccount' : 'approved'], { text: `${order.rank}` }, lang),
         ],
+        warnings: isUnsigned
+          ? [`${signatureNames[signatureOf(award)][lang]}. ${signatureWords.warning[lang]}`]
+          : [],
+        ...(attestations.length > 0 && { attestation: attestations.join('. ') }),
         ...(check.needsReason && {
-          attestation: paymentWords.checked[lang],
           questions: [{ kind: 'text', name: 'reason', label: w.reason, hint: w.reasonHint }],
         }),
-        seen: { seen: check.account.id, warnings: warningsVersion(check) },
+        seen: {
+          seen: check.account.id,
+          warnings: warningsVersion(check),
+          signature: signatureOf(award),
+          ...(isUnsigned && { unsigned: 'yes' }),
+        },
         action: (by, sent) => approveOrder(by, order, sent),
       });
     };
   },
-  fields: (read, own, { attestation }): Record<string, string> =>
-    attestation ? { checked: 'yes', accountReason: read.text(own('reason'), 500) } : {},
+  fields: (read, own, { questions }): Record<string, string> =>
+    questions ? { checked: 'yes', accountReason: read.text(own('reason'), 500) } : {},
 };
 
 export const confirmAct: SelectionAct = {

@@ -13,6 +13,8 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/appels/:slug/equipe': `${call}/equipe`,
   '/financements/appels/:slug/depot-tardif': `${call}/depot-tardif`,
   '/financements/dossiers/:id/recepisse.pdf': null,
+  '/financements/dossiers/:id/demande.pdf': null,
+  '/financements/paiements/fichiers/:id/remplacement': null,
   // The example has no draft, no pending sign-up and no application of a territory's lead.
   '/financements/dossiers/:id/echanges': null,
   '/financements/dossiers/:id/correction': null,

@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { acceptsCopy, anotherFile, fills } from '../../../test/harness/funding-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+import { stepTitles } from '../applications/messages.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
+import { repaymentWords } from '../core/repayment.messages.ts';
+import { signatureNames, signatureWords } from '../core/signature.messages.ts';
+import { bulkWords } from '../decisions/messages.ts';
+import { type Project, rehearseCalls, rehearseOrder, Stage } from '../example/example.ts';
+import { accountInForce } from '../model/order.rules.ts';
+import { applicationsPath, awardsPath, bulkPaths, paymentsPath } from '../model/paths.rules.ts';
+import { selectionPath } from '../model/selection.rules.ts';
+import { signatureOf } from '../model/signature.rules.ts';
+import { bankRefusals, paymentWords } from '../payments/messages.ts';
+import { clauses } from './documents.messages.ts';
+
+const idOf = (file: string): string => file.split('/').at(-1) ?? '';
+
+async function stageOf(world: World): Promise<Stage> {
+  const stage = new Stage(world.ctx);
+  await rehearseCalls(stage);
+  return stage;
+}
+
+function loan(
+  world: World,
+  by: Project['by'],
+  until: Project['until'],
+  more: Partial<Project> = {},
+): Promise<string> {
+  const call = 'premiers-tickets-repetition';
+  return anotherFile(world, { key: `loan-${by}`, by, call, instrument: 'loan', until, ...more });
+}
+
+async function lastText(world: World, kind: string): Promise<string> {
+  const documents = await storedRows(world, 'funding.document', { kind });
+  return JSON.stringify(
+    documents.toSorted((a, b) => Number(a['seq']) - Number(b['seq'])).at(-1)?.['content'],
+  );
+}
+
+onPeople('a loan without a signed copy is paid only by an approver who is told, and named', async (world) => {
+  const stage = await stageOf(world);
+  const files = [
+    await loan(world, 1, 'payable'),
+    await loan(world, 2, 'payable'),
+    await loan(world, 3, 'payable'),
+  ];
+  const orders = [];
+  for (const file of files) orders.push(await rehearseOrder(stage, idOf(file), 0));
+  const [single, selected, posted] = orders;
+  assert.ok(single && selected && posted && files[0]);
+  const [manager, operator] = [
+    await world.enter('mandate/fund-manager'),
+    await world.enter('mandate/operator'),
+  ];
+  const holder = await world.enter('mandate/beneficiary-1');
+  (await manager.get('/mon-espace')).shows(signatureWords.obtain);
+  (await holder.get('/mon-espace')).shows(signatureWords.sendFirst);
+
+  const page = await operator.get(`${paymentsPath}/ordres/${single.id}/approbation`);
+  const form = page.shows(signatureNames.missing, signatureWords.warning).form(paymentWords.approve);
+  assert.deepEqual((await operator.send(form)).refusals(bankRefusals), { unsigned: 'AGREEMENT_UNSIGNED' });
+  await operator.send(form, { unsigned: true });
+
+  const selection = await operator.get(`${selectionPath}?act=approbation&ligne=${selected.id}`);
+  const box = selection.shows(signatureWords.confirms).root.querySelector('input[name^="row-"]');
+  assert.equal(box?.hasAttribute('checked'), false);
+  await fills(operator, selection.path, { [box?.getAttribute('name') ?? '']: 'yes' });
+
+  await operator.post(`${paymentsPath}/ordres/${posted.id}/approbation`, {
+    seen: accountInForce(posted.award).id,
+  });
+  const approvals = await storedRows(world, 'funding.approval');
+  assert.deepEqual(
+    orders.map(({ id }) => approvals.find((one) => one['order_id'] === id)?.['unsigned']),
+    ['confirmed', 'confirmed', 'unconfirmed'],
+  );
+  (await manager.follow(await manager.get(paymentsPath), paymentWords.send)).shows(signatureNames.missing);
+
+  await fills(holder, `${files[0]}/exemplaire`, {}, 'convention.pdf');
+  await acceptsCopy(manager, files[0]);
+  (await holder.get('/mon-espace')).lacks(signatureWords.sendFirst);
+  const audited = await (await world.enter('mandate/auditor')).get(files[0]);
+  audited.shows(signatureNames.checked);
+  assert.match(audited.root.querySelector('#convention-signee')?.text ?? '', /Gestionnaire 1/);
+  audited.row(signatureWords.approvals, signatureWords.confirmed).shows('Opérateur');
+  for (const reader of [holder, world.visitor()])
+    (await reader.get(files[0])).lacks(signatureWords.approvals);
+
+  for (const list of [applicationsPath, awardsPath, paymentsPath]) {
+    const [head = '', row = ''] = (await manager.download(`${list}.csv`)).toString().split(/\r?\n/);
+    assert.deepEqual(
+      [head, row].map((line) => line.split(/[,;]/).at(-1)),
+      ['Instrument', 'Prêt'],
+    );
+  }
+});
+
+onPeople(
+  'an amendment without its signed copy is asked for again; a small grant needs none',
+  async (world) => {
+    const stage = await stageOf(world);
+    const state = async (file: string): Promise<string> => signatureOf(await stage.application(idOf(file)));
+    const file = await loan(world, 1, 'payable', { papers: true });
+    assert.deepEqual(
+      [await state(file), await state(await anotherFile(world, { by: 2, until: 'payable' }))],
+      ['checked', 'not_required'],
+    );
+    world.at('2026-11-24T09:00:00Z');
+    const manager = await world.enter('mandate/fund-manager');
+    await fills(manager, `${file}/avenant`, { 'tranche-2-amount': '7000', reasons: 'Hausse.' });
+    await fills(manager, `${file}/approbation-avenant`, { act: 'Décision 2' });
+    assert.equal(await state(file), 'amendment_missing');
+    await fills(await world.enter('mandate/beneficiary-1'), `${file}/exemplaire`, {}, 'avenant.pdf');
+    assert.equal(await state(file), 'waiting');
+    await acceptsCopy(manager, file);
+    assert.equal(await state(file), 'checked');
+  },
+);
+
+onPeople(
+  'the pages want a loan’s repayment or its contract, and a released post does without',
+  async (world) => {
+    await stageOf(world);
+    const file = await loan(world, 1, 'proposed');
+    const [manager, holder] = [
+      await world.enter('mandate/fund-manager'),
+      await world.enter('mandate/beneficiary-1'),
+    ];
+    (await manager.get(`${file}/attribution`)).shows(repaymentWords.missing);
+    const required = {
+      interestRate: 'REPAYMENT_REQUIRED',
+      repaidBy: 'REPAYMENT_REQUIRED',
+      repayment: 'REPAYMENT_REQUIRED',
+    };
+    const days = { 'tranche-1-day': '2026-12-01' };
+    assert.deepEqual((await fills(manager, `${file}/proposition`, days)).refusals(fundingRefusals), required);
+    const proposed = await fills(manager, `${file}/proposition`, days, 'contrat-secret.pdf');
+    const contract = proposed.root.querySelector('main a[href*="/pieces/"]')?.getAttribute('href') ?? '';
+    assert.deepEqual([(await manager.raw(contract)).status, (await holder.raw(contract)).status], [200, 404]);
+    await fills(manager, `${file}/attribution`, {
+      act: 'Décision 1',
+      reasons: 'Utile.',
+      passingOn: 'Aux start-up',
+    });
+    assert.equal((await holder.raw(contract)).status, 200);
+    (await manager.send((await manager.get(`${file}/reedition`)).form(stepTitles.reissue))).withStatus(200);
+    assert.match(await lastText(world, 'agreement'), /contrat-secret\.pdf.*Aux start-up/);
+
+    await loan(world, 2, 'awarded');
+    assert.ok((await lastText(world, 'agreement')).includes(clauses.repaymentNotSet.fr));
+
+    const selected = await loan(world, 3, 'filed');
+    const form = (await manager.get(`${bulkPaths.award}?ligne=${idOf(selected)}`)).form(bulkWords.preview);
+    const shared = {
+      act: 'Décision 3',
+      reasons: 'Utile.',
+      dueOn: '2026-12-01',
+      condition: 'Début',
+      finalReportOn: '2027-12-01',
+      eligible: true,
+    };
+    assert.deepEqual((await manager.send(form, shared)).refusals(fundingRefusals), required);
+    const repayment = { interestRate: '1 %', repaidBy: '01/12/2030', repayment: 'En une fois' };
+    const preview = await manager.send(form, { ...shared, ...repayment });
+    preview.withStatus(200).shows('En une fois', '1er décembre 2030');
+  },
+);

@@ -1,0 +1,51 @@
+// Whether the terms on which an award is paid were signed.
+import { approvedAmendments } from './amendment.rules.ts';
+import { type Application, isImported } from './application.rules.ts';
+import { copySlot, copyState } from './signed-copy.rules.ts';
+
+/**
+ * `unreviewed`: its copy came before copies were reviewed. `not_required`: a grant that was accepted without a copy, which is
+ * only possible under the call's threshold. `imported`: it was signed outside Totem.
+ */
+export type Signature =
+  | 'checked'
+  | 'waiting'
+  | 'rejected'
+  | 'missing'
+  | 'amendment_missing'
+  | 'unreviewed'
+  | 'not_required'
+  | 'imported';
+
+/** A copy that was sent after an amendment is expected to include it. An imported award's amendments may be imported too. */
+function hasUnsignedAmendment(award: Application): boolean {
+  const lastCopy = award.signedCopies.at(-1);
+  return approvedAmendments(award).some(
+    ({ terms, decision, parties }) =>
+      !(isImported(award) && parties === null) &&
+      !award.signedSlots.includes(terms.id) &&
+      !(lastCopy && new Date(lastCopy.at) >= new Date(decision.at)),
+  );
+}
+
+/** Of an accepted award. A grant's amendment cannot be approved without its signed copy where the law wants one. */
+export function signatureOf(award: Application): Signature {
+  const copy = copyState(award.signedCopies);
+  if (copy === 'waiting' || copy === 'rejected') return copy;
+  const isGrant = award.instrument === 'grant';
+  const hasCopy = copy === 'accepted' || award.signedSlots.includes(copySlot(1));
+  if (!hasCopy && !isImported(award)) return isGrant ? 'not_required' : 'missing';
+  if (!isGrant && hasUnsignedAmendment(award)) return 'amendment_missing';
+  if (copy === 'accepted') return 'checked';
+  return hasCopy ? 'unreviewed' : 'imported';
+}
+
+/** The beneficiary has a signed text to send. */
+export function awaitsCopy(award: Application): boolean {
+  return award.agreedOn !== null && ['missing', 'amendment_missing', 'rejected'].includes(signatureOf(award));
+}
+
+/** Whoever approves a payment must then confirm that they know it. */
+export function lacksSignature(award: Application): boolean {
+  return awaitsCopy(award) || signatureOf(award) === 'waiting';
+}
