@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inLang } from '#kit/base/i18n.ts';
 import { editorWords } from '#kit/editor/messages.ts';
+import { pictureRowWords } from '#kit/formats/picture-rows.messages.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { lengthWords } from '#kit/forms/length.messages.ts';
 import { axeViolations } from './chromium.ts';
 import { png, writer } from './editor-stage.ts';
+import { paste } from './editor-steps.ts';
 
 const w = inLang(editorWords, 'fr');
 
@@ -111,6 +113,54 @@ test('two writers’ paragraphs merge, with the cursor and undo kept; the same l
   await first.autosave();
   await first.page.getByText(autosaveWords.conflict.fr).waitFor();
   assert.match(await first.source(), /Trois\?$/);
+});
+
+test('two writers’ cells and new rows merge, and the cursor stays in its cell', async () => {
+  const first = await writer('| Loyer | dix |\n| Salaires | vingt |');
+  const second = await writer(null, 'territory-editor');
+  await first.editor.getByText('Loyer').click();
+  await first.page.keyboard.press('End');
+  await first.page.keyboard.type('s');
+  await first.press(w.table, w.rowAfter);
+  await first.autosave();
+  await second.editor.getByText('dix').click();
+  await second.page.keyboard.press('End');
+  await second.page.keyboard.type('-');
+  await second.autosave();
+  await second.page.getByText(autosaveWords.merged.fr).waitFor();
+  await second.page.keyboard.type('sept');
+  assert.equal(await second.source(), '| Loyers | dix-sept |\n|  |  |\n| Salaires | vingt |');
+});
+
+test('pasted pictures keep their widths, rows and captions, which the keyboard changes', async () => {
+  const { page, editor, source, reopen } = await writer('');
+  const picture = (size: string): string =>
+    `<img ${size} src="data:image/png;base64,${png.toString('base64')}">`;
+  const cell = `<td>${picture('width="113"')}</td>`;
+  await paste(
+    editor,
+    `<table><tr>${cell}${cell}</tr><tr><td>Anne</td><td>Badr</td></tr></table>
+     <p>${picture('style="width:2cm"').repeat(2)}</p><figure>${picture('')}<figcaption>Plan</figcaption></figure>`,
+  );
+  await editor.locator('.editor-embed img').nth(4).waitFor();
+  await editor.getByLabel(w.description).nth(1).focus();
+  for (const key of ['Tab', 'ArrowDown']) await page.keyboard.press(key);
+  await editor.getByLabel(pictureRowWords.beside.fr).nth(4).press('Space');
+  await page.setViewportSize({ width: 320, height: 720 });
+  assert.deepEqual(await axeViolations(page), []);
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await reopen();
+  assert.deepEqual((await source()).replace(/\(image:\w+/g, '(').split('\n\n'), [
+    '![Anne](--30mm)',
+    '![Badr](--35mm--beside)',
+    '![](--20mm)',
+    '![](--20mm--beside)',
+    '![Plan](--beside)',
+  ]);
+  const tops = await editor
+    .getByLabel(w.description)
+    .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)));
+  assert.equal(new Set(tops).size, 2);
 });
 
 test('the editor follows its field through a save, the next question and the Back button', async () => {

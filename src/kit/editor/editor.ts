@@ -9,6 +9,7 @@ import { contextOf, type EditorContext } from './context.ts';
 import { EmbedView } from './embed-view.island.ts';
 import { askLink } from './link-box.ts';
 import { pastePlugin } from './paste.ts';
+import { pictureRowsPlugin } from './picture-rows.ts';
 import { editingPlugins } from './plugins.ts';
 import { readText } from './read-text.ts';
 import { replaceText } from './replace-text.ts';
@@ -43,9 +44,12 @@ export class Editor {
         doc,
         // With a first picture selected, the first key would replace it.
         selection: hadFocus ? selection : (Selection.findFrom(doc.resolve(0), 1, true) ?? undefined),
-        plugins: [pastePlugin(context), ...editingPlugins()],
+        plugins: [pastePlugin(context), pictureRowsPlugin, ...editingPlugins()],
       }),
-      nodeViews: { embed: (node, view, position) => new EmbedView(node, view, position, context) },
+      nodeViews: {
+        embed: (node, view, position, decorations) =>
+          new EmbedView(node, view, position, context, decorations),
+      },
       dispatchTransaction: (tr) => this.#apply(tr),
       handleKeyDown: (_, event) => this.#onKey(event),
     });

@@ -1,12 +1,15 @@
 // A picture or a data block in the editor, with its description or caption.
 import type { Node } from 'prosemirror-model';
 import { NodeSelection, Selection } from 'prosemirror-state';
-import type { EditorView, NodeView } from 'prosemirror-view';
+import type { Decoration, EditorView, NodeView } from 'prosemirror-view';
 import { element } from '../base/element.island.ts';
 import { pictureAccept } from '../files/photo-upload.ts';
-import type { Embed } from '../formats/rich-text.ts';
+import { widthLimit } from '../formats/picture-rows.ts';
+import type { Embed, PictureLayout } from '../formats/rich-text.ts';
 import type { EditorContext } from './context.ts';
 import { button, chooseFile, textBox, words } from './dom.ts';
+import { pictureControls } from './picture-controls.island.ts';
+import { followsPicture, previousPictureEnd } from './picture-rows.ts';
 import { fits, isUploading, startUpload } from './pictures.ts';
 
 export class EmbedView implements NodeView {
@@ -14,39 +17,49 @@ export class EmbedView implements NodeView {
   readonly #shown = element('div', { class: 'editor-embed-content' });
   readonly #label = textBox(() => this.#leave());
   readonly #choose = button('', () => chooseFile(pictureAccept, (file) => this.#upload(file)));
+  readonly #layout = pictureControls((layout) => this.#arrange(layout));
   readonly #view: EditorView;
   readonly #position: () => number | undefined;
   readonly #context: EditorContext;
   #node: Node;
 
-  constructor(node: Node, view: EditorView, position: () => number | undefined, context: EditorContext) {
+  constructor(
+    node: Node,
+    view: EditorView,
+    position: () => number | undefined,
+    context: EditorContext,
+    decorations: readonly Decoration[],
+  ) {
     this.#node = node;
     this.#view = view;
     this.#position = position;
     this.#context = context;
     const w = words();
     const isPicture = node.attrs['kind'] === 'image';
-    const controls = element(
+    const name = element('span', {}, isPicture ? w.description : w.caption);
+    const tools = element(
       'div',
-      { class: 'editor-embed-controls' },
-      element('label', {}, isPicture ? w.description : w.caption, this.#label),
-      ...(isPicture ? [this.#choose] : []),
+      { class: 'editor-embed-tools' },
+      ...(isPicture ? [...this.#layout.labels, this.#choose] : []),
       button(w.moveUp, () => this.#move(-1)),
       button(w.moveDown, () => this.#move(1)),
       button(w.remove, () => this.#remove()),
     );
-    this.dom.append(this.#shown, controls);
+    const label = element('label', {}, name, this.#label);
+    this.dom.append(this.#shown, element('div', { class: 'editor-embed-controls' }, label, tools));
     this.#label.addEventListener('input', () => this.#describe());
     this.#draw();
-    this.update(node);
+    this.update(node, decorations);
   }
 
-  update(node: Node): boolean {
+  update(node: Node, decorations: readonly Decoration[]): boolean {
     const before = this.#node.attrs;
     if (node.attrs['kind'] !== before['kind']) return false;
     this.#node = node;
     if (['id', 'upload'].some((name) => node.attrs[name] !== before[name])) this.#draw();
     if (this.#label.value !== node.attrs['label']) this.#label.value = node.attrs['label'];
+    this.#layout.show(node.attrs, followsPicture(decorations));
+    this.#limitWidth();
     return true;
   }
 
@@ -70,6 +83,7 @@ export class EmbedView implements NodeView {
         'error',
         () => picture.parentNode && this.#show('missing', words().fileMissing),
       );
+      picture.addEventListener('load', () => this.#limitWidth());
       this.#show('ready', picture);
     }
   }
@@ -90,6 +104,22 @@ export class EmbedView implements NodeView {
     this.dom.dataset['state'] = state;
     this.#shown.replaceChildren(content);
     this.#choose.textContent = state === 'missing' ? words().chooseFile : words().replace;
+  }
+
+  #limitWidth(): void {
+    const picture = this.#shown.querySelector<HTMLImageElement>(':scope > img');
+    if (!picture?.naturalWidth) return;
+    const pixels = { width: picture.naturalWidth, height: picture.naturalHeight };
+    picture.style.setProperty('--limit', String(widthLimit(this.#node.attrs, pixels)));
+  }
+
+  #arrange({ width, isBeside }: Required<PictureLayout>): void {
+    const { tr, doc } = this.#view.state;
+    const at = this.#position();
+    if (at === undefined) return;
+    tr.setNodeAttribute(at, 'width', width).setNodeAttribute(at, 'isBeside', isBeside);
+    if (isBeside) tr.delete(previousPictureEnd(doc, at) ?? at, at);
+    this.#view.dispatch(tr);
   }
 
   #describe(): void {

@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Node } from 'prosemirror-model';
+import sharp from 'sharp';
 import { deepList, editorDocument, largeDocument } from '../../../test/harness/editor-documents.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { pictureRows } from '../formats/picture-rows.ts';
+import { richParts } from '../formats/rich-text.ts';
 import { renderDocx } from '../pdf/docx.ts';
 import type { Dossier } from '../pdf/dossier.ts';
 import { renderPdf } from '../pdf/pdf.ts';
@@ -84,4 +88,80 @@ test('every paragraph and every cell of random documents is in the DOCX', async 
   const written = (xml.match(/<w:tc>.*?<\/w:tc>/gs) ?? []).filter((cell) => !cell.includes('"continue"'));
   assert.ok(cells.length > 30);
   assert.deepEqual(written.map(textIn).slice(-cells.length), cells);
+});
+
+const pixels = { width: 1200, height: 800 };
+const jpeg = await sharp({ create: { ...pixels, channels: 3, background: 'teal' } })
+  .jpeg()
+  .toBuffer();
+const illustrated = documents
+  .slice(2, 40)
+  .map((doc) => writeText(doc, 2))
+  .join('\n\n');
+const rows = pictureRows(richParts(illustrated), (part) => (part.kind === 'image' ? part : null))
+  .map((row) => row.filter((part) => part.kind === 'image'))
+  .filter((row) => row.length > 0);
+const album: Dossier = {
+  ...dossier,
+  blocks: [
+    ...dossier.blocks.slice(0, 2),
+    ...richTextBlocks(illustrated, ({ label }) => ({
+      kind: 'writtenPicture',
+      picture: { ...pixels, jpeg, alt: 'Vue', credit: '' },
+      caption: label,
+    })).filter(({ kind }) => kind === 'pictureRow' || kind === 'writtenPicture'),
+  ],
+};
+
+/** Each picture has its width, unless its row shrank as a whole to fit. Widths are in millimetres. */
+function assertWidths(printed: number[], textWidth: number): void {
+  assert.ok(rows.filter((row) => row.length > 2).length > 3);
+  assert.equal(printed.length, rows.flat().length);
+  for (const row of rows) {
+    const widths = printed.splice(0, row.length);
+    const taken = widths.reduce((sum, width) => sum + width, 0);
+    assert.ok(taken <= textWidth + 1);
+    const asked = row.reduce((sum, { width }) => sum + (width ?? 25) + 4, 0);
+    const scales = row.flatMap(({ width }, x) => (width ? (widths[x] ?? 0) / width : []));
+    for (const scale of scales)
+      assert.ok(Math.abs(scale / (asked <= textWidth ? 1 : (scales[0] ?? 0)) - 1) < 0.02);
+  }
+}
+
+const captionWords = rows.flat().flatMap(({ label }) => label.match(/w\d{6}/g) ?? []);
+
+test('random pictures have their widths and captions in the PDF', { skip: withoutPdftotext }, async () => {
+  const input = await renderPdf(album, sampleLetterhead);
+  const listed = execFileSync('pdfimages', ['-list', '-'], { input }).toString().split('\n');
+  const perInch = listed
+    .map((line) => line.trim().split(/\s+/).map(Number))
+    .filter((columns) => columns[3] === pixels.width)
+    .map((columns) => columns.at(-4) ?? 0);
+  assertWidths(
+    perInch.map((density) => (25.4 * pixels.width) / density),
+    170,
+  );
+  const printed = compact(pdfText(input));
+  assert.deepEqual(
+    captionWords.filter((word) => !printed.includes(word)),
+    [],
+  );
+});
+
+test('random pictures have their widths, rows and captions in the DOCX', async () => {
+  const xml = strFromU8(unzipSync(await renderDocx(album, sampleLetterhead))['word/document.xml']);
+  const widthsIn = (part: string): number[] =>
+    [...part.matchAll(/<wp:extent cx="(\d+)"/g)].map(([, units]) => Number(units) / 36_000);
+  assertWidths(widthsIn(xml), 162);
+  assert.deepEqual(
+    xml
+      .match(/<w:tr>.*?<\/w:tr>/gs)
+      ?.map((row) => widthsIn(row).length)
+      .filter(Boolean),
+    rows.map(({ length }) => length).filter((length) => length > 1),
+  );
+  assert.deepEqual(
+    captionWords.filter((word) => !xml.includes(word)),
+    [],
+  );
 });

@@ -4,6 +4,7 @@ import { isLinkAddress } from '../formats/markdown.ts';
 import { tableAsList } from '../formats/rich-table.ts';
 import { readPictureAddress, type Syntax } from '../formats/rich-text.ts';
 import { type Entry, type Marker, markerOf, nestLists } from './html-lists.ts';
+import { captioned, galleryOf, inLine, pastedWidth } from './html-pictures.ts';
 import { isHidden, type Style, styleReader } from './html-styles.ts';
 import { joined, pastedTable } from './html-table.ts';
 import { type Look, lookOf, textNodes, tidyLines } from './html-text.ts';
@@ -78,8 +79,8 @@ class BlockReader {
   readonly #reading: Reading;
   readonly #entries: Entry[] = [];
   #inline: Node[] = [];
-  /** Pictures wait for the end of their paragraph. */
-  #pictures: Node[] = [];
+  /** Pictures wait for the end of their paragraph, line by line. */
+  #pictures: Node[][] = [[]];
   #marker: Marker | undefined;
 
   constructor(reading: Reading) {
@@ -106,6 +107,7 @@ class BlockReader {
       look: this.#lookOf(element, style, outer.look),
       nesting: outer.nesting + 1,
     };
+    const first = this.#entries.length;
     if (element instanceof HTMLTableElement) this.#table(element, place);
     else
       for (const child of element.childNodes) {
@@ -113,6 +115,7 @@ class BlockReader {
         else if (child instanceof Text) this.#text(child.data, place.look);
       }
     if (isBlock) this.#endParagraph(place);
+    if (element.localName === 'figure' && element.querySelector('figcaption')) this.#figure(first);
     if (place.listDepth !== outer.listDepth || element.localName === 'li') this.#marker = undefined;
   }
 
@@ -125,8 +128,10 @@ class BlockReader {
       if (this.#marker === 'next' || /\d\.\d/.test(label)) notes.add('letters');
       return this.#marker !== undefined;
     }
-    if (element.localName === 'br') this.#inline.push(nodes.lineBreak.create());
-    else if (element.matches('[style*=mso-tab-count]')) this.#text('\t', { keepsBreaks: true });
+    if (element.localName === 'br') {
+      this.#inline.push(nodes.lineBreak.create());
+      this.#pictures.push([]);
+    } else if (element.matches('[style*=mso-tab-count]')) this.#text('\t', { keepsBreaks: true });
     else if (element.matches(noteNumbers)) this.#noteNumber(element);
     else if (element.matches('img, figure[data-embed]')) this.#picture(element);
     else if (element.matches('svg, math, video, audio, iframe, object, embed, canvas')) notes.add('objects');
@@ -199,9 +204,9 @@ class BlockReader {
       this.#entries.push({ node, depth, marker: this.#marker });
       this.#marker = undefined;
     }
-    this.#add(this.#pictures);
+    this.#add(this.#pictures.flatMap((line) => inLine(line, this.#reading.files)));
     this.#inline = [];
-    this.#pictures = [];
+    this.#pictures = [[]];
   }
 
   #heading(lines: Node[][], rank: number): Node {
@@ -226,11 +231,18 @@ class BlockReader {
       /^(image|block):([\w-]{0,80})$/.exec(element.getAttribute('data-embed') ?? '') ?? [];
     const label = (element.getAttribute('alt') ?? element.textContent).replace(/[ \t\r\n]+/g, ' ').trim();
     const named = kind === 'block' ? { id: address } : readPictureAddress(address);
-    const node = nodes.embed.create({ kind, label, ...named });
+    const node = nodes.embed.create({ kind, label, width: pastedWidth(element), ...named });
     const file = fileIn(element.getAttribute('src') ?? '');
     if (file) files.set(node, file);
     else if (!named.id) notes.add('picturesAsked');
-    this.#pictures.push(node);
+    this.#pictures.at(-1)?.push(node);
+  }
+
+  /** Its entries start at `first`. */
+  #figure(first: number): void {
+    const blocks = this.#entries.slice(first).map(({ node }) => node);
+    const node = captioned(blocks, this.#reading.files);
+    if (node) this.#entries.splice(first, blocks.length, { node, depth: 0 });
   }
 
   #table(element: HTMLTableElement, place: Place): void {
@@ -253,8 +265,9 @@ class BlockReader {
       return [cells];
     });
     const blocks = rows.flat().flatMap((cell) => cell.blocks);
-    if (rows.flat().length <= 1) {
-      this.#add(blocks);
+    const withoutTable = rows.flat().length <= 1 ? blocks : galleryOf(rows, this.#reading.files);
+    if (withoutTable) {
+      this.#add(withoutTable);
       return;
     }
     const table = pastedTable(rows, rows.length > 1 && element.dataset['header'] !== 'false');

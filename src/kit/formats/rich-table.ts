@@ -29,15 +29,22 @@ export function isTableRow(line: string): boolean {
   return line.split(separator).length <= columnsMax + 2;
 }
 
+/** As they are written, `<<` and `^^` included. */
+export function rowCells(line: string): string[] {
+  return line
+    .split(separator)
+    .slice(1, -1)
+    .map((cell) => cell.trim());
+}
+
+export function isDashRow(line: string): boolean {
+  return rowCells(line).every((cell) => dashes.test(cell));
+}
+
 /** Short rows get empty cells. A `<<` or `^^` that completes no rectangle stays text. */
 export function readTable(lines: readonly string[]): RichTable {
-  const grid = lines.map((line): (string | null)[] =>
-    line
-      .split(separator)
-      .slice(1, -1)
-      .map((cell) => cell.trim()),
-  );
-  const hasHeader = grid[1]?.every((cell) => dashes.test(cell ?? '')) ?? false;
+  const grid: (string | null)[][] = lines.map(rowCells);
+  const hasHeader = lines[1] !== undefined && isDashRow(lines[1]);
   if (hasHeader) grid.splice(1, 1);
   const width = grid.reduce((most, row) => Math.max(most, row.length), 0);
   const rows = grid.map((row, y) => {

@@ -31,16 +31,16 @@ const embedLine = /^!\[(.*)\]\((image|block):([\w-]{0,80})\)[ \t]*$/s;
 /** The layout ends the id, as in `3f2a--30mm--beside`, so that no line that release 0.8 stored as text becomes a picture. */
 const pictureAddress = /^(.*?)(?:--(\d{1,4})mm)?(--beside)?$/;
 
-function kindOf(line: string): 'text' | 'table' | 'embed' {
+export function lineKind(line: string): 'text' | 'table' | 'embed' {
   if (isTableRow(line)) return 'table';
   return embedLine.test(line) ? 'embed' : 'text';
 }
 
 /** A text part holds everything between two other parts, without the blank lines around it. */
 export function richParts(text: string): RichPart[] {
-  const groups: { kind: ReturnType<typeof kindOf>; lines: string[] }[] = [];
+  const groups: { kind: ReturnType<typeof lineKind>; lines: string[] }[] = [];
   for (const line of text.split(/\r\n?|\n/)) {
-    const kind = kindOf(line);
+    const kind = lineKind(line);
     const last = groups.at(-1);
     if (last?.kind === kind && kind !== 'embed') last.lines.push(line);
     else groups.push({ kind, lines: [line] });
@@ -96,7 +96,7 @@ export function withPictureLayouts(
 
 /** A text of syntax 1, written so that syntax 2 reads it the same. */
 export function toSyntax2(text: string): string {
-  return text.replace(/[^\r\n]+/g, (line) => (kindOf(line) === 'text' ? line : literalMark + line));
+  return text.replace(/[^\r\n]+/g, (line) => (lineKind(line) === 'text' ? line : literalMark + line));
 }
 
 /** For a reader of syntax 1: a table becomes a list, and `describe` writes the Markdown of a picture or a block. */

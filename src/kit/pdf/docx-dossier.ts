@@ -13,6 +13,7 @@ import {
   small,
   textWidth,
 } from './docx-layout.ts';
+import { pictureRowParts } from './docx-picture-row.ts';
 import {
   type DataContent,
   type Dossier,
@@ -48,6 +49,8 @@ function docxBlocks(block: DossierBlock): DocxBlock[] {
       return [
         pictureBlock({ ...block.picture, jpeg: Buffer.from(pictureFileName(block.picture)) }, block.caption),
       ];
+    case 'pictureRow':
+      return [{ kind: 'parts', make: () => pictureRowParts(block) }];
     case 'data':
       return [
         ...titleBlocks(block.title),

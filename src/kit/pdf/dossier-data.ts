@@ -1,9 +1,11 @@
 // What `dossier.typ` reads of a dossier's own blocks.
+
+import { pictureGap } from '../formats/picture-rows.ts';
 import type { BrochureBlock, Picture } from './brochure.ts';
 import { asSvg } from './brochure-data.ts';
-import { type DataContent, pictureFileName, type WrittenTable } from './dossier.ts';
+import { type DataContent, type PictureRow, pictureFileName, type WrittenTable } from './dossier.ts';
 import type { PdfBlock } from './pdf-document.ts';
-import { cellSize } from './rich-text-blocks.ts';
+import { cellSize, printedRow } from './rich-text-blocks.ts';
 
 /** A longer cell may be split between two pages. */
 const unbrokenLinesMax = 6;
@@ -26,6 +28,25 @@ export function linkedPicture(picture: Picture, alt: string): object {
   const size = `width="${width}" height="${height}"`;
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="${pictureFileName(picture)}"/></svg>`;
   return { svg, ratio: width / height, alt };
+}
+
+/** In millimetres: a caption's wide character, its line, and the tallest row that is kept on one page. */
+const [characterWidth, lineHeight, unbrokenHeightMax] = [1.75, 4, 220];
+
+export function pictureRowData(row: PictureRow, set: (text: string, limit: number) => string): object {
+  const printed = printedRow(row);
+  const height = Math.max(...printed.map((one) => one.height));
+  const pictures = printed.map(({ picture, caption, cell, width }) => {
+    const limit = Math.max(3, Math.floor((cell - pictureGap / 2) / characterWidth));
+    return {
+      picture: linkedPicture(picture, set(picture.alt, Infinity).trim()),
+      caption: set(caption, limit),
+      isLong: height + (1.5 * lineHeight * caption.length) / limit > unbrokenHeightMax,
+      cell,
+      width,
+    };
+  });
+  return { kind: row.kind, height, pictures };
 }
 
 export function contentBlock(content: DataContent): PdfBlock | BrochureBlock {

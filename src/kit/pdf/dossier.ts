@@ -42,11 +42,25 @@ export type DataContent =
   | { readonly kind: 'profiles'; readonly items: readonly Profile[] }
   | DossierMap;
 
+/** `width` is in millimetres, as its writer asked for it. */
+export interface RowPicture {
+  readonly picture: Picture;
+  readonly caption: string;
+  readonly width: number | null;
+}
+
+/** Pictures side by side, or one that has a width. */
+export interface PictureRow {
+  readonly kind: 'pictureRow';
+  readonly pictures: readonly RowPicture[];
+}
+
 export type DossierBlock =
   | PdfBlock
   /** Its headings come below the second level, or in a PDF below the first if no second comes before it. */
   | { readonly kind: 'writtenText'; readonly text: string; readonly reading?: MarkdownReading }
   | WrittenTable
+  | PictureRow
   | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }
   | { readonly kind: 'data'; readonly title: string; readonly content: DataContent; readonly source: string };
 
@@ -87,6 +101,9 @@ export function pictureFileName({ jpeg }: Picture): string {
 
 /** The pictures of its texts, by file name. They are most of its size, so they are kept out of JSON and XML. */
 export function pictureFiles({ blocks }: Dossier): Map<string, Buffer> {
-  const pictures = blocks.flatMap((block) => (block.kind === 'writtenPicture' ? block.picture : []));
+  const pictures = blocks.flatMap((block) => {
+    if (block.kind === 'pictureRow') return block.pictures.map(({ picture }) => picture);
+    return block.kind === 'writtenPicture' ? block.picture : [];
+  });
   return new Map(pictures.map((picture) => [pictureFileName(picture), picture.jpeg]));
 }

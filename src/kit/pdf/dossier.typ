@@ -74,6 +74,15 @@
   if it.caption != "" { block(above: 0.25cm, small((it.caption,))) }
 })
 
+// Pictures stand on one line, so that their captions start together. Without captions they are centred on it.
+#let picture-row(it) = block(breakable: it.pictures.any(each => each.isLong), width: 100%, above: 0.5cm, below: 0.6cm, {
+  let level = if it.pictures.any(each => each.caption != "") { bottom } else { horizon }
+  grid(columns: it.pictures.map(each => each.cell * 1fr), align: center, ..it.pictures.map(each => {
+    block(breakable: false, height: it.height * 1mm, below: 0pt, align(level, photo(each.picture, width: each.width * 1mm)))
+    if each.caption != "" { block(above: 0.25cm, inset: (x: 1mm), small((each.caption,))) }
+  }))
+})
+
 #let draw(it) = {
   draw-text(it)
   if it.kind in ("paragraph", "note") { paragraphs(it.text) }
@@ -88,6 +97,7 @@
   if it.kind == "profiles" { profiles(it.items) }
   if it.kind == "writtenTable" { block-title(it.caption); written-table(it) }
   if it.kind == "writtenPicture" { written-picture(it) }
+  if it.kind == "pictureRow" { picture-row(it) }
   if it.kind == "data" {
     let is-long = it.blocks.any(each => each.at("items", default: ()).len() > 6)
     block(breakable: is-long, above: 0.7cm, below: 0.8cm, width: 100%, {

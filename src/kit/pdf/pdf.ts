@@ -6,7 +6,7 @@ import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData, slideData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
-import { contentBlock, linkedPicture, writtenTableData } from './dossier-data.ts';
+import { contentBlock, linkedPicture, pictureRowData, writtenTableData } from './dossier-data.ts';
 import {
   barLengths,
   columnWeight,
@@ -156,6 +156,8 @@ function blocksData(
         return markdownTree(block.text, block.reading).flatMap((node) =>
           markdown(node, Math.min(2, ownLevel)),
         );
+      case 'pictureRow':
+        return pictureRowData(block, set);
       case 'writtenTable':
       case 'writtenPicture':
       case 'data':

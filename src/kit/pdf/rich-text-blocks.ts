@@ -1,17 +1,38 @@
 // A text of syntax 2 as the blocks of a dossier.
 import { inlineRuns, type MarkdownRun } from '../formats/markdown-tree.ts';
+import { isArranged, type PicturePlace, pictureRows, placeRow, widthLimit } from '../formats/picture-rows.ts';
 import { headerRows, type RichTable } from '../formats/rich-table.ts';
 import { type Embed, richParts } from '../formats/rich-text.ts';
 import { alignedCells, highestHeadingOf } from '../formats/rich-text-layout.ts';
-import type { DossierBlock, WrittenCell, WrittenTable } from './dossier.ts';
+import type { DossierBlock, PictureRow, RowPicture, WrittenCell, WrittenTable } from './dossier.ts';
+
+type PrintedPicture = Omit<RowPicture, 'width'> & PicturePlace & { readonly height: number };
 
 export function richTextBlocks(text: string, embedded: (embed: Embed) => DossierBlock): DossierBlock[] {
   const parts = richParts(text);
   const highest = highestHeadingOf(parts);
-  return parts.map((part) => {
+  const blocks = parts.map((part): DossierBlock => {
     if (part.kind === 'text')
       return { kind: 'writtenText', text: part.source, reading: { highestOfWhole: highest } };
     return part.kind === 'table' ? writtenTable(part, inlineRuns) : embedded(part);
+  });
+  const drawn = blocks.map((block, rank) => {
+    const part = parts[rank];
+    if (block.kind !== 'writtenPicture' || part?.kind !== 'image') return { block, shown: null };
+    const { width = null, isBeside = false } = part;
+    return { block, shown: { picture: block.picture, caption: block.caption, width, isBeside } };
+  });
+  return pictureRows(drawn, ({ shown }) => shown).map((row) => {
+    const pictures = row.flatMap(({ shown }) => shown ?? []);
+    return isArranged(pictures) ? { kind: 'pictureRow', pictures } : row[0].block;
+  });
+}
+
+/** Each picture as it is printed across a text of this width. All lengths are in millimetres. */
+export function printedRow({ pictures }: PictureRow, textWidth?: number): PrintedPicture[] {
+  return placeRow(pictures, textWidth).map(({ picture: one, cell, width: most }) => {
+    const width = Math.min(most, widthLimit(one, one.picture));
+    return { ...one, cell, width, height: (width * one.picture.height) / one.picture.width };
   });
 }
 

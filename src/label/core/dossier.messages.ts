@@ -92,9 +92,8 @@ export const dossierWords = {
   conflict: { fr: 'Deux versions de cette réponse', en: 'Two versions of this answer' },
   conflictLead: {
     fr: (who: string, when: string) =>
-      `${who} a enregistré cette réponse le ${when}, pendant que vous écriviez. Choisissez la version à garder.`,
-    en: (who: string, when: string) =>
-      `${who} saved this answer on ${when}, while you were writing. Choose which version to keep.`,
+      `${who} a enregistré cette réponse le ${when}, pendant que vous écriviez.`,
+    en: (who: string, when: string) => `${who} saved this answer on ${when}, while you were writing.`,
   },
   mine: { fr: 'Votre version, non enregistrée', en: 'Your version, not saved' },
   theirs: { fr: 'La version enregistrée', en: 'The saved version' },
@@ -102,8 +101,8 @@ export const dossierWords = {
   keepTheirs: { fr: 'Garder la version enregistrée', en: 'Keep the saved version' },
   merged: { fr: 'Fusionner les deux', en: 'Merge both' },
   mergedHint: {
-    fr: 'Ce champ contient les deux textes. Modifiez-le, puis enregistrez.',
-    en: 'This field contains both texts. Edit it, then save.',
+    fr: 'Ce champ contient les deux versions de chaque passage, la vôtre d’abord. Modifiez-le, puis enregistrez.',
+    en: 'This field has both versions of each passage, yours first. Edit it, then save.',
   },
   keepMerged: { fr: 'Enregistrer le texte fusionné', en: 'Save the merged text' },
   emptyText: { fr: '(texte vide)', en: '(empty text)' },

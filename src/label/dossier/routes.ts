@@ -12,6 +12,7 @@ import {
 import { showBlock } from './embeds/block.page.tsx';
 import { coverForm } from './embeds/cover.page.tsx';
 import { insertForm } from './embeds/insert.page.ts';
+import { layoutForm } from './embeds/layout.page.tsx';
 import { postPicture, showDraftPicture } from './embeds/pictures.page.ts';
 import { postCount, postFigureChoice, showFigureChoice } from './figures/choice.page.tsx';
 import { showGovernanceCheck } from './governance/check.page.tsx';
@@ -33,6 +34,7 @@ export const dossierRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier/questions/:key', signedIn(), showQuestion),
   at('POST', '/candidatures/:slug/dossier/questions/:key', signedIn(), postQuestion),
   ...form('/candidatures/:slug/dossier/questions/:key/ajout', signedIn(), insertForm),
+  ...form('/candidatures/:slug/dossier/questions/:key/disposition', signedIn(), layoutForm),
   at('POST', '/candidatures/:slug/dossier/images', signedIn(), postPicture, { upload: true }),
   at('GET', '/candidatures/:slug/dossier/images/:image', signedIn(), showDraftPicture),
   at('GET', '/candidatures/:slug/dossier/blocs/:block', signedIn(), showBlock),

@@ -3,6 +3,7 @@ import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import type { Difference } from '#kit/questionnaire/summary.ts';
 import { isSameOrganisation, nameKey } from '#register/public.ts';
+import { differenceBudget, type TextPart, textDifference } from '../core/text-difference.rules.ts';
 import type {
   DepositCommitment,
   DepositContent,
@@ -14,7 +15,6 @@ import type {
 import type { GovernanceContent } from '../model/governance.rules.ts';
 import type { NamedLabel } from '../model/label-request.rules.ts';
 import type { Cover } from '../model/rich-answer.rules.ts';
-import { differenceBudget, type TextPart, textDifference } from './text-difference.rules.ts';
 
 /** One thing before and after; null where it was not there. */
 export interface Changed<T> {

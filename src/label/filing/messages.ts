@@ -1,5 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
-
 import type { Said } from '#kit/base/i18n.ts';
 import { timeZoneName } from '#kit/dates/instant.ts';
 
@@ -156,20 +154,12 @@ export const comparisonWords = {
   before: { fr: 'Avant', en: 'Before' },
   after: { fr: 'Après', en: 'After' },
   absent: { fr: 'absent', en: 'not included' },
-  added: { fr: 'ajouté', en: 'added' },
-  removed: { fr: 'retiré', en: 'removed' },
-  endOf: { fr: 'fin', en: 'end' },
   blank: { fr: 'Laissé vide :', en: 'Left blank:' },
   noReason: { fr: 'raison non renseignée', en: 'no reason given' },
   waived: { fr: 'Dispense :', en: 'Waiver:' },
   letterVersion: {
     fr: (version: number) => `version ${version} de la lettre`,
     en: (version: number) => `letter version ${version}`,
-  },
-  counts: {
-    fr: (added: number, removed: number) =>
-      `${counted(added, 'fr', 'mot ajouté', 'mots ajoutés')}, ${counted(removed, 'fr', 'mot retiré', 'mots retirés')}`,
-    en: (added: number, removed: number) => `${counted(added, 'en', 'word')} added, ${removed} removed`,
   },
 } as const;
 

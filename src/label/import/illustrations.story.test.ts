@@ -30,13 +30,13 @@ onEmpty(
           lead,
           dossier,
           'atouts',
-          `Filière\tEmplois\nMer\t450\n\n![Port](image:${id})\n\n![](block:map)`,
+          `Filière\tEmplois\nMer\t450\n\n![Port](image:${id}--30mm)\n\n![](block:map)`,
         );
         const zip = await lead.download(`${dossier}/dossier.zip`);
 
         // What release 0.7 reads.
         const files = unzipSync(zip);
-        const { format, answers, documents } = JSON.parse(strFromU8(files['dossier.json']));
+        const { format, answers, documents, illustrations } = JSON.parse(strFromU8(files['dossier.json']));
         assert.equal(format, 1);
         assert.match(answers[0].text, /^- Filière\s: Mer\s; Emplois\s: 450\n.*Lannion\s: 1/s);
         const annexes = documents.flatMap((one) => one.files);
@@ -47,12 +47,16 @@ onEmpty(
         const hashes = Object.values(files).map((bytes) => sha256(bytes));
         assert.ok(annexes.every((one) => hashes.includes(one.sha256)));
 
+        // What release 0.8 reads.
+        assert.ok(illustrations.answers[0].text.includes(`![Port](image:${id})`));
+
         const preview = await uploadZip(applicant, zip);
         preview.lacks(w.moved, w.leftOut);
         const filing = await applicant.send(preview.form(w.confirm), { territory: '22' });
         assert.deepEqual(cellsOn(filing), ['Mer', '450']);
         assert.match(blocksOn(filing)[0], /Lannion 1/);
         assert.equal(picturesOn(filing).length, 2);
+        assert.equal(filing.root.querySelectorAll('.answer-picture-row img').length, 1);
         for (const src of picturesOn(filing))
           assert.equal((await applicant.raw(src)).headers.get('content-type'), 'image/jpeg');
         await applicant.download(filing.path.replace(/depot$/, 'dossier.pdf'));

@@ -41,6 +41,8 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/externe/decision': null,
   '/candidatures/:slug/dossier/questions/:key/ajout':
     '/candidatures/digital-grenoble-repetition/dossier/questions/directeur/ajout',
+  '/candidatures/:slug/dossier/questions/:key/disposition':
+    '/candidatures/digital-grenoble-repetition/dossier/questions/directeur/disposition',
   '/candidatures/:slug/dossier/blocs/:block': '/candidatures/digital-grenoble-repetition/dossier/blocs/map',
   '/candidatures/:slug/dossier/annonce': '/candidatures/digital-grenoble-repetition/dossier/annonce',
   '/candidatures/:slug/dossier/annonce/modification':

@@ -15,8 +15,31 @@ export const limitRefusals = {
 
 export const mergeWords = {
   hint: {
-    fr: 'Vous avez modifié des paragraphes différents : ce texte réunit vos modifications. Relisez-le, puis enregistrez.',
-    en: 'You changed different paragraphs: this text has both sets of changes. Check it, then save.',
+    fr: 'Vous avez modifié des passages différents : ce texte réunit vos modifications. Relisez-le, puis enregistrez.',
+    en: 'You changed different passages: this text has both sets of changes. Check it, then save.',
+  },
+  othersKept: {
+    fr: 'Vous avez modifié chacun ce qui suit. Toutes vos autres modifications, et les siennes, sont conservées.',
+    en: 'You both changed what follows. All your other changes, and theirs, are kept.',
+  },
+  passage: {
+    fr: (rank: number, all: number) => `Passage ${rank} sur ${all}`,
+    en: (rank: number, all: number) => `Passage ${rank} of ${all}`,
+  },
+  below: { fr: (line: string) => `Sous « ${line} »`, en: (line: string) => `Below “${line}”` },
+  keep: { fr: 'Version à garder', en: 'Version to keep' },
+  mine: { fr: 'La mienne', en: 'Mine' },
+  theirs: { fr: 'Celle qui est enregistrée', en: 'The saved one' },
+  both: { fr: 'Les deux, l’une après l’autre', en: 'Both, one after the other' },
+  saveChoices: { fr: 'Enregistrer avec ces choix', en: 'Save with these choices' },
+  choiceMissing: {
+    fr: 'Rien n’est enregistré : choisissez une version pour chaque passage.',
+    en: 'Nothing was saved: choose a version for each passage.',
+  },
+  editWhole: { fr: 'Corriger plutôt le texte entier', en: 'Edit the whole text instead' },
+  oneVersion: {
+    fr: 'Vous pouvez aussi garder une seule version en entier, sans aucune modification de l’autre.',
+    en: 'You can also keep one whole version, with none of the other’s changes.',
   },
 } as const;
 

@@ -5,6 +5,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { photoBytesMax } from '#kit/files/photo-upload.ts';
+import { mergeByChoice, withBothEdits } from '#kit/formats/merge-texts.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import { acceptsJson } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
@@ -28,10 +29,10 @@ import { plainAnswer } from '../../model/rich-answer-text.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { findAnswer, findAnswerText, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
-import { blockChoices, withEmbeds } from '../embeds/resolve.queries.ts';
+import { blockChoices } from '../embeds/resolve.queries.ts';
 import { teamworkSection } from '../writing/comments.page.tsx';
 import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.ts';
-import { AnswerConflict, type MyAnswer } from './conflict.component.tsx';
+import { AnswerConflict, choiceName, choices, type MyAnswer } from './conflict.component.tsx';
 import { EarlierPassages } from './earlier.component.tsx';
 import { earlierAnswers } from './earlier.queries.ts';
 import { limitRefusals, reasonBesideText } from './messages.ts';
@@ -39,6 +40,7 @@ import {
   answerMax,
   draftImages,
   editableText,
+  embedsOf,
   type LimitFault,
   postedText,
   type QuestionPlace,
@@ -75,7 +77,11 @@ const { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, VERSION_REQ
 
 const answerFields = ask
   .group({
-    act: ask.hidden().check((act) => !['', 'save', 'next', 'blank', 'insert'].includes(act) && 'ACT_UNKNOWN'),
+    act: ask
+      .hidden()
+      .check(
+        (act) => !['', 'save', 'next', 'blank', 'insert', 'arrange', 'choose'].includes(act) && 'ACT_UNKNOWN',
+      ),
     text: ask.markdown(words.answer, { lines: 14, max: Infinity, isUntrimmed: true }).ifBlank(''),
     ready: ask
       .tick(words.ready, { hint: words.readyHint })
@@ -170,9 +176,22 @@ const answerForm = fieldForm({
     ],
     intro: <p class="field-hint without-editor">{embedWords.tableHint[lang]}</p>,
     beside: (
-      <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="insert">
-        {embedWords.saveAndInsert[lang]}
-      </button>
+      <>
+        <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="insert">
+          {embedWords.saveAndInsert[lang]}
+        </button>
+        {saved && embedsOf(saved).some(({ kind }) => kind === 'image') && (
+          <button
+            type="submit"
+            class="button without-editor"
+            data-kind="secondary"
+            name="act"
+            value="arrange"
+          >
+            {embedWords.saveAndArrange[lang]}
+          </button>
+        )}
+      </>
     ),
   }),
   act: async (
@@ -182,7 +201,9 @@ const answerForm = fieldForm({
   ): Promise<Result<string | Response, FormRefusal<'DRAFT_CLOSED' | LimitFault['code']>>> => {
     const { act, text, reason, ready, version } = values;
     const { candidature, place, path } = answering;
-    const mine = { text, reason, isBlank: act === 'blank' || hasOnlyReason(text, reason), isReady: ready };
+    const typed = { text, reason, isBlank: act === 'blank' || hasOnlyReason(text, reason), isReady: ready };
+    const mine = act === 'choose' ? await withChoices(visit, answering, typed) : typed;
+    if (mine instanceof Response) return ok(mine);
     const done = await store(visit, answering, mine, version);
     if (!done.ok) {
       const fault = done.refusals.find((one) => 'text' in one);
@@ -192,6 +213,7 @@ const answerForm = fieldForm({
     }
     if (acceptsJson(visit)) return ok(savedAnswer(visit.lang, done.value));
     if (act === 'insert') return ok(`${path}/ajout`);
+    if (act === 'arrange') return ok(`${path}/disposition`);
     if (act !== 'next') return ok(path);
     return ok(
       place.next ? questionPath(candidature, place.next.key) : `/candidatures/${candidature.slug}/dossier`,
@@ -201,13 +223,43 @@ const answerForm = fieldForm({
   back: (_, { path }) => path,
 });
 
+/** The writer's text merged with the version that the conflict page showed, or that page again if a choice is missing. */
+async function withChoices(visit: Visit, answering: Answering, mine: MyAnswer): Promise<MyAnswer | Response> {
+  const baseVersion = await hiddenField(visit, 'base');
+  const texts = {
+    base: await textOfVersion(visit, answering, baseVersion),
+    mine: mine.text,
+    theirs: await textOfVersion(visit, answering, answering.version),
+  };
+  const sent = await Promise.all(
+    withBothEdits(texts).disputes.map((_, rank) => hiddenField(visit, choiceName(rank))),
+  );
+  const made = sent.flatMap((value) => choices.filter((one) => one === value));
+  if (made.length === sent.length)
+    return { ...mine, text: mergeByChoice(texts, () => made.shift() ?? 'both') };
+  const chosen = Object.fromEntries(sent.map((value, rank) => [choiceName(rank), value]));
+  // After another save the passages may be others.
+  const kept = String(answering.saved?.version) === answering.version ? chosen : {};
+  return answerConflict(visit, { ...answering, version: baseVersion }, mine, answering.saved, kept);
+}
+
+async function textOfVersion(
+  { ctx }: Visit,
+  { candidature, place }: Answering,
+  version: string,
+): Promise<string> {
+  if (!/^\d{1,9}$/.test(version)) return '';
+  return editableText(await findAnswerText(ctx, candidature.id, place.question.key, Number(version)));
+}
+
 async function answerConflict(
   visit: Visit,
   answering: Answering,
   mine: MyAnswer,
   theirs: SavedAnswer | null,
+  chosen?: Readonly<Record<string, string>>,
 ): Promise<Response> {
-  const { candidature, place, path, version, isRich } = answering;
+  const { candidature, path, version, isRich } = answering;
   if (acceptsJson(visit)) {
     const plain = theirs?.syntax ? plainAnswer({ text: theirs.text, blocks: [] }) : (theirs?.text ?? '');
     return json(
@@ -215,13 +267,12 @@ async function answerConflict(
       409,
     );
   }
-  const base = await findAnswerText(visit.ctx, candidature.id, place.question.key, Number(version));
   const text = isRich ? mine.text : editableText(mine);
   const conflict = {
     path,
     mine: { ...mine, text },
-    base: editableText(base),
-    shown: await withEmbeds(visit.ctx, candidature, [postedText(text, null), theirs ?? { text: '' }]),
+    base: { text: await textOfVersion(visit, answering, version), version },
+    chosen,
     images: draftImages(candidature.slug),
     theirs,
     theirName: await writerOf(visit, theirs),

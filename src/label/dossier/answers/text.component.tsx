@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
 import { inlineHtml, markdownHtml } from '#kit/formats/markdown.ts';
+import { isArranged, pictureRows, placeRow, widthLimit } from '#kit/formats/picture-rows.ts';
 import { headerRows, type RichTable } from '#kit/formats/rich-table.ts';
-import { type Embed, richParts } from '#kit/formats/rich-text.ts';
+import { type Embed, pictureWidths, type RichPart, richParts } from '#kit/formats/rich-text.ts';
 import { alignedCells, highestHeadingOf } from '#kit/formats/rich-text-layout.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { RichAnswer } from '../../model/rich-answer.rules.ts';
+import type { AnswerImage, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { blockTitle } from '../../model/rich-answer-text.rules.ts';
 import { BlockContent } from '../embeds/block.component.tsx';
 import { embedWords } from '../embeds/messages.ts';
@@ -32,8 +33,12 @@ export function AnswerText({ visit, answer: { text, rich }, images, topHeading }
   const tables = parts.filter((part) => part.kind === 'table');
   return (
     <div class="answer-text">
-      {parts.map((part) => {
+      {pictureRows(parts, (part) => shownPicture(part, rich)).map((row) => {
+        const [part] = row;
         const key = part.source;
+        const pictures = row.flatMap((one) => shownPicture(one, rich) ?? []);
+        if (isArranged(pictures))
+          return <PictureRow key={key} visit={visit} row={pictures} images={images} />;
         if (part.kind === 'text')
           return (
             <div
@@ -92,7 +97,7 @@ interface EmbeddedProps extends Pick<Props, 'visit' | 'images'> {
 }
 
 function Embedded({ visit, embed, rich, images }: EmbeddedProps): VNode {
-  const { kind, id, label } = embed;
+  const { kind, id } = embed;
   const block = kind === 'block' && rich.blocks.find((one) => one.id === id);
   if (block)
     return (
@@ -101,10 +106,45 @@ function Embedded({ visit, embed, rich, images }: EmbeddedProps): VNode {
         <BlockContent visit={visit} block={block} images={images} />
       </figure>
     );
-  const image = kind === 'image' && rich.images.find((one) => one.id === id);
-  if (!image) return <p class="muted">{missingText(embed, visit.lang)}</p>;
+  const picture = shownPicture(embed, rich);
+  if (!picture) return <p class="muted">{missingText(embed, visit.lang)}</p>;
+  return <Figure visit={visit} picture={picture} images={images} />;
+}
+
+type ShownPicture = Embed & { readonly image: AnswerImage };
+
+/** Null for another part, and for a picture without its file. */
+function shownPicture(part: RichPart | Embed, rich: RichAnswer): ShownPicture | null {
+  if (part.kind !== 'image') return null;
+  const image = rich.images.find((one) => one.id === part.id);
+  return image ? { ...part, image } : null;
+}
+
+interface RowProps extends Pick<Props, 'visit' | 'images'> {
+  readonly row: readonly ShownPicture[];
+}
+
+function PictureRow({ visit, row, images }: RowProps): VNode {
+  const share = (part: number, whole: number): string => `${Math.floor((10_000 * part) / whole) / 100}%`;
   return (
-    <figure class="answer-picture">
+    <div class="answer-picture-row">
+      {placeRow(row).map(({ picture, cell, width }) => {
+        const drawn = Math.min(width, widthLimit(picture, picture.image));
+        const style = { '--cell': share(cell, pictureWidths.max), '--width': share(drawn, cell) };
+        return <Figure key={picture.id} visit={visit} picture={picture} images={images} style={style} />;
+      })}
+    </div>
+  );
+}
+
+interface FigureProps extends Pick<Props, 'visit' | 'images'> {
+  readonly picture: ShownPicture;
+  readonly style?: Record<string, string>;
+}
+
+function Figure({ visit, picture: { id, label, image }, images, style }: FigureProps): VNode {
+  return (
+    <figure class="answer-picture" style={style}>
       <img
         src={visit.href(`${images}/${id}`)}
         alt={label || embedWords.picture[visit.lang]}

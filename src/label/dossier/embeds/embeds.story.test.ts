@@ -21,7 +21,7 @@ import { story } from '../../../../test/harness/world.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
 import { printWarningWords } from '../../filing/print-warnings.messages.ts';
-import { limitRefusals } from '../answers/messages.ts';
+import { limitRefusals, mergeWords } from '../answers/messages.ts';
 import { registerCountWords } from '../figures/messages.ts';
 import { updateWords } from '../figures/update.messages.ts';
 import { embedWords as w } from './messages.ts';
@@ -191,6 +191,54 @@ story('without scripts, the conflict page proposes both writers’ changes', asy
   const disputed = await lead.send(form, { text: 'Début\n\nDeux\n\n| a | b |' });
   assert.equal(disputed.form(dossierWords.keepMerged).fields.text, 'Début\n\nPremier\n\nDeux\n\n| a | c |');
 });
+
+story('a conflict shows its passages alone, and saves the choices with every other change', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const editor = await world.enter('mandate/territory-editor');
+  const text = (start, rent, wages, end) =>
+    `${start}\n\nInchangé\n\n| Poste | Montant |\n| --- | --- |\n| Loyer | ${rent} |\n| Salaires | ${wages} |\n\n${end}`;
+  await writeAnswer(lead, file, 'directeur', text('Un', 10, 20, 'Fin'));
+  const form = (await lead.get(question)).form(dossierWords.save);
+  await writeAnswer(editor, file, 'directeur', text('Sien', 11, 21, 'Fin'));
+  const conflict = await lead.send(form, { text: text('Mien', 12, 20, 'Suite') });
+  const passages = conflict.root.querySelectorAll('.conflict-version');
+  assert.deepEqual(
+    passages.map((one) => one.querySelector('ins').childNodes[1].text),
+    ['Mien', 'Sien', '12', '11'],
+  );
+  assert.ok(passages.every((one) => !/Inchangé|Salaires/.test(one.text)));
+  const unfinished = await lead.send(conflict.form(mergeWords.saveChoices), { 'passage-1': 'both' });
+  unfinished.shows(mergeWords.choiceMissing);
+  assert.equal((await stored(world)).version, 2);
+
+  await writeAnswer(editor, file, 'directeur', text('Sien', 11, 22, 'Fin'));
+  const again = await lead.send(unfinished.form(mergeWords.saveChoices), { 'passage-2': 'mine' });
+  await lead.send(again.form(dossierWords.keepMerged));
+  assert.equal((await stored(world)).text, text('Mien\n\nSien', 12, 22, 'Suite'));
+});
+
+story(
+  'without scripts, pictures get a width and a row, which a missing one keeps for its file',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const { id } = await uploadPicture(lead, file, await pictureFile());
+    await writeAnswer(lead, file, 'directeur', `Texte\n\n![Anne](image:${id})\n\n![](image:)`);
+    const form = (await lead.send((await lead.get(question)).form(w.saveAndArrange))).form(w.applyLayout);
+    await writeAnswer(lead, file, 'directeur', `Autre\n\n![Anne](image:${id})\n\n![](image:)`);
+    const layout = { [`width-${id}-1`]: '30', 'width--1': '40', 'beside--1': 'yes' };
+    assert.equal((await lead.send(form, layout)).path, question);
+    const added = { description: 'Badr', files: await pictureFile() };
+    await lead.send((await lead.get(`${question}/ajout`)).form(w.insert), added);
+    assert.equal(
+      (await stored(world)).text,
+      `Autre\n\n![Anne](image:${id}--30mm)\n\n![Badr](image:${id}--40mm--beside)`,
+    );
+    assert.equal(
+      (await lead.get(`${file}/depot`)).root.querySelectorAll('.answer-picture-row img').length,
+      2,
+    );
+  },
+);
 
 story('the check names a very wide table, and a count that the directory no longer gives', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

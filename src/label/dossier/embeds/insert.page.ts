@@ -5,7 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { imageWords } from '#kit/fields/image.messages.ts';
 import { photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
-import { type Embed, embedSource, richParts } from '#kit/formats/rich-text.ts';
+import { type Embed, embedSource, type RichPart, richParts } from '#kit/formats/rich-text.ts';
 import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -36,10 +36,13 @@ async function load(visit: Visit): Promise<Inserting> {
 
 /** A form that is sent twice adds its line once. */
 function withEmbed(text: string, embed: Embed): string {
-  const line = embedSource(embed);
   const parts = richParts(text);
-  if (parts.some(({ source }) => source === line)) return text;
+  const isThere = (part: RichPart): boolean =>
+    'id' in part && embedSource({ kind: part.kind, id: part.id, label: part.label }) === embedSource(embed);
+  if (parts.some(isThere)) return text;
   const slot = parts.findIndex((part) => embed.kind === 'image' && part.kind === 'image' && part.id === '');
+  // It takes the width and the row of the missing picture.
+  const line = embedSource({ ...parts[slot], ...embed });
   return parts
     .map(({ source }) => source)
     .toSpliced(slot < 0 ? parts.length : slot, 1, line)

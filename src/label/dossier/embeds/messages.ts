@@ -36,6 +36,15 @@ export const embedWords = {
   block: { fr: 'Données du territoire', en: 'The territory’s data' },
   description: { fr: 'Description de l’image', en: 'Description of the picture' },
   insert: { fr: 'Ajouter à la réponse', en: 'Add to the answer' },
+  saveAndArrange: { fr: 'Enregistrer et disposer les images', en: 'Save and arrange the pictures' },
+  layoutTitle: { fr: 'Disposer les images', en: 'Arrange the pictures' },
+  layoutLead: {
+    fr: 'Le texte du PDF est large de 17 cm. Jusqu’à huit images qui se suivent peuvent partager une ligne : elles sont réduites si elles n’y tiennent pas.',
+    en: 'The PDF’s text is 17 cm wide. Up to eight pictures that follow each other can share a row, and they shrink if they do not fit.',
+  },
+  pictureNumber: { fr: (rank: number) => `Image ${rank}`, en: (rank: number) => `Picture ${rank}` },
+  noPicture: { fr: 'Cette réponse n’a pas d’image.', en: 'This answer has no picture.' },
+  applyLayout: { fr: 'Enregistrer la disposition', en: 'Save the arrangement' },
   cover: { fr: 'Photo de couverture', en: 'Cover picture' },
   coverLead: {
     fr: 'Choisissez une photo au format paysage : ses bords peuvent être rognés. La couverture reprend aussi le logo et la couleur de votre site.',

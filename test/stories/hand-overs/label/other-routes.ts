@@ -43,6 +43,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ...because('It adds a picture or the directory’s data to an answer: see embeds.story.test.ts.', [
     'dossier/images',
     'dossier/questions/:key/ajout',
+    'dossier/questions/:key/disposition',
   ]),
   ...because('It organises the team’s own work.', [
     'dossier/equipe',
