@@ -91,9 +91,11 @@ export function whyHeldBack({ state }: Order, lang: Lang): string {
 const namedMax = 5;
 
 /** For an order that waits in this file. */
-function fileWarnings(order: Order, { heldBack, hasPayment, isReplaced }: FileState, lang: Lang): string[] {
+function fileWarnings(order: Order, state: FileState, lang: Lang): string[] {
+  const { heldBack, hasPayment, isReplaced, hasFormerPayment } = state;
   const w = inLang(paymentWords, lang);
-  const ofFile = hasPayment ? [w.stale] : isReplaced ? [w.fileReplaced] : [];
+  const ofFile: string[] = hasPayment ? [w.stale] : isReplaced ? [w.fileReplaced] : [];
+  if (hasFormerPayment) ofFile.push(w.formerFilePaid);
   if (hasAccountChanged(order))
     return [
       worded(paymentWords.ownAccountChanged, { day: accountInForce(order.award).day }, lang),

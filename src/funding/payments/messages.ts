@@ -128,6 +128,10 @@ export const paymentWords = {
     fr: 'Ce fichier a été remplacé. Ne le remettez pas à la banque.',
     en: 'This file has been replaced. Do not send it to the bank.',
   },
+  formerFilePaid: {
+    fr: 'Un ordre de l’ancien fichier a été payé : la banque a peut-être aussi payé celui-ci. Vérifiez-le auprès d’elle avant de lui remettre le nouveau fichier.',
+    en: 'An order of the former file has been paid, so the bank may have paid this one too. Check with the bank before you send it the new file.',
+  },
   replace: { fr: 'Remplacer le fichier de virements', en: 'Replace the transfer file' },
   replaceLead: {
     fr: 'Les ordres valables du fichier {text} passent dans un nouveau fichier, sans nouvelle approbation.',

@@ -10,12 +10,15 @@ export interface FileState {
   readonly hasPayment: boolean;
   /** Some of its orders were moved to another file. */
   readonly isReplaced: boolean;
+  /** An order was paid in a file that this one replaces, so the bank may have both. */
+  readonly hasFormerPayment: boolean;
 }
 
 /** The state of each file that holds or held one of these orders. */
 export function fileStates(orders: readonly Order[]): (fileId: string) => FileState {
   const byFile = Map.groupBy(orders, (one) => one.approval?.fileId);
   const replaced = new Set(orders.flatMap((one) => one.approval?.formerFileIds ?? []));
+  const paid = new Set(orders.filter((one) => one.state === 'paid').map((one) => one.approval?.fileId));
   const states = new Map<string, FileState>();
   return (fileId) => {
     const own = byFile.get(fileId) ?? [];
@@ -24,8 +27,9 @@ export function fileStates(orders: readonly Order[]): (fileId: string) => FileSt
         (one) => one.state === 'voided' || (one.state === 'sent' && hasAccountChanged(one)),
       ),
       sound: own.filter((one) => one.state === 'sent' && !hasAccountChanged(one)),
-      hasPayment: own.some((one) => one.state === 'paid'),
+      hasPayment: paid.has(fileId),
       isReplaced: replaced.has(fileId),
+      hasFormerPayment: own.some((one) => one.approval?.formerFileIds.some((id) => paid.has(id))),
     };
     states.set(fileId, state);
     return state;

@@ -82,3 +82,17 @@ onPeople('a file of which the bank has paid an order is not replaced', async (wo
   assert.equal((await manager.send(form, { notSent: true })).status, 422);
   assert.deepEqual(await storedRows(world, 'funding.resending'), []);
 });
+
+onPeople('a new file warns of a double payment once an order of the former one is paid', async (world) => {
+  const { manager, send } = await payableLoans(world, [1, 2]);
+  await send();
+  const changed = (await ordersNow(world)).find((one) => fileOf('bank-2').endsWith(one.award.id));
+  await fills(await world.enter('mandate/beneficiary-2'), `${fileOf('bank-2')}/compte`, {
+    iban: fictitiousIban(7),
+  });
+  const page = await manager.follow(await manager.get(paymentsPath), paymentWords.replace);
+  (await manager.send(page.form(paymentWords.replace), { notSent: true })).lacks(paymentWords.formerFilePaid);
+  const paid = { bankReference: 'V1', toFormer: 'yes' };
+  (await fills(manager, `${paymentsPath}/ordres/${changed?.id}/confirmation`, paid)).withStatus(200);
+  (await manager.get(paymentsPath)).shows(paymentWords.formerFilePaid);
+});
