@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { acceptsCopy, anotherFile, fills } from '../../../test/harness/funding-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -119,6 +120,27 @@ onPeople(
     assert.equal(await state(file), 'checked');
   },
 );
+
+onPeople('a grant that had to be signed needs its amendments signed too', async (world) => {
+  const stage = await stageOf(world);
+  const state = async (file: string): Promise<string> => signatureOf(await stage.application(idOf(file)));
+  const says = { track: '1', asked: '100 000', cost: '300 000' };
+  const signed = await anotherFile(world, { until: 'agreed', tranches: [30_000], says, papers: true });
+  const grown = await anotherFile(world, { key: 'grown', by: 2, until: 'agreed', tranches: [20_000], says });
+  world.at('2026-11-24T09:00:00Z');
+  const manager = await world.enter('mandate/fund-manager');
+  const later = { finalReportOn: '2030-01-01' };
+  (await amends(manager, signed, later)).withStatus(200);
+  assert.equal(await state(signed), 'amendment_missing');
+  await fills(await world.enter('mandate/beneficiary-1'), `${signed}/exemplaire`, {}, 'avenant.pdf');
+  await acceptsCopy(manager, signed);
+  assert.equal(await state(signed), 'checked');
+
+  (await amends(manager, grown, { 'tranche-1-amount': '30 000' }, 'avenant.pdf')).withStatus(200);
+  assert.equal(await state(grown), 'unreviewed');
+  (await amends(manager, grown, later)).withStatus(200);
+  assert.equal(await state(grown), 'amendment_missing');
+});
 
 onPeople(
   'the pages want a loan’s repayment or its contract, and a released post does without',

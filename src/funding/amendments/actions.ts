@@ -29,6 +29,7 @@ import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { readParties } from '../model/parties.rules.ts';
 import { contractSlot } from '../model/repayment.rules.ts';
+import { needsSignedTexts } from '../model/signature.rules.ts';
 import { documentParts, draftAndIssuedPdfs } from './document.actions.ts';
 import { amendmentMails } from './messages.ts';
 import { amendmentObstacles, possibleHolders } from './queries.ts';
@@ -141,7 +142,7 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
   const { organisationId } = draft.holder;
   const says = closedAccount ? amendmentMails.received : amendmentMails.amended;
   const facts = draft.terms.tranches.filter((one) => one.cents > 0n).map((one) => trancheFact(one));
-  const isUnsigned = files.length === 0 && award.instrument !== 'grant' && award.agreedOn !== null;
+  const isUnsigned = files.length === 0 && needsSignedTexts(award) && award.agreedOn !== null;
   if (isUnsigned) facts.push(mailFact('sendSigned'));
   const letters = [
     {

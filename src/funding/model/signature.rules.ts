@@ -4,8 +4,8 @@ import { type Application, isImported } from './application.rules.ts';
 import { copySlot, copyState } from './signed-copy.rules.ts';
 
 /**
- * `unreviewed`: its copy came before copies were reviewed. `not_required`: a grant that was accepted without a copy, which is
- * only possible under the call's threshold. `imported`: it was signed outside Totem.
+ * `unreviewed`: its copy came before copies were reviewed, or with a grant's amendment. `not_required`: a grant that was accepted
+ * without a copy, which is only possible under the call's threshold. `imported`: it was signed outside Totem.
  */
 export type Signature =
   | 'checked'
@@ -28,14 +28,20 @@ function hasUnsignedAmendment(award: Application): boolean {
   );
 }
 
-/** Of an accepted award. A grant's amendment cannot be approved without its signed copy where the law wants one. */
+/** A grant needs none until one of its texts was signed: its agreement, or the amendment that took it over the threshold. */
+export function needsSignedTexts(award: Application): boolean {
+  return award.instrument !== 'grant' || award.signedCopies.length > 0 || award.signedSlots.length > 0;
+}
+
+/** Of an accepted award. */
 export function signatureOf(award: Application): Signature {
   const copy = copyState(award.signedCopies);
   if (copy === 'waiting' || copy === 'rejected') return copy;
-  const isGrant = award.instrument === 'grant';
-  const hasCopy = copy === 'accepted' || award.signedSlots.includes(copySlot(1));
-  if (!hasCopy && !isImported(award)) return isGrant ? 'not_required' : 'missing';
-  if (!isGrant && hasUnsignedAmendment(award)) return 'amendment_missing';
+  if (!needsSignedTexts(award)) return isImported(award) ? 'imported' : 'not_required';
+  const hasCopy =
+    copy === 'accepted' || award.instrument === 'grant' || award.signedSlots.includes(copySlot(1));
+  if (!hasCopy && !isImported(award)) return 'missing';
+  if (hasUnsignedAmendment(award)) return 'amendment_missing';
   if (copy === 'accepted') return 'checked';
   return hasCopy ? 'unreviewed' : 'imported';
 }
