@@ -11,6 +11,7 @@ export const entryPoints = [
   'src/kit/db/pglite-worker.ts',
   'src/kit/files/image-child.ts',
   'src/kit/pdf/pdf-press-child.ts',
+  'src/kit/word/read-child.ts',
 ];
 
 /** These load native code, WebAssembly or data from their own folder. */

@@ -1515,6 +1515,23 @@ CREATE TABLE label.what_if (
 CREATE INDEX what_if_session ON label.what_if (session_id, at);
 CREATE TRIGGER what_if_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.what_if FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE label.word_import (
+  id uuid NOT NULL,
+  candidature_id uuid NOT NULL,
+  state text NOT NULL,
+  file_name text NOT NULL,
+  content jsonb NOT NULL,
+  places jsonb NOT NULL,
+  changes jsonb NOT NULL,
+  at timestamptz NOT NULL,
+  person_id uuid NOT NULL,
+  mandate_id uuid NOT NULL,
+  PRIMARY KEY (id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
+  CHECK (state IN ('draft', 'applied', 'undone'))
+);
+CREATE INDEX word_import_candidature ON label.word_import (candidature_id, at);
+
 CREATE VIEW label.corrected_transition AS
  SELECT original.id,
     original.candidature_id,

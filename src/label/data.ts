@@ -10,6 +10,7 @@ import { conflictsData } from './conflicts/data.ts';
 import { councilNoteData } from './council-note/data.ts';
 import { decisionsData } from './decisions/data.ts';
 import { dossierData } from './dossier/data.ts';
+import { wordImportData } from './dossier/word/data.ts';
 import { writingData } from './dossier/writing/data.ts';
 import { downloadsData } from './downloads/data.ts';
 import { draftingData } from './drafting/data.ts';
@@ -49,6 +50,7 @@ export const labelData: readonly DataDeclaration[] = [
   followUpData,
   externalData,
   writingData,
+  wordImportData,
   draftingData,
   campaignData,
   dossierImportData,

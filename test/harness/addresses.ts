@@ -41,6 +41,7 @@ const kinds: Readonly<Record<string, string>> = {
   ...{
     recusations: 'declaration',
     conflits: 'conflict',
+    word: 'word',
     couples: 'pair',
     invitations: 'invitation',
     expertise: 'assignment',

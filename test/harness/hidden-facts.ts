@@ -188,6 +188,8 @@ const ofTheTeam: readonly string[] = [
      'alt', jsonb_build_object('fr', M, 'en', M), 'credit', M) from FOREIGN`,
   `insert into label.question_owner select c.id, 'directeur', ${person('ailleurs-lead')} from FOREIGN`,
   `insert into label.question_comment select ID(comment), 1, c.id, 'directeur', M, AT, BY from FOREIGN`,
+  `insert into label.word_import select ID(word), c.id, 'applied', M || '.docx',
+     jsonb_build_object('parts', '[]'::jsonb, 'notices', '[]'::jsonb, 'lostPictures', 0), '[]', '[]', AT, BY from FOREIGN`,
   `insert into label.piece_blank select ID(blank), c.id, 'budget', M, AT, BY from FOREIGN`,
   `insert into evidence.piece select ID(piece), 'label/candidature/' || c.id, 'budget', M || '.pdf', 'application/pdf', 9, ${sha},
      AT, 'test' from FOREIGN`,

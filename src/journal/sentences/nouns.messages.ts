@@ -267,4 +267,6 @@ export const nouns: Phrases = {
   waiver: ['une dispense', 'a waiver'],
   webhook: ['un webhook', 'a webhook'],
   what_if: ['une simulation de classement', 'a what-if ranking'],
+  word_file: ['un fichier Word pour un brouillon', 'a Word file for a draft'],
+  word_import: ['l’import d’un fichier Word', 'the import of a Word file'],
 };

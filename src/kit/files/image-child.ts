@@ -7,6 +7,13 @@ import { svgFault } from './svg-check.ts';
 import { repairSvg } from './svg-repair.ts';
 import { typefacePath } from './typeface-path.ts';
 
+/** What a document shows of a picture: a share is cut from each side, then it is mirrored, then turned clockwise. */
+export interface ShownPart {
+  readonly crop: Readonly<Record<'left' | 'top' | 'right' | 'bottom', number>> | null;
+  readonly isMirrored: boolean;
+  readonly rotation: number;
+}
+
 export interface ResizeOptions {
   /** The image is made to fit in this box, in pixels, and keeps its proportions. Only an SVG is enlarged. */
   readonly width: number;
@@ -14,6 +21,7 @@ export interface ResizeOptions {
   readonly format: 'png' | 'jpeg' | 'webp';
   /** Cuts off white or transparent margins first. */
   readonly trim?: boolean;
+  readonly shown?: ShownPart | undefined;
   /** For an SVG that Totem wrote, with texts: the host may have no font. */
   readonly hasSiteFont?: boolean;
 }
@@ -75,10 +83,15 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
     if (obstacle) return obstacle;
     const limit = isSvg ? anyFormatPixelsMax : pixelsMax;
     if (job.hasSiteFont) await loadSiteFont();
-    const image = (job.trim ? await trimmed({ ...job, bytes }) : opened(bytes, limit)).resize(width, height, {
-      fit: 'inside',
-      withoutEnlargement: !isSvg,
-    });
+    const whole = job.trim ? await trimmed({ ...job, bytes }) : opened(bytes, limit);
+    const image = (job.shown ? await shownPart(whole, job.shown, Math.max(width, height)) : whole).resize(
+      width,
+      height,
+      {
+        fit: 'inside',
+        withoutEnlargement: !isSvg,
+      },
+    );
     if (format === 'jpeg') onWhite(image);
     const { data, info } = await image.toFormat(format).toBuffer({ resolveWithObject: true });
     const pixels = await onWhite(sharp(data)).raw().toBuffer();
@@ -135,6 +148,34 @@ async function trimmed(job: ImageJob & { readonly bytes: Buffer }, side = 2 * jo
   if (side === 2 * job.width && longest < job.width && Math.max(info.width, info.height) === side)
     return trimmed(job, Math.min(4000, Math.ceil((1.1 * side * job.width) / longest)));
   return image.extract(box);
+}
+
+/** It is made small before it is turned, since turning holds every pixel. */
+async function shownPart(
+  image: Sharp,
+  { crop, isMirrored, rotation }: ShownPart,
+  side: number,
+): Promise<Sharp> {
+  const { width, height } = (await image.metadata()).autoOrient;
+  const span = (length: number, before: number, after: number): [number, number] => {
+    const from = Math.min(length - 1, Math.round(length * before));
+    return [from, Math.max(1, Math.round(length * (1 - after)) - from)];
+  };
+  if (crop) {
+    const [[left, across], [top, down]] = [
+      span(width, crop.left, crop.right),
+      span(height, crop.top, crop.bottom),
+    ];
+    image.extract({ left, top, width: across, height: down });
+  }
+  const { data, info } = await image
+    .resize(side, side, { fit: 'inside', withoutEnlargement: true })
+    .toColourspace('srgb')
+    .raw()
+    .toBuffer({ resolveWithObject: true });
+  return sharp(data, { raw: { width: info.width, height: info.height, channels: info.channels } })
+    .flop(isMirrored)
+    .rotate(rotation);
 }
 
 function onWhite(image: Sharp): Sharp {

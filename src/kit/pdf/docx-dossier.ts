@@ -6,6 +6,7 @@ import { markdownTree } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
 import {
   type DocxBlock,
+  type DocxNode,
   markdownParts,
   markdownRuns,
   packDocx,
@@ -13,6 +14,7 @@ import {
   small,
   textWidth,
 } from './docx-layout.ts';
+import { boundaryStyle, type DocxMark, type MarkKind, markAt } from './docx-marks.ts';
 import { pictureRowParts } from './docx-picture-row.ts';
 import {
   type DataContent,
@@ -28,12 +30,44 @@ import { settable } from './pdf-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
-  const blocks = laidOut([...dossier.opening, ...dossier.blocks], dossier.issuedBefore09).flatMap(docxBlocks);
+  const all = [...dossier.opening, ...dossier.blocks];
+  const isMarked = !dossier.issuedBefore09;
+  const blocks = laidOut(all, dossier.issuedBefore09).flatMap((block, rank) =>
+    isMarked ? markedBlocks(block, markAt(all, rank)) : docxBlocks(block),
+  );
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
   return packDocx(
-    { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier) },
+    { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier), isMarked },
     letterhead,
   );
+}
+
+function markedBlocks(block: DossierBlock, mark: DocxMark | null): DocxBlock[] {
+  const blocks =
+    block.kind === 'writtenText'
+      ? markdownTree(block.text, block.reading).map(nestedTextBlock)
+      : docxBlocks(block);
+  if (!mark) return blocks;
+  const boundary = (kind: MarkKind): DocxBlock => ({
+    kind: 'parts',
+    make: () => [new Paragraph({ style: boundaryStyle({ ...mark, kind }) })],
+  });
+  if (block.kind === 'data') blocks.splice(titleBlocks(block.title).length, 0, boundary('data'));
+  return [boundary(mark.kind), ...blocks];
+}
+
+/** A list keeps its levels. A heading inside it is set in bold, since it would read as a new section. */
+function nestedTextBlock(node: MarkdownNode): DocxBlock {
+  if (node.kind !== 'list') return textBlock(node);
+  const inList = (one: MarkdownNode): DocxNode => {
+    if (one.kind === 'list')
+      return { ...one, isNested: true, items: one.items.map((item) => item.map(inList)) };
+    return {
+      kind: 'paragraph',
+      runs: one.runs.map((run) => ({ ...run, bold: run.bold || one.kind === 'heading' })),
+    };
+  };
+  return textBlock(inList(node));
 }
 
 function docxBlocks(block: DossierBlock): DocxBlock[] {

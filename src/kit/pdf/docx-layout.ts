@@ -50,7 +50,11 @@ type DocxDocument = Omit<PdfDocument, 'blocks'> & {
   /** For `withStableBytes`. */
   readonly files?: ReadonlyMap<string, Buffer>;
   readonly coverPicture?: Picture | null;
+  /** It has the boundaries of `docx-marks.ts`. */
+  readonly isMarked?: boolean;
 };
+/** With `isNested`, a numbered list takes its level in Word, and not only its indent. */
+export type DocxNode = MarkdownNode & { readonly isNested?: true };
 type Part = Paragraph | Table;
 /** One entry for each numbered list, so that each starts at its own number. */
 type Numberings = INumberingOptions['config'][number][];
@@ -112,7 +116,7 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
       },
     ],
   });
-  return withStableBytes(await Packer.toBuffer(file), document.at, document.files);
+  return withStableBytes(await Packer.toBuffer(file), document.at, document.files, document.isMarked);
 }
 
 function titleParts({ title, subtitle, subtitleLang, centered, meta }: DocxDocument): Part[] {
@@ -503,7 +507,7 @@ function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>, { wash 
 
 /** `level` is that of the enclosing list, -1 outside one. `marker` starts a list item. */
 export function markdownParts(
-  node: MarkdownNode,
+  node: DocxNode,
   numberings: Numberings,
   level: number,
   lang: Lang | undefined,
@@ -515,14 +519,22 @@ export function markdownParts(
   }
   const inner = Math.min(level + 1, 8);
   const reference = `list-${numberings.length}`;
+  const numbered = node.isNested ? inner : 0;
   if (node.start !== null) {
     const style = { paragraph: { indent: { left: 720 * (inner + 1), hanging: 360 } } };
     numberings.push({
       reference,
-      levels: [{ level: 0, format: 'decimal', text: '%1.', start: node.start, style }],
+      levels: Array.from({ length: numbered + 1 }, (_, rank) => ({
+        level: rank,
+        format: 'decimal',
+        text: `%${rank + 1}.`,
+        start: node.start ?? 1,
+        style,
+      })),
     });
   }
-  const first = node.start === null ? { bullet: { level: inner } } : { numbering: { reference, level: 0 } };
+  const first =
+    node.start === null ? { bullet: { level: inner } } : { numbering: { reference, level: numbered } };
   return node.items.flatMap((item) =>
     item.flatMap((child, rank) =>
       markdownParts(child, numberings, inner, lang, rank === 0 ? first : undefined),

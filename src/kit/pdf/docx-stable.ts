@@ -1,5 +1,6 @@
 // The docx library writes the current time, random link ids and counters that last as long as the process.
 import { strFromU8, strToU8, unzipSync, type ZippableFile, zipSync } from 'fflate';
+import { withMarks } from './docx-marks.ts';
 
 /** Zip dates are written in local time, so this gives the same bytes in every time zone. */
 const entryDate = new Date(2000, 0, 1);
@@ -22,13 +23,18 @@ function renumbering(prefix = ''): (match: string, before: string, id: string) =
  * The same file, dated `at`, with bytes that depend on its content alone. A picture that holds only the name of one of `files`
  * gets that file's bytes: the library would compress them, slowly and for no gain.
  */
-export function withStableBytes(docx: Uint8Array, at: Date, files?: ReadonlyMap<string, Buffer>): Uint8Array {
+export function withStableBytes(
+  docx: Uint8Array,
+  at: Date,
+  files?: ReadonlyMap<string, Buffer>,
+  isMarked = false,
+): Uint8Array {
   const [link, bookmark, picture] = [renumbering('Link'), renumbering(), renumbering()];
   const entries = Object.entries(unzipSync(docx)).map(([name, bytes]): [string, ZippableFile] => {
     const jpeg = name.endsWith('.jpg') && files?.get(strFromU8(bytes.subarray(0, 100)));
     if (jpeg) return [name, [jpeg, { level: 0 }]];
     if (!/\.(xml|rels)$/.test(name)) return [name, bytes];
-    const xml = strFromU8(bytes);
+    const xml = isMarked ? withMarks(name, strFromU8(bytes)) : strFromU8(bytes);
     if (name === 'docProps/core.xml') return [name, strToU8(xml.replace(dates, at.toISOString()))];
     return [
       name,

@@ -78,6 +78,14 @@ export interface Appendix {
   readonly remark: string;
 }
 
+/** What a DOCX needs to be imported again: see `docx-marks.ts`. */
+export interface BlockKeys {
+  /** On each block of an answer. The block before the first is its heading. */
+  readonly answerKey?: string;
+  /** On a picture, on a data block, and on the sentence that stands for a missing block or picture. */
+  readonly embedKey?: string;
+}
+
 export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   readonly layout: 'dossier';
   readonly subtitle: string;

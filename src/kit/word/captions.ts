@@ -3,7 +3,7 @@ import { marks } from '../editor/schema.ts';
 import { plainText } from './paragraphs.ts';
 import { type Item, joinOrigins, type PicturesItem, type TextItem } from './reading.ts';
 
-const captionMax = 300;
+export const captionMax = 300;
 const typedCaption = /^(figure|fig\.|photo|illustration|image|carte|schéma|graphique)\s*\d+\s*[:.–—-]/i;
 
 /** Undefined for a text that would lose something as a picture's label. */
@@ -28,6 +28,11 @@ function awaitsCaption(item: Item | undefined): item is PicturesItem {
   return item?.kind === 'pictures' && item.pictures.length === 1 && !item.hasCaption;
 }
 
+/** Totem gives its own captions their style, so a paragraph that only looks like one is its writer's text. */
+function isExported(item: Item | undefined): boolean {
+  return item?.kind === 'pictures' && item.pictures.some(({ name }) => name.startsWith('Totem '));
+}
+
 function captionIn(item: Item | undefined): string | undefined {
   if (item?.kind !== 'text' || item.level !== null) return undefined;
   return item.isCaption || typedCaption.test(plainText(item.lines)) ? asLabel([item]) : undefined;
@@ -41,7 +46,8 @@ export function withCaptions(items: readonly Item[]): Item[] {
     const [above, below, label] = [result.at(-1), items[rank + 1], captionIn(item)];
     const isOfTable = /^tab/i.test(label ?? '') && (above?.kind === 'table' || below?.kind === 'table');
     const isOfAbove = above?.kind === 'gap' || (above?.kind === 'pictures' && !above.hasCaption);
-    if (item.kind !== 'text' || !label || isOfTable) result.push(item);
+    const isOwnText = item.kind === 'text' && !item.isCaption && [above, below].some(isExported);
+    if (item.kind !== 'text' || !label || isOfTable || isOwnText) result.push(item);
     else if (awaitsCaption(above)) result[result.length - 1] = captioned(above, [item], label);
     else if (awaitsCaption(below) && !isOfAbove && above?.kind !== 'table') {
       result.push(captioned(below, [item], label));

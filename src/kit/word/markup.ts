@@ -41,7 +41,10 @@ export function eachContent(
 
 function readBookmark({ name, attributes }: Xml, { bookmarks }: Reading): boolean {
   const { id = '', name: title = '' } = attributes;
-  if (name === 'w:bookmarkEnd') bookmarks.open.delete(id);
+  // LibreOffice starts a bookmark again in its last paragraph, under another id, and ends only that one.
+  const ended = name === 'w:bookmarkEnd' ? bookmarks.open.get(id) : undefined;
+  if (ended !== undefined)
+    for (const [other, one] of bookmarks.open) if (one === ended) bookmarks.open.delete(other);
   if (name !== 'w:bookmarkStart') return name === 'w:bookmarkEnd';
   bookmarks.met.add(title);
   if (bookmarks.open.size < openBookmarksMax) bookmarks.open.set(id, title);

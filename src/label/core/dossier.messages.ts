@@ -209,6 +209,7 @@ export const dossierNavWords = {
   cover: { fr: 'Couverture', en: 'Cover' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
+  word: { fr: 'Importer un fichier Word', en: 'Import a Word file' },
   owners: { fr: 'Répartir les questions', en: 'Assign questions' },
   councilNote: { fr: 'Note pour le conseil', en: 'Note for the council' },
   vote: { fr: 'Délibération', en: 'Council resolution' },

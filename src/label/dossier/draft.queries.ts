@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { findFigures } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
@@ -116,6 +117,24 @@ export async function findAnswerText(
     .where('version', '=', version)
     .executeTakeFirst();
   return row ? { text: asMarkdown(row.text, row.plain?.['text']), syntax: row.syntax ?? undefined } : null;
+}
+
+/** `version` is as an address gives it. */
+export async function findRevision(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  question: string,
+  version: string,
+): Promise<SavedAnswer | null> {
+  const { rows } = await sql<Omit<SavedAnswer, 'text' | 'syntax'>>`
+    select question, blank_reason as "blankReason", readiness, version, edited_by as "editedBy", edited_at as "editedAt"
+    from label.answer_revision
+    where candidature_id = ${candidatureId} and question = ${question} and version::text = ${version}`.execute(
+    ctx.db,
+  );
+  const [row] = rows;
+  const written = row && (await findAnswerText(ctx, candidatureId, question, row.version));
+  return written ? { ...row, ...written } : null;
 }
 
 /** A figure of the territory that was corrected or withdrawn since it was chosen is never filed: the team chooses again. */

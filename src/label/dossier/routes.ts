@@ -25,6 +25,7 @@ import {
   showPieces,
 } from './pieces/list.page.tsx';
 import { questionnaireForm } from './questionnaire/form.page.tsx';
+import { wordImportRoutes } from './word/routes.ts';
 
 const pieceManage = those(supportPermissions, 'piece.manage');
 const commitmentManage = those(supportPermissions, 'commitment.manage');
@@ -57,4 +58,5 @@ export const dossierRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier/gouvernance', signedIn(), showGovernance),
   at('POST', '/candidatures/:slug/dossier/gouvernance', signedIn(), postGovernance),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key/registre', signedIn(), postCount),
+  ...wordImportRoutes,
 ];

@@ -3,12 +3,13 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
 import type { Picture } from '#kit/pdf/brochure.ts';
-import type { DataContent, DossierBlock } from '#kit/pdf/dossier.ts';
+import type { BlockKeys, DataContent, DossierBlock } from '#kit/pdf/dossier.ts';
 import { richTextBlocks } from '#kit/pdf/rich-text-blocks.ts';
 import { monogramOf } from '#register/public.ts';
 import { missingText } from '../dossier/answers/text.component.tsx';
 import { colouredMap } from '../dossier/embeds/map.rules.ts';
 import { embedWords } from '../dossier/embeds/messages.ts';
+import { keyOfEmbed } from '../dossier/word/keys.rules.ts';
 import type { AnswerBlock, Look, RichAnswer } from '../model/rich-answer.rules.ts';
 import { blockTitle, sourceLine } from '../model/rich-answer-text.rules.ts';
 
@@ -36,17 +37,25 @@ export function writtenBlocks(
 ): DossierBlock[] {
   if (!rich) return [{ kind: 'writtenText', text }];
   const { lang } = printing;
-  return richTextBlocks(rich.text, (embed): DossierBlock => {
+  return richTextBlocks(rich.text, (embed): DossierBlock & BlockKeys => {
     const { kind, id, label } = embed;
+    const embedKey = keyOfEmbed(embed);
     const block = kind === 'block' && rich.blocks.find((one) => one.id === id);
     if (block) {
       const title = blockTitle(embed, block, lang);
-      return { kind: 'data', title, content: contentOf(block, printing), source: sourceLine(block, lang) };
+      return {
+        kind: 'data',
+        title,
+        content: contentOf(block, printing),
+        source: sourceLine(block, lang),
+        embedKey,
+      };
     }
     const image = rich.images.find((one) => kind === 'image' && one.id === id);
     const picture = pictureOf(image, label || embedWords.picture[lang], printing);
-    if (picture) return { kind: 'writtenPicture', picture, caption: label };
-    return { kind: 'paragraph', muted: true, text: missingText(embed, lang) };
+    if (picture)
+      return { kind: 'writtenPicture', picture: Object.assign(picture, { embedKey }), caption: label };
+    return { kind: 'paragraph', muted: true, text: missingText(embed, lang), embedKey };
   });
 }
 

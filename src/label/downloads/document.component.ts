@@ -15,6 +15,7 @@ import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
+import { withAnswerKey } from '../dossier/word/keys.rules.ts';
 import { filingWords } from '../filing/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
@@ -182,8 +183,8 @@ function answerBlocks<Block>(
     return [
       ...(asks ? [{ kind: 'heading', level: 2, text: ask[lang] } as const] : []),
       ...(answer && 'given' in answer
-        ? written(answer.given, rich)
-        : [muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])]),
+        ? withAnswerKey(written(answer.given, rich), key, rich?.text ?? answer.given)
+        : withAnswerKey([muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])], key, '')),
     ];
   });
 }

@@ -9,6 +9,7 @@ import { modelWords } from '../letters/model/messages.ts';
 const steps = [
   ['', w.writing, 'candidature label rédiger question'],
   ['/lecture', w.wholeDraft, 'relire imprimer pdf docx word proofread print'],
+  ['/word', w.word, 'docx corrections relecture upload'],
   ['/pieces', w.pieces, 'joindre annexe attach'],
   ['/gouvernance', w.governance, 'board'],
   ['/equipe', w.people, 'inviter rédacteur relecteur writer reader'],

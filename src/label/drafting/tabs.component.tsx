@@ -26,6 +26,7 @@ const pages: readonly DossierPage[] = [
   { tab: 'writing', name: 'pieces', path: 'dossier/pieces' },
   { tab: 'writing', name: 'governance', path: 'dossier/gouvernance' },
   { tab: 'writing', name: 'cover', path: 'dossier/couverture' },
+  { tab: 'writing', name: 'word', path: 'dossier/word' },
   { tab: 'people', name: 'team', path: 'dossier/equipe' },
   { tab: 'people', name: 'owners', path: 'dossier/responsables' },
   { tab: 'people', name: 'mission', path: 'suivi', only: 'here' },
@@ -66,7 +67,7 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
   const otherKind = candidature.isExternal ? 'here' : 'external';
   const offered = pages
     .filter(({ only }) => only !== otherKind)
-    .filter(({ name }) => name !== 'cover' || isOpen)
+    .filter(({ name }) => !['cover', 'word'].includes(name) || isOpen)
     .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
       ({ name }) => !['councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',

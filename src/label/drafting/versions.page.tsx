@@ -16,13 +16,13 @@ import { saveAnswer } from '../dossier/answers/actions.ts';
 import { limitRefusals } from '../dossier/answers/messages.ts';
 import { draftImages } from '../dossier/answers/rules.ts';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
-import { findAnswer, type SavedAnswer } from '../dossier/draft.queries.ts';
+import { findAnswer, findRevision, type SavedAnswer } from '../dossier/draft.queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { type OwnQuestion, ownQuestion, questionCrumbs } from '../dossier/writing/access.page.ts';
 import { writingWords } from '../dossier/writing/messages.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { versionWords } from './messages.ts';
-import { findRevision, listRevisions } from './versions.queries.ts';
+import { listRevisions } from './versions.queries.ts';
 import { groupRevisions, type Revision } from './versions.rules.ts';
 
 /** GET /candidatures/:slug/dossier/questions/:key/versions */

@@ -83,6 +83,7 @@ story('on every route but the dossier’s, a writer is answered as somebody with
     'questions',
     'responsables',
     'verification',
+    'word',
   ];
   const expected = ['dossier', 'dossier.docx', 'dossier.pdf', ...pages.map((page) => `dossier/${page}`)];
   assert.deepEqual([...opened].sort(), expected);

@@ -26,6 +26,10 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/notes/:id/deliberation.docx': null,
   '/candidatures/:slug/dossier/assemblee': '/candidatures/digital-grenoble-repetition/dossier/assemblee',
   '/candidatures/:slug/dossier/lecture': '/candidatures/digital-grenoble-repetition/dossier/lecture',
+  '/candidatures/:slug/dossier/word': '/candidatures/digital-grenoble-repetition/dossier/word',
+  // The example has no Word file.
+  '/candidatures/:slug/dossier/word/:id': null,
+  '/candidatures/:slug/dossier/word/:id/parties': null,
   '/candidatures/:slug/dossier/responsables':
     '/candidatures/digital-grenoble-repetition/dossier/responsables',
   '/candidatures/:slug/dossier/questions/:key/commentaires':

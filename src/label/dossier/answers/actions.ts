@@ -1,7 +1,9 @@
 import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
@@ -58,57 +60,76 @@ export async function saveAnswer(
   if (fault) return refuse(fault);
   const savedAt = ctx.now();
   const version = input.version + 1;
-  const event = {
-    event: 'answer.saved',
-    subject: `label/draft/${candidature.id}`,
-    data: { question: input.question, version },
-  };
   const saved = await runAction<null, 'STALE'>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once: null,
-    events: event,
+    events: answerEvent(candidature.id, input),
     work: async (tx) => {
-      const db = tx.withTables<LabelTables>();
       await lockDraft(tx, candidature.id);
-      const values = {
-        text: input.blankReason === null ? input.text : '',
-        syntax: (input.blankReason === null && input.syntax) || null,
-        blank_reason: input.blankReason,
-        readiness: input.readiness,
-        version,
-        edited_by: present(viewer.personId, 'a team member is a person'),
-        edited_at: savedAt,
-      };
-      const key = { candidature_id: candidature.id, question: input.question };
-      if (input.version === 0)
-        await db
-          .insertInto('label.answer')
-          .values({ ...key, ...values })
-          .execute();
-      else {
-        const changed = await db
-          .updateTable('label.answer')
-          .set(values)
-          .where('candidature_id', '=', candidature.id)
-          .where('question', '=', input.question)
-          .where('version', '=', input.version)
-          .executeTakeFirst();
-        if (changed.numUpdatedRows === 0n) return refuse('STALE');
-      }
-      await db
-        .insertInto('label.answer_revision')
-        .values({ ...key, ...values })
-        .execute();
+      if (!(await writeAnswer(tx, viewer, candidature.id, input, savedAt))) return refuse('STALE');
       await storeAssets(tx, candidature.id, input.assets ?? []);
       return ok(null);
     },
-    constraints: { answer_once: 'STALE', answer_revision_once: 'STALE' },
+    constraints: answerConstraints,
   });
   if (saved.ok) return ok({ version, savedAt });
   const theirs = await findAnswer(ctx, candidature.id, input.question);
   // The same save sent twice at the same instant: one of them lost the race against itself, which is no conflict.
   if (theirs && saysTheSame(theirs, input)) return ok({ version: theirs.version, savedAt: theirs.editedAt });
   return refuse({ code: 'STALE', theirs });
+}
+
+export type AnswerWrite = Omit<AnswerInput, 'slug' | 'assets'>;
+
+export const answerConstraints = { answer_once: 'STALE', answer_revision_once: 'STALE' } as const;
+
+export function answerEvent(candidatureId: string, { question, version }: AnswerWrite): JournalEvent {
+  return {
+    event: 'answer.saved',
+    subject: `label/draft/${candidatureId}`,
+    data: { question, version: version + 1 },
+  };
+}
+
+/** The caller holds the draft's lock. False, or one of `answerConstraints`, if the answer is no longer at that version. */
+export async function writeAnswer(
+  tx: Tx,
+  viewer: Viewer,
+  candidatureId: string,
+  input: AnswerWrite,
+  at: Date,
+): Promise<boolean> {
+  const db = tx.withTables<LabelTables>();
+  const values = {
+    text: input.blankReason === null ? input.text : '',
+    syntax: (input.blankReason === null && input.syntax) || null,
+    blank_reason: input.blankReason,
+    readiness: input.readiness,
+    version: input.version + 1,
+    edited_by: present(viewer.personId, 'a team member is a person'),
+    edited_at: at,
+  };
+  const key = { candidature_id: candidatureId, question: input.question };
+  if (input.version === 0)
+    await db
+      .insertInto('label.answer')
+      .values({ ...key, ...values })
+      .execute();
+  else {
+    const changed = await db
+      .updateTable('label.answer')
+      .set(values)
+      .where('candidature_id', '=', candidatureId)
+      .where('question', '=', input.question)
+      .where('version', '=', input.version)
+      .executeTakeFirst();
+    if (changed.numUpdatedRows === 0n) return false;
+  }
+  await db
+    .insertInto('label.answer_revision')
+    .values({ ...key, ...values })
+    .execute();
+  return true;
 }
 
 function saysTheSame(before: SavedAnswer, input: AnswerInput): boolean {

@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { ShownPart } from '#kit/files/image-child.ts';
 import type { ImageRefusal } from '#kit/files/images.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
@@ -50,8 +51,9 @@ export async function storeAssets(
 export async function storePicture(
   ctx: Ctx,
   { path }: Pick<IncomingFile, 'path'>,
+  shown?: ShownPart,
 ): Promise<Result<AnswerImage, ImageRefusal>> {
-  const stored = await storeImage(ctx.files, { path }, pictureSize);
+  const stored = await storeImage(ctx.files, { path }, { ...pictureSize, shown });
   return stored.ok ? ok({ ...stored.value, id: fileId(stored.value) }) : stored;
 }
 

@@ -45,6 +45,13 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/questions/:key/ajout',
     'dossier/questions/:key/disposition',
   ]),
+  ...because('It writes answers from a Word file: see word-import.story.test.ts.', [
+    'dossier/word',
+    'dossier/word/:id',
+    'dossier/word/:id/abandon',
+    'dossier/word/:id/annulation',
+    'dossier/word/:id/parties',
+  ]),
   ...because('It organises the team’s own work.', [
     'dossier/equipe',
     'dossier/questions/:key/responsable',

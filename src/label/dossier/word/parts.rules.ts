@@ -1,0 +1,90 @@
+// The parts of a Word file as they are kept until its import, and the question to which each goes.
+import type { WordNotice } from '#kit/word/messages.ts';
+import { headingSource, type Pictures, sectionText } from './section-text.rules.ts';
+import type { Section } from './sections.rules.ts';
+
+export interface Part extends Pick<Section, 'kind' | 'title' | 'question' | 'continues'> {
+  /** In syntax 2, with Word's level. Empty if it has none. */
+  readonly heading: string;
+  readonly text: string;
+  /** The rank of the part under whose heading it comes. */
+  readonly parent: number | null;
+  /** In syntax 2, the answer as it was exported, if this draft ever had it. */
+  readonly base?: string;
+}
+
+export interface ReadFile {
+  readonly parts: readonly Part[];
+  readonly notices: readonly WordNotice[];
+  readonly lostPictures: number;
+}
+
+/** A question, left out, with its parent, with the part before, or not chosen yet. */
+export type Place = `q:${string}` | 'out' | 'parent' | 'previous' | '';
+
+export function partsOf(
+  sections: readonly Section[],
+  pictures: Pictures,
+  bases: ReadonlyMap<Section, string>,
+): Part[] {
+  let above: { rank: number; level: number }[] = [];
+  return sections.map((section, rank) => {
+    const { kind, title, heading, question, continues } = section;
+    // A document's title has no part under it, and Totem's own file has none under another.
+    const level = kind === 'written' && (heading?.level || (continues && 10));
+    above = above.filter((one) => level && one.level < level);
+    const parent = above.at(-1)?.rank ?? null;
+    if (kind === 'written' && (heading?.level || !(heading || continues || title)))
+      above.push({ rank, level: heading?.level ?? 9 });
+    const base = bases.get(section);
+    return {
+      kind,
+      title: title.slice(0, 300),
+      question,
+      parent,
+      heading: heading ? headingSource(heading) : '',
+      text: sectionText(section, pictures),
+      ...(continues && { continues }),
+      ...(base !== undefined && { base }),
+    };
+  });
+}
+
+/** A part goes to the question that its heading names, or with its parent. Any other is asked about. */
+export function proposedPlaces(parts: readonly Part[]): Place[] {
+  const holdsQuestions = new Set<number>();
+  for (const [rank, { question, parent }] of [...parts.entries()].reverse())
+    if (parent !== null && (question !== null || holdsQuestions.has(rank))) holdsQuestions.add(parent);
+  return parts.map(({ kind, question, parent, text, continues }, rank): Place => {
+    if (question !== null) return `q:${question}`;
+    if (kind === 'generated' || (holdsQuestions.has(rank) && text === '')) return 'out';
+    if (parent === null) return continues ? 'previous' : '';
+    return holdsQuestions.has(parent) && !continues ? '' : 'parent';
+  });
+}
+
+/** Each part's question. Null for one that is left out. */
+export function destinations(parts: readonly Part[], places: readonly Place[]): (string | null)[] {
+  const found: (string | null)[] = [];
+  for (const [rank, { parent }] of parts.entries()) {
+    const place = places[rank] ?? '';
+    if (place === 'parent' || place === 'previous')
+      found.push(found[place === 'parent' ? (parent ?? -1) : rank - 1] ?? null);
+    else found.push(place.startsWith('q:') ? place.slice(2) : null);
+  }
+  return found;
+}
+
+/** The answer that these parts make. The heading that names the question is not repeated in it. */
+export function joinedText(parts: readonly Part[], question: string): string {
+  const text = parts
+    .flatMap((part) => [
+      part.question === question || part.kind === 'exported' ? '' : part.heading,
+      part.text,
+    ])
+    .filter(Boolean)
+    .join('\n\n');
+  const headings = /^#{1,6}(?= )/gm;
+  const [highest] = text.match(headings)?.sort() ?? [];
+  return text.replace(headings, (signs) => (signs === highest ? '##' : '###'));
+}
