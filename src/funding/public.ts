@@ -1,5 +1,6 @@
 // The door that answers: calls and awards, with the rules by which their euros and results are read.
 
+export { awardHolderSql } from './amendments/holder.queries.ts';
 export { closingGrantDrafts } from './applicants/closing-drafts.queries.ts';
 export { juryCallOf } from './applications/jury.queries.ts';
 export { awardsTo, grantSummaries, readAwards } from './applications/queries.ts';

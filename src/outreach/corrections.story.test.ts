@@ -108,6 +108,6 @@ story('any company joins a mission; its results are corrected, and the mission w
   await correct(office, result, 'withdraw');
   assert.doesNotMatch((await office.get(path)).text, /120\s000/);
   await correct(office, `${path}/annulation`, 'withdraw');
-  assert.equal((await world.visitor().get(`${path}/presse`)).status, 404);
+  (await world.visitor().get(`${path}/presse`)).shows('Erreur de saisie').lacks('Connue');
   says(await correct(office, `${path}/annulation`, 'restore'), 200, 'Connue');
 });

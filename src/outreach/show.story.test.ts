@@ -45,7 +45,7 @@ onPeople('a founder finds her trip, and a buyer’s request reaches her at once'
   assert.equal(await askToMeet(world, slug, 'early@fund.invalid'), 'waiting', 'it is no delegate yet');
 
   await team.post(`${mission}/ajout`, { actor: name });
-  await present(team, { [`stand-${slug}`]: 'B12' });
+  await present(team, { [`stand-${slug}`]: 'B12', tell: false });
   assert.equal(await askToMeet(world, slug, investor.email), 'forwarded');
   (await home()).shows(w.youGo, filled(w.stand, 'B12'), filled(w.requests, 1));
   await manager.send(
@@ -68,7 +68,7 @@ onPeople(
     };
     await team.post('/international/nouvelle-mission', plan);
     await team.post(`${mission}/ajout`, { actor: name });
-    await present(team, { [`stand-${slug}`]: 'B12' });
+    await present(team, { [`stand-${slug}`]: 'B12', tell: false });
     assert.equal(await askToMeet(world, slug, 'one@fund.invalid'), 'waiting');
     assert.equal(await toldOfStand(world), 1, 'the buyer’s confirmation');
     await team.post(`${mission}/modification`, { ...plan, requestsTo: 'team' });

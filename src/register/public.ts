@@ -219,6 +219,7 @@ export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
+export { countMeetingVisitors } from './introductions/shows.queries.ts';
 export { brochureLetterhead, withDefaultLogo } from './logos/letterhead.queries.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { logoPath, monogramOf, type StoredLogo } from './logos/rules.ts';

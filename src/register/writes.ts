@@ -35,4 +35,10 @@ export async function storePerimeter(
     on conflict (territory_id) do update set codes = excluded.codes, set_at = excluded.set_at`.execute(tx);
   return { event: 'perimeter.set', subject: `register/perimeter/${territoryId}`, data: { codes } };
 }
+
+/** For two missions that become one. */
+export async function moveIntroductions(tx: Tx, from: string, to: string): Promise<void> {
+  await sql`update register.introduction set mission = ${to} where mission = ${from}`.execute(tx);
+}
+
 export { addViews, storeViewCounting } from './page-views/writes.ts';

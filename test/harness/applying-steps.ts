@@ -23,7 +23,7 @@ export const request = {
 };
 
 /** A programme of its own with one call, open until 30 November 2026. */
-export async function openCall(world: World, changes: Fields = {}) {
+export async function openCall(world: World, changes: Fields = {}, envelope: Fields = {}) {
   const programme = await ownProgramme(world);
   const operator = await programme.person('Chloé', ['operator', 'operator']);
   const manager = await programme.person('Bruno', ['fund_manager', 'fund']);
@@ -36,6 +36,7 @@ export async function openCall(world: World, changes: Fields = {}) {
     manager: programme.ids.get('fund') ?? '',
     siret: rehearsalSirets[0],
     iban: rehearsalIbans[0],
+    ...envelope,
   });
   says(opened, 200);
   const published = await fills(manager, `${opened.path}/appel`, {

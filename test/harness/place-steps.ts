@@ -28,9 +28,13 @@ export const missionPlan = {
   endsOn: '2027-03-05',
 };
 
-export async function announceMission(team: Visitor, listPath: string): Promise<SeenPage> {
+export async function announceMission(
+  team: Visitor,
+  listPath: string,
+  changes: Record<string, string> = {},
+): Promise<SeenPage> {
   const form = await team.follow(await team.get(listPath), missionWords.create);
-  return team.send(form.form(missionWords.create), missionPlan);
+  return team.send(form.form(missionWords.create), { ...missionPlan, ...changes });
 }
 
 export const callDetails = {

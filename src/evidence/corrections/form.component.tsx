@@ -1,4 +1,5 @@
 // The page on which a record is corrected, withdrawn or restored. See docs/reference/extending.md#a-correction.
+
 import type { ComponentChildren } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -18,6 +19,7 @@ import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
@@ -56,11 +58,17 @@ interface Declaration<Thing, Code extends string, F> {
   /** Without fields, the record can only be withdrawn. */
   readonly fields?: FieldsFor<F, Thing>;
   page(visit: Visit, thing: Thing): CorrectionPage<Shown<ValueOf<NoInfer<F>>>>;
+  /** The box that tells those whom the change concerns, which the page ticks, and whom it mails. */
+  readonly tell?: {
+    field(visit: Visit, thing: Thing): FormField<boolean>;
+    mails(visit: Visit, thing: Thing): Mailed | null;
+  };
   /** Calls `correctRecord`. */
   act(
     visit: Visit,
     thing: Thing,
     request: CorrectionRequest<ValueOf<NoInfer<F>>>,
+    tells: boolean,
   ): Promise<Result<CorrectionAction, FormRefusal<NoInfer<Code> | CorrectionRefusal | FieldRefusal>>>;
   readonly refusals: Readonly<Record<Code, Said>>;
 }
@@ -75,7 +83,9 @@ interface Loaded {
   readonly offered: readonly CorrectionAction[];
 }
 
-type Answered = Pick<CorrectionRequest, 'action' | 'values' | 'former' | 'reason'>;
+type Answered = Pick<CorrectionRequest, 'action' | 'values' | 'former' | 'reason'> & {
+  readonly tell: boolean;
+};
 
 export function correctionScreens<Thing, Code extends string, F extends FieldOrFields = Record<never, never>>(
   declaration: Declaration<Thing, Code, F>,
@@ -89,11 +99,13 @@ export function correctionScreens<Thing, Code extends string, F extends FieldOrF
       const hasQuestions = formContent(field, {}, visit.lang).questions.length > 0;
       return { thing, page, field, history, offered: offeredActions(page, history, hasQuestions) };
     },
-    fields: ({ lang }, loaded) => correctionFields(loaded, lang),
+    fields: (visit, loaded) =>
+      correctionFields(loaded, visit.lang, declaration.tell?.field(visit, loaded.thing) ?? ask.fixed(false)),
+    mails: (visit, { thing }) => declaration.tell?.mails(visit, thing) ?? null,
     page: ({ lang }, loaded) => pageOf(loaded, lang),
-    act: (visit, { thing, page: { record } }, { values, key }) => {
+    act: (visit, { thing, page: { record } }, { values: { tell, ...values }, key }) => {
       const request = { ...values, record, formPath: visit.path, key };
-      return declaration.act(visit, thing, request as CorrectionRequest<ValueOf<F>>);
+      return declaration.act(visit, thing, request as CorrectionRequest<ValueOf<F>>, tell);
     },
     refusals: { ...declaration.refusals, ...correctionRefusals },
     // A withdrawal stays on this page, which confirms it and offers to undo it.
@@ -112,7 +124,11 @@ function offeredActions(
 }
 
 /** The button that was pressed, the record's fields, which are read only for a correction, and the reason. */
-function correctionFields({ page, field, offered }: Loaded, lang: Lang): FormField<Answered> {
+function correctionFields(
+  { page, field, offered }: Loaded,
+  lang: Lang,
+  tell: FormField<boolean>,
+): FormField<Answered> {
   const w = inLang(correctionWords, lang);
   const actionOf = (asked: string): CorrectionAction | null =>
     offered.find((one) => one === (asked || offered[0])) ?? null;
@@ -128,6 +144,7 @@ function correctionFields({ page, field, offered }: Loaded, lang: Lang): FormFie
       .onlyIf(isCorrection)
       .map((former) => former ?? {}),
     reason: page.isDraft ? reason.or(w.draftReason) : reason,
+    tell,
   });
 }
 
@@ -148,6 +165,7 @@ function pageOf({ page, field, history, offered }: Loaded, lang: Lang): WithValu
     before: withdrawal && <Notice kind="success" text={w.withdrawnOn(formatDay(withdrawal.at, lang))} />,
     closed: page.closed ?? null,
     saved: page.saved && !withdrawal ? { values: page.saved } : null,
+    values: { tell: true },
     button: offered.map((value) => ({ ...buttons[value], name: 'act', value })),
     after: (
       <>

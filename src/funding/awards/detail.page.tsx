@@ -86,6 +86,7 @@ import { WithdrawnRefusals } from '../refusal-withdrawals/section.component.tsx'
 import { startupWords } from '../startups/messages.ts';
 import { AccountFacts, accountsFor } from './account.component.tsx';
 import { applicationActions } from './buttons.component.ts';
+import { missionsSection } from './missions.component.tsx';
 import { nextStep } from './next-step.component.tsx';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
@@ -304,6 +305,7 @@ async function sectionsOf(
     apercu: (
       <>
         <AwardOverview {...reading} award={application} />
+        {await missionsSection(visit, application)}
         {notes}
       </>
     ),

@@ -26,6 +26,7 @@ import { lastTotal, runningTotals } from '../model/running-totals.rules.ts';
 import { reportOpensOn } from '../model/yearly-report.rules.ts';
 import { StartupList } from '../startups/list.component.tsx';
 import { startupWords } from '../startups/messages.ts';
+import { MissionFiguresNotice, proposedFromMissions } from './missions.component.tsx';
 import { endsEarly, proposedKind } from './report-due.rules.ts';
 import { earlierTotalText, reportingWords } from './reporting.messages.ts';
 import type { StepPage, StepReading } from './step-content.component.ts';
@@ -120,7 +121,7 @@ function resultValues({ results }: Report, lang: Lang): Record<string, string> {
 
 /** A report that was returned is the start of the next one, unless it ended the award too early. */
 export function reportForm(reading: StepReading): StepPage {
-  const { visit, application, filling, startups } = reading;
+  const { visit, application, filling, startups, missions } = reading;
   const { lang } = visit;
   const { today } = actionContextOf(visit);
   const w = inLang(stepWords, lang);
@@ -156,6 +157,7 @@ export function reportForm(reading: StepReading): StepPage {
             <span>{startupWords.editFirst[lang]}</span>
           </p>
         )}
+        {!returned && <MissionFiguresNotice visit={visit} award={application} missions={missions} />}
         <StartupList lang={lang} startups={startups} />
       </>
     ),
@@ -165,7 +167,9 @@ export function reportForm(reading: StepReading): StepPage {
       kind: keptKind ?? proposedKind(application, today),
       said: returned?.said ?? '',
       withStartups: 'yes',
-      ...(returned && { ...spentValues(application, returned, lang), ...resultValues(returned, lang) }),
+      ...(returned
+        ? { ...spentValues(application, returned, lang), ...resultValues(returned, lang) }
+        : proposedFromMissions(application, missions, lang)),
     },
     questions: [
       kindQuestion(application, today, lang),

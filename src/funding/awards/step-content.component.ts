@@ -1,6 +1,7 @@
 import type { LetterTemplate } from '#intake/public.ts';
 import type { ExclusionCheck } from '#jury/parts.tsx';
 import type { Lang } from '#kit/base/i18n.ts';
+import type { FundedMission } from '#kit/context/trade-show.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { Revision } from '#kit/forms/declare-form.tsx';
 import type { Filling } from '#kit/questionnaire/filling.ts';
@@ -33,6 +34,8 @@ export interface StepReading extends Reading {
   readonly filling: Filling | null;
   /** The beneficiary's list, in a report's form. */
   readonly startups: readonly NamedStartup[];
+  /** Those that the award funds, in a report's form. */
+  readonly missions: readonly FundedMission[];
   readonly preview: ReviewPreview | null;
   /** In the forms of the terms, which only warns, and of the award. */
   readonly exclusions: ExclusionCheck | null;

@@ -36,6 +36,7 @@ import { listedStartups } from '../startups/queries.ts';
 import { accountNotice } from './account.component.tsx';
 import { readingOf } from './detail.page.tsx';
 import { checkExclusions } from './exclusions.component.ts';
+import { fundedMissions } from './missions.component.tsx';
 import { reportFilling } from './report-forms.component.tsx';
 import { reviewPreview } from './review-form.component.tsx';
 import type { StepPage, StepReading } from './step-content.component.ts';
@@ -105,6 +106,16 @@ function leadOf(step: Step, application: Application, lang: Lang): string {
   return (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[lang];
 }
 
+type ReportParts = Pick<StepReading, 'filling' | 'startups' | 'missions'>;
+
+async function reportParts({ visit, application }: Reading): Promise<ReportParts> {
+  return {
+    filling: await reportFilling(visit, application),
+    startups: await listedStartups(visit.ctx, application.id),
+    missions: await fundedMissions(visit, application),
+  };
+}
+
 /** The form of one step: its rights, files, title and notices, around the questions that `own` gives. */
 export function stepForm(
   step: Step,
@@ -136,8 +147,7 @@ export function stepForm(
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         clauses: step === 'reissue' ? await lastClauses(visit.ctx, reading.application.id) : null,
-        filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
-        startups: step === 'report' ? await listedStartups(visit.ctx, reading.application.id) : [],
+        ...(step === 'report' ? await reportParts(reading) : { filling: null, startups: [], missions: [] }),
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
         parties: step === 'claim' ? await letterParties(visit.ctx, reading.application) : null,
         documentLang:

@@ -220,6 +220,7 @@ export const kinds: Phrases = {
   'mission.surveyed': ['a envoyé le questionnaire d’une mission', 'sent a mission’s questionnaire'],
   'mission.joined': ['a inscrit une entreprise à une mission', 'added a company to a mission'],
   'mission.left': ['a retiré une entreprise d’une mission', 'removed a company from a mission'],
+  'mission.merged': ['a fusionné deux missions', 'merged two missions'],
   'mission.measured': ['a enregistré le résultat d’une mission', 'recorded a mission’s result'],
   'nomination.effected': [
     'a prononcé une nomination sans scrutin',

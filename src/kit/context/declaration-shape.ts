@@ -9,7 +9,7 @@ import type { IssuedShape } from './issued-shape.ts';
 import type { LinkKind } from './link-kind.ts';
 import type { MailTopic } from './mail-topic.ts';
 import type { Purpose } from './purposes.ts';
-import type { TradeShow } from './trade-show.ts';
+import type { FundedMission, MeetingNews, TradeShow } from './trade-show.ts';
 
 /** What an erasure removes. */
 export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
@@ -250,6 +250,10 @@ export interface Declaration<Ctx> {
   readonly mail?: readonly MailTopic[];
   /** Reads the mission that a lower module's row names by its slug. */
   readonly findTradeShow?: (ctx: Ctx, slug: string) => Promise<TradeShow | null>;
+  /** Reads the missions that an award funds. */
+  readonly findFundedMissions?: (ctx: Ctx, awardId: string) => Promise<FundedMission[]>;
+  /** Mails those who asked for a meeting at a mission, in the transaction that changes it. */
+  readonly tellMeetings?: (tx: Tx, ctx: Ctx, news: MeetingNews) => Promise<void>;
   readonly obligations?: readonly ObligationShape<Ctx>[];
   readonly numbers?: readonly NumberSeries[];
   /** What a table's `expires` cannot say. */

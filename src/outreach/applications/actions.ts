@@ -34,7 +34,7 @@ import { findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { type AddActor, withAddedActors } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
-import { updateSeats } from '../winners/seats.actions.ts';
+import { updateSeats, updateSeatsAndTell } from '../winners/seats.actions.ts';
 import { applicationMails } from './messages.ts';
 import { juryCallOf, requestsOf } from './queries.ts';
 import { asksCorrection, examines, isAuthor, placeRequests, stateOnLeaving, takesRequests } from './rules.ts';
@@ -104,7 +104,7 @@ export async function assignToJury(
 export function leaveCall(
   hand: ActionContext,
   seen: Held,
-  { values, key }: Submitted<{ readonly becomes: string }>,
+  { values, key }: Submitted<{ readonly becomes: string; readonly tell: boolean }>,
 ): Done {
   return changeApplication(hand, 'either', seen, key, async (tx, { call, application }) => {
     const [state, at] = [stateOnLeaving(application), hand.ctx.now()];
@@ -122,12 +122,15 @@ export function leaveCall(
       };
       await mailTeams(tx, at, { ...team, ...about }, mail, named);
     }
-    return ok([applicationEvent(application, 'left'), ...(await updateSeats(hand.ctx, tx, call))]);
+    return ok([
+      applicationEvent(application, 'left'),
+      ...(await updateSeatsAndTell(hand, tx, call, values.tell)),
+    ]);
   });
 }
 
 /** Undoes a decision or a withdrawal, so that it can be decided again. */
-export function reopenApplication(hand: ActionContext, seen: Held, key: string): Done {
+export function reopenApplication(hand: ActionContext, seen: Held, key: string, tells = false): Done {
   return changeApplication(hand, 'team', seen, key, async (tx, { call, application }) => {
     if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
     if (isUndecided(application)) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
@@ -140,7 +143,10 @@ export function reopenApplication(hand: ActionContext, seen: Held, key: string):
     await mailApplicants(tx, hand, call, [application], ({ name }, lang) =>
       wordedAbout(applicationMails.reopened, { text: name }, lang),
     );
-    return ok([applicationEvent(application, 'reopened'), ...(await updateSeats(hand.ctx, tx, call))]);
+    return ok([
+      applicationEvent(application, 'reopened'),
+      ...(await updateSeatsAndTell(hand, tx, call, tells)),
+    ]);
   });
 }
 

@@ -25,6 +25,7 @@ import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, isUndecided, presentName, shownActor } from '../calls/application.rules.ts';
 import { applicationPath, applicationsPath, applyPath } from '../calls/call.rules.ts';
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
+import { seatLink } from '../calls/trip.component.tsx';
 import { ProfilesNotice } from '../winners/profiles.component.tsx';
 import { profileWords } from '../winners/profiles.messages.ts';
 import { profilesPath } from '../winners/profiles.queries.ts';
@@ -158,6 +159,7 @@ export async function drawApplication(
   const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, visit.ctx.now());
   const form = { visit, thing: reading };
   const offering = await withOwnOffer(visit, reading);
+  const seat = await seatLink(visit, call);
   const done = visit.url.searchParams.get('fait');
   return page(visit, {
     title: presentName(application),
@@ -186,6 +188,7 @@ export async function drawApplication(
     body: (
       <>
         <dl class="facts">
+          {seat && <Fact term={w.prize}>{seat}</Fact>}
           <Fact term={w.number}>{application.number}</Fact>
           <Fact term={isByTeam ? w.filedByTeam : w.filedAt}>{filedAt && formatInstant(filedAt, lang)}</Fact>
           {reason !== '' && (

@@ -15,7 +15,9 @@ import { actorSuggestions } from '#register/parts.tsx';
 import { kinds } from '#register/public.ts';
 import { sirenOf } from '../calls/application.rules.ts';
 import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.ts';
-import { mailedOnLeaving, toApplicants, toOrganisers } from '../calls/mailed.component.ts';
+import { mailedOnLeaving, toApplicants, toOrganisers, withVisitors } from '../calls/mailed.component.ts';
+import { tellField } from '../missions/news.component.ts';
+import { newsWords } from '../missions/news.messages.ts';
 import type { AddActor } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
 import { winnerOffers } from '../winners/profiles.queries.ts';
@@ -40,10 +42,17 @@ const shared = {
   back: (_: Visit, reading: Reading): string => pathOf(reading),
 };
 
+function tellVisitorsField(visit: Visit, { call, application }: Reading): FormField<boolean> {
+  return tellField(visit, newsWords.tellVisitors, call.mission !== null && application.seat !== null);
+}
+
 export const leaveForm: DeclaredForm<Reading> = fieldForm({
   ...shared,
   load: (visit) => readApplication(visit),
-  fields: { becomes: ask.hidden() },
+  fields: (visit: Visit, reading: Reading) => ({
+    becomes: ask.hidden(),
+    tell: tellVisitorsField(visit, reading),
+  }),
   form: ({ lang }, reading) => {
     const w = inLang(applicationWords, lang);
     const becomes = stateOnLeaving(reading.application) ?? 'withdrawn';
@@ -52,27 +61,33 @@ export const leaveForm: DeclaredForm<Reading> = fieldForm({
     return {
       path: pathOf(reading),
       hidden: { act: 'leave', becomes },
+      values: { tell: true },
       folded: label,
       intro,
       button: { label, kind: 'danger' },
     };
   },
-  mails: mailedOnLeaving,
+  mails: (visit, reading) =>
+    withVisitors(visit, reading.call, [reading.application], mailedOnLeaving(visit, reading)),
   act: (visit, reading, sent) => leaveCall(actionContextOf(visit), reading, sent),
 });
 
 export const reopenForm: DeclaredForm<Reading> = fieldForm({
   ...shared,
   load: examinedApplication,
+  fields: (visit: Visit, reading: Reading) => ({ tell: tellVisitorsField(visit, reading) }),
   form: ({ lang }, reading) => ({
     path: pathOf(reading),
     hidden: { act: 'reopen' },
+    values: { tell: true },
     folded: applicationWords.reopen[lang],
     intro: applicationWords.reopenLead[lang],
     button: { label: applicationWords.reopen[lang], kind: 'secondary' },
   }),
-  mails: (visit, { application }) => toApplicants(visit, [application]),
-  act: (visit, reading, { key }) => reopenApplication(actionContextOf(visit), reading, key),
+  mails: (visit, { call, application }) =>
+    withVisitors(visit, call, [application], toApplicants(visit, [application])),
+  act: (visit, reading, { values, key }) =>
+    reopenApplication(actionContextOf(visit), reading, key, values.tell),
 });
 
 export const deleteForm: DeclaredForm<Reading> = fieldForm({

@@ -131,6 +131,7 @@ export function editCall(
   hand: ActionContext,
   loaded: PlaceCall,
   { values: details, key }: Submitted<NewCall>,
+  tellsOfPrize = false,
 ): Done {
   return changeCall(hand, loaded, key, async (tx, call) => {
     const applications = await concernedApplications({ db: readOnly(tx) }, call);
@@ -142,11 +143,14 @@ export function editCall(
       faults.push({ field: 'prize', code: 'RESULTS_ARE_PUBLIC' });
     if (faults.length > 0) return refuse(...faults);
     await updateRow(tx, 'outreach.call', call.id, columnsOf(details));
+    const edited = { ...call, ...details.reward };
+    if (tellsOfPrize && edited.mission !== call.mission && call.state === 'published')
+      await mailApplicants(tx, hand, edited, applications, (_, lang) => callMails.newPrize[lang]);
     const undecided = applications.filter(({ state }) => state === 'draft' || state === 'filed');
     const { closesOn, closesAt = call.closesAt } = details;
     const isMoved = closesOn !== call.closesOn || closesAt !== call.closesAt;
     if (isMoved && call.state === 'published' && !call.resultsAt)
-      await mailApplicants(tx, hand, call, undecided, (_, lang) =>
+      await mailApplicants(tx, hand, edited, undecided, (_, lang) =>
         closesAt
           ? closingSentence({ closesOn, closesAt }, lang, hasClosed({ closesOn, closesAt }, hand.ctx.now()))
           : worded(callMails.newDate, { day: closesOn }, lang),

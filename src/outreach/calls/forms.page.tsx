@@ -23,6 +23,7 @@ import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
 import { siretFacts } from '#register/public.ts';
 import { newMissionPath, outreachPermissions } from '../core/access.rules.ts';
 import { missionWords } from '../missions/messages.ts';
+import { tellField } from '../missions/news.component.ts';
 import { listMissions } from '../missions/queries.ts';
 import { callCrumbs, callsCrumb, managedCall } from './access.page.ts';
 import {
@@ -71,7 +72,7 @@ async function offeredPrizes(visit: Visit, owner: PlaceCall['owner'], call?: Pla
   const missions = (await listMissions(ctx)).filter(
     (one) =>
       one.slug === call?.mission ||
-      (one.endsOn >= today && (owner.kind === 'territory' ? one.owner?.id === owner.id : !one.owner)),
+      (one.endsOn >= today && (owner.kind === 'territory' ? one.owner?.id === owner.id : one.isProgrammes)),
   );
   const prizes = {
     ...Object.fromEntries(missions.map(({ slug, name }) => [`mission:${slug}`, w.seatIn(name[lang])])),
@@ -84,6 +85,7 @@ async function offeredPrizes(visit: Visit, owner: PlaceCall['owner'], call?: Pla
 interface TypedCall extends NewCall {
   /** False when the page has yet to confirm a closing that has passed. */
   readonly allowsPast: boolean;
+  readonly tell: boolean;
 }
 
 /** The box is shown once such a closing was refused. A post without `closingAsked` is not asked. */
@@ -115,6 +117,11 @@ function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField
         .choice(w.prize, prizes, { kind: 'radio', hint: w.prizeHint })
         .map(rewardOf, prizeKey)
         .named('prize'),
+      tell: tellField(
+        visit,
+        w.tellOfPrize,
+        live !== null && Object.keys(prizes).some((key) => rewardOf(key).mission),
+      ),
       places: ask.integer(w.places, { min: 1, max: placesMax }),
       opensOn: ask.day(w.opensOn),
       closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
@@ -247,13 +254,19 @@ export const editCallForm: ActScreens = fieldScreens({
     crumbs: callCrumbs(lang, call),
     hidden: { closingAsked: 'yes', foundersAsked: 'yes' },
     saved: { ...call, reward: call },
+    values: { tell: true },
     button: callWords.save[lang],
   }),
   mails: (visit, { call }) =>
     call.state === 'published' && !call.resultsAt
-      ? toApplicantsIn(visit, call, ['draft', 'filed'], mailConditions.closingChanged)
+      ? toApplicantsIn(
+          visit,
+          call,
+          ['draft', 'filed'],
+          call.mission ? callWords.ifClosingOrPrize : mailConditions.closingChanged,
+        )
       : null,
-  act: (visit, { call }, sent) => editCall(actionContextOf(visit), call, sent),
+  act: (visit, { call }, sent) => editCall(actionContextOf(visit), call, sent, sent.values.tell),
   refusals,
 });
 

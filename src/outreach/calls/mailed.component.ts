@@ -1,8 +1,10 @@
 // Whom the forms of a call for places mail.
+
 import type { Said } from '#kit/base/i18n.ts';
 import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { countHolders } from '#people/public.ts';
+import { countMeetingVisitors } from '#register/public.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { addressesOfApplicants } from './addresses.queries.ts';
 import type { Application } from './application.rules.ts';
@@ -46,4 +48,16 @@ export async function mailedOnLeaving(
   const own = await toApplicants(visit, [held.application]);
   if (held.application.state !== 'chosen') return own;
   return { to: own.to + (await toOrganisers(visit, held)).to, atMost: true };
+}
+
+/** Adds the visitors who asked to meet these winners at the call's mission. They are told only if the form's box is ticked. */
+export async function withVisitors(
+  { ctx }: Visit,
+  { mission }: PlaceCall,
+  winners: readonly Application[],
+  mailed: Counted,
+): Counted {
+  const [own, slugs] = [await mailed, winners.flatMap((one) => one.actor?.slug ?? [])];
+  const visitors = mission ? await countMeetingVisitors(ctx, mission, slugs) : 0;
+  return visitors > 0 ? { ...own, to: own.to + visitors, atMost: true } : own;
 }

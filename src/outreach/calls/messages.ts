@@ -5,6 +5,14 @@ import { refusals } from '../core/messages.ts';
 import type { ApplicationState } from './application.rules.ts';
 
 export const callWords = {
+  tellOfPrize: {
+    fr: 'Prévenir les candidats si la mission change',
+    en: 'Tell the applicants if the mission changes',
+  },
+  ifClosingOrPrize: {
+    fr: 'Si la clôture ou la mission change',
+    en: 'If the deadline or the mission changes',
+  },
   calls: { fr: 'Appels', en: 'Calls' },
   call: { fr: 'Appel', en: 'Call' },
   create: { fr: 'Créer un appel', en: 'Create a call' },
@@ -105,6 +113,10 @@ export const ownFields: readonly OwnField[] = [
 ];
 
 export const callMails = {
+  newPrize: {
+    fr: 'Ce que cet appel offre à ses lauréats a changé. Si cela ne vous convient plus, vous pouvez retirer votre candidature.',
+    en: 'What this call gives its winners has changed. If it no longer suits you, you can withdraw your application.',
+  },
   newDate: {
     fr: 'Le dernier jour des candidatures est désormais le {day}.',
     en: 'The last day for applications is now {day}.',

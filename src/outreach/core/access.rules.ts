@@ -7,7 +7,8 @@ import type { Mission, MissionPlan } from './model.rules.ts';
 export const outreachPermissions = {
   'outreach.steer': ['programme_office'],
   'outreach.write': ['programme_office', 'fund_manager'],
-  'mission.write': ['programme_office', 'fund_manager', 'territory_lead', 'territory_editor'],
+  'mission.write': ['programme_office', 'fund_manager', 'territory_lead', 'territory_editor', 'beneficiary'],
+  'mission.hold': ['territory_lead', 'territory_editor', 'beneficiary'],
   'mission.own': ['territory_lead', 'territory_editor'],
   'call.manage': ['territory_lead', 'territory_editor', 'programme_office'],
   'call.apply': ['beneficiary'],
@@ -26,16 +27,21 @@ export function mayWrite(hand: ActionContext, call: Call | null = null): boolean
   return withAnyMandate(hand, (one) => writes(one, call));
 }
 
-/** A territory's mission is its team's alone. */
+/**
+ * A funded mission is run by whoever holds its award today, and another by the territory that announced it. The programme also
+ * runs those that no territory announced.
+ */
 export function runsMission(
   hand: ActionContext,
-  { owner, award }: Pick<Mission, 'owner' | 'award'>,
+  { owner, award, holderId, isProgrammes }: Pick<Mission, 'owner' | 'award' | 'holderId' | 'isProgrammes'>,
 ): boolean {
-  return owner ? may(hand.viewer, outreachPermissions, 'mission.own', owner.id) : writes(hand, award?.call);
+  const teamId = holderId ?? owner?.id;
+  if (teamId && may(hand.viewer, outreachPermissions, 'mission.hold', teamId)) return true;
+  return isProgrammes && writes(hand, award?.call);
 }
 
-export function missionArea({ owner }: Pick<MissionPlan, 'owner'>): Area {
-  return owner ? 'places' : 'international';
+export function missionArea({ isProgrammes }: Pick<MissionPlan, 'isProgrammes'>): Area {
+  return isProgrammes ? 'international' : 'places';
 }
 
 export const abroadPath = '/international';

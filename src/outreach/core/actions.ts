@@ -33,14 +33,14 @@ export function writeAct(
   ctx: Ctx,
   key: string,
   { slug, ...event }: OutreachEvent,
-  write: (tx: Tx<OutreachTables>) => Promise<unknown>,
+  write: (tx: Tx<OutreachTables>, untyped: Tx) => Promise<unknown>,
 ): Written {
   const [kind] = event.event.split('.');
   return runAction<{ slug: string }, Refused>(ctx, {
     allowed: those(outreachPermissions, kind === 'mission' ? 'mission.write' : 'outreach.write'),
     once: key,
     work: async (tx) => {
-      await write(tx.withTables<OutreachTables>());
+      await write(tx.withTables<OutreachTables>(), tx);
       return ok({ slug });
     },
     events: { ...event, subject: `outreach/${kind}/${slug}` },

@@ -11,8 +11,7 @@ import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { placeSaid } from '#label/public.ts';
-import { type Actor, cityName, placeText, sectorsOf } from '#register/public.ts';
+import { type Actor, placeText, sectorsOf } from '#register/public.ts';
 import { abroadPath, ownMissionsPath } from './access.rules.ts';
 import { words } from './messages.ts';
 import type { Count, MissionMeasure, MissionPlan } from './model.rules.ts';
@@ -31,21 +30,6 @@ export function missionCrumbs(lang: Lang, { owner }: Pick<MissionPlan, 'owner'>,
 export function cited(source: Count['source'], lang: Lang) {
   if (source === 'ledger') return words.ledger[lang];
   return source.url ? <a href={source.url}>{source.name}</a> : source.name;
-}
-
-export function whereAndWhen(plan: MissionPlan, lang: Lang): string {
-  return `${missionPlace(plan, lang)}, ${missionDates(plan, lang)}`;
-}
-
-export function missionPlace(plan: MissionPlan, lang: Lang): string {
-  return placeSaid({ ...plan, city: cityName(plan, lang) }, lang);
-}
-
-export function missionDates(plan: MissionPlan, lang: Lang): string {
-  const [from, to] = [formatPartialDate(plan.startsOn, lang), formatPartialDate(plan.endsOn, lang)];
-  const isOneMonth = plan.startsOn.slice(0, 7) === plan.endsOn.slice(0, 7);
-  const first = isOneMonth ? from.replace(/\s.*/, '') : from;
-  return from === to ? from : words.dates[lang](first, to);
 }
 
 export function sectorAndTown(actor: Actor, lang: Lang): string {
@@ -80,10 +64,12 @@ interface Props {
   /** Of one set of books. */
   readonly awards: readonly Award[];
   readonly names: readonly MeasureName[];
+  /** What their missions have published, which stands in for a result that no accepted report gives. */
+  readonly missions?: readonly { awardId: string | null; results: Partial<Record<MissionMeasure, number>> }[];
 }
 
 /** Each award once, its euros beside its results. The row null is the total. */
-export function AwardTable({ visit, awards, names }: Props) {
+export function AwardTable({ visit, awards, names, missions = [] }: Props) {
   const { lang } = visit;
   const w = inLang(words, lang);
   const title = (one: Award) =>
@@ -98,8 +84,20 @@ export function AwardTable({ visit, awards, names }: Props) {
     num: true,
     cell: (one: Award | null) => {
       const last = one && lastResult(one, name);
-      if (!last) return one ? w.unknown : '—';
-      return noted(resultSaid(name, last.value, lang), formatPartialDate(last.day, lang));
+      if (!one) return '—';
+      if (last) return noted(resultSaid(name, last.value, lang), formatPartialDate(last.day, lang));
+      const known = missions.flatMap(({ awardId, results }) =>
+        awardId === one.id ? (results[name] ?? []) : [],
+      );
+      if (known.length === 0) return w.unknown;
+      return noted(
+        resultSaid(
+          name,
+          known.reduce((sum, value) => sum + value),
+          lang,
+        ),
+        w.fromMissions,
+      );
     },
   }));
   return (

@@ -25,7 +25,7 @@ export function partialDateField(label: Said, options: { past?: boolean } = {}):
 export function tieField(ties: readonly Tie[]): FormField<Tie> {
   return ask.one(words.tie, ties, ({ id, title, standing, owner }, lang) => {
     const w = inLang(words, lang);
-    const name = owner ? w.ownFunds(owner.name) : (title?.[lang] ?? w.untied);
+    const name = title?.[lang] ?? (owner ? w.ownFunds(owner.name) : w.untied);
     return {
       value: id ?? owner?.id ?? standing,
       label: standing === 'rehearsal' ? `${name} — ${w.rehearsal}` : name,
@@ -34,10 +34,10 @@ export function tieField(ties: readonly Tie[]): FormField<Tie> {
 }
 
 /** The context of the mandate that may write for this funding. */
-export function ctxForTie(visit: Visit, { call, owner }: Tie): Ctx {
+export function ctxForTie(visit: Visit, { call, owner, holderId = owner?.id }: Tie): Ctx {
   const fits = (viewer: Viewer): boolean =>
-    owner
-      ? may(viewer, outreachPermissions, 'mission.own', owner.id)
+    holderId
+      ? may(viewer, outreachPermissions, 'mission.hold', holderId)
       : writes({ ...actionContextOf(visit), viewer }, call);
   return withMandate(visit, fits).ctx;
 }

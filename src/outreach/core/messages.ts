@@ -58,9 +58,10 @@ export const words = {
   awards: { fr: 'Aides attribuées', en: 'Awards' },
   noAward: { fr: 'Aucune aide attribuée pour l’instant.', en: 'No awards yet.' },
   awardsNote: {
-    fr: 'Grand livre au {day}. Engagé : attribué, annulations déduites. Payé : effectivement versé. Chaque résultat provient du dernier rapport accepté qui le mentionne.',
-    en: 'Ledger as of {day}. Committed: awarded, less cancellations. Paid: actually paid out. Each result comes from the latest accepted report that mentions it.',
+    fr: 'Grand livre au {day}. Engagé : attribué, annulations déduites. Payé : effectivement versé. Chaque résultat provient du dernier rapport accepté qui le mentionne, ou à défaut de la mission financée.',
+    en: 'Ledger as of {day}. Committed: awarded, less cancellations. Paid: actually paid out. Each result comes from the latest accepted report that mentions it, or else from the funded mission.',
   },
+  fromMissions: { fr: 'selon la mission', en: 'according to the mission' },
   costs: { fr: 'Coût des résultats', en: 'Cost of results' },
   costsNote: {
     fr: 'Une aide n’est comptée que si elle a donné lieu à un paiement et si son bénéficiaire a déclaré ce résultat. Une même aide peut figurer sur plusieurs lignes : n’additionnez pas les lignes.',
@@ -144,6 +145,10 @@ export const refusals = {
   COUNT_KNOWN: {
     fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé. S’il a été retiré, rétablissez-le.',
     en: 'This count is already recorded for that date. If your figure comes from a different source, include the source in the count’s name. If the existing count was withdrawn, restore it.',
+  },
+  OTHER_AWARD: {
+    fr: 'Ces deux missions sont financées par des aides différentes. Corrigez d’abord le financement de l’une d’elles.',
+    en: 'These two missions are funded by different awards. Correct the funding of one of them first.',
   },
   NO_AMOUNT: { fr: 'Saisissez au moins un montant.', en: 'Enter at least one amount.' },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },

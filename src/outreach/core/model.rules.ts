@@ -65,8 +65,10 @@ export interface Tie {
   readonly standing: Standing;
   /** The call behind it, which decides who may write. */
   readonly call?: Call;
-  /** The territory that runs a mission on its own. */
+  /** The territory that runs the mission, with its own funds or with its award. */
   readonly owner?: { readonly id: string; readonly name: string };
+  /** The organisation that holds the award, when it is the one that writes. */
+  readonly holderId?: string;
 }
 
 export const stages = ['expressions', 'candidates', 'laureates', 'mid_term'] as const;
@@ -144,8 +146,12 @@ export function mayStillRun({ endsOn }: Pick<MissionPlan, 'endsOn'>, today: stri
 
 export interface MissionPlan extends PlaceAbroad, Presentation {
   readonly requestsTo: RequestsTo;
-  /** The territory that runs it; null for the programme. */
+  /** The territory that runs it: the holder of its award, or without one its announcer. Null if that is no territory. */
   readonly owner: NamedTerritory | null;
+  /** The organisation that holds its award today. */
+  readonly holderId: string | null;
+  /** No territory announced it. */
+  readonly isProgrammes: boolean;
   readonly slug: string;
   readonly name: Said;
   readonly standing: Standing;
@@ -155,6 +161,8 @@ export interface MissionPlan extends PlaceAbroad, Presentation {
 
 export interface Mission extends MissionPlan {
   readonly award: Award | null;
+  /** The territory that announced it. */
+  readonly announcerId: string | null;
   /** The last turn of each profile ever added, with who goes for it today: null once it left the mission or the register. */
   readonly turns: readonly { actor: string; turn: number; goes: Actor | null }[];
   /** The last turn of each company that was added without a profile. An odd one is in the delegation. Once a `profile` has its SIREN, only `goes` is shown. */
@@ -167,6 +175,11 @@ export interface Mission extends MissionPlan {
   }[];
   /** The latest count of each measure and of each line of the budget: each counts from the beginning. */
   readonly results: readonly MissionResult[];
+}
+
+/** Null once the award is cancelled in full. */
+export function fundingAward({ award }: Pick<Mission, 'award'>): Award | null {
+  return award && stateOf(award) !== 'cancelled' ? award : null;
 }
 
 export interface MissionResult {

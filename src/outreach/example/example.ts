@@ -77,7 +77,7 @@ async function loadMissions(ctx: Ctx, { missions }: Facts): Promise<number> {
     if (!award) continue;
     const [startsOn, endsOn] = [addDays(award.filedOn, 14), addDays(award.filedOn, 17)];
     const tie = { id: award.id, title: null, standing: award.call.envelope.standing };
-    check(await planMission(ctx, null, submitted({ ...plan, startsOn, endsOn, tie }, once), slug));
+    check(await planMission(ctx, null, submitted({ ...plan, startsOn, endsOn, tie }, once), { slug }));
     const figures = [{ measure: 'contacts', value: BigInt(contacts) }] as const;
     const results = { figures, asOf: endsOn, source: { name: source, url: null } };
     check(await recordResults(ctx, { slug }, submitted(results, once)));

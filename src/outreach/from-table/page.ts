@@ -17,6 +17,7 @@ import { delegationOf, type MissionPlan, type Tie } from '../core/model.rules.ts
 import type { NewPlan } from '../missions/actions.ts';
 import { proposedRequestsTo, requestsToField } from '../missions/meeting-requests.page.ts';
 import { missionWords } from '../missions/messages.ts';
+import { mailedToConcerned, tellCompaniesField, tellerOf } from '../missions/news.component.ts';
 import { findMission, listMissions } from '../missions/queries.ts';
 import { type Joining, joinFromTable } from './actions.ts';
 import { fromTableRefusals, fromTableWords } from './messages.ts';
@@ -75,7 +76,8 @@ async function newcomers(ctx: Ctx, { companies, mission, plan }: Joining): Promi
   return companies.filter((one) => !going.has(one.slug));
 }
 
-function fields({ ctx }: Visit, { companies, missions, tie }: Loaded): FormField<Joining> {
+function fields(visit: Visit, { companies, missions, tie }: Loaded): FormField<Joining> {
+  const { ctx } = visit;
   const names = Object.fromEntries([
     ...missions.map((one) => [one.slug, one.name] as const),
     [newMission, all.newMission] as const,
@@ -86,6 +88,7 @@ function fields({ ctx }: Visit, { companies, missions, tie }: Loaded): FormField
       companies: ask.several(all.delegation, companies, (one) => ({ value: one.slug, label: one.name })),
       mission: ask.choice(all.mission, names, { prompt: false }).askedIf(hasMissions),
       plan: hasMissions ? planField(tie).when('mission', [newMission]) : planField(tie),
+      tell: tellCompaniesField(visit, true),
     })
     .resolve<Joining>(async (joining) => {
       const others = await newcomers(ctx, joining);
@@ -107,6 +110,7 @@ export function tableMissionForm(readSelection: SelectionReader): ActScreens {
         companies: companies.filter((one) => one.isActive).map((one) => one.slug),
         mission: next?.slug ?? newMission,
         requestsTo: proposedRequestsTo(true),
+        tell: 'yes',
       };
       return {
         title: w.title,
@@ -122,7 +126,8 @@ export function tableMissionForm(readSelection: SelectionReader): ActScreens {
         button: w.add,
       };
     },
-    act: ({ ctx }, _, sent) => joinFromTable(ctx, sent),
+    mails: () => mailedToConcerned(true),
+    act: (visit, _, sent) => joinFromTable(visit.ctx, sent, tellerOf(visit, sent.values.tell)),
     refusals: { ...refusals, ...fromTableRefusals },
     next: missionPath,
   });

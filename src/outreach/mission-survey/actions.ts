@@ -13,11 +13,13 @@ import { everybody, those } from '#kit/http/route-line.ts';
 import { aboutLink, addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { missionPath, outreachPermissions } from '../core/access.rules.ts';
 import type { Mission } from '../core/model.rules.ts';
+import { tripLine } from '../core/trip.messages.ts';
 import { lockMission } from '../missions/actions.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
 import { readResults } from '../missions/queries.ts';
+import type { Recipient } from '../missions/recipients.queries.ts';
 import { missionSurveyWords as w } from './messages.ts';
-import { type Recipient, readRespondents } from './queries.ts';
+import { readRespondents } from './queries.ts';
 import {
   type Answer,
   missionSurveyLinkKind,
@@ -45,11 +47,17 @@ export function dueRecipients(
   return all.filter(({ key }) => due.some((one) => one.key === key));
 }
 
+interface Sender {
+  readonly publicUrl: string;
+  /** The organisation for which the questionnaire is sent. */
+  readonly senderId: string | undefined;
+}
+
 async function mailLinks(
   tx: Tx,
   mission: Mission,
   recipients: readonly Recipient[],
-  publicUrl: string,
+  { publicUrl, senderId }: Sender,
   at: Date,
 ): Promise<void> {
   const sent = recipients.map((one) => ({ ...one, link: newLink(missionSurveyLinkKind, at) }));
@@ -66,18 +74,18 @@ async function mailLinks(
   );
   await addMessages(
     tx,
-    sent.map(({ link, name, email, companyId }) => ({
+    sent.map(({ link, name, email, companyId, keeperId }) => ({
       ...translatedMail((lang) => {
         const url = publicUrl + addressIn(lang, `${missionPath(mission)}/bilan/${link.secret}`);
         return {
           subject: w.subject[lang](mission.name[lang]),
-          body: `${w.body[lang](name, mission.name[lang])}\n\n${url}`,
+          body: `${tripLine(mission, lang)}\n\n${w.body[lang](name, mission.name[lang])}\n\n${url}`,
         };
       }),
       recipient: email,
       ...(companyId && { companyId }),
-      // The programme may not read a territory's contacts among its own messages.
-      ...(companyId && !mission.owner && { from: 'site' as const }),
+      // Nobody may read another organisation's contacts among their own messages.
+      ...(keeperId !== senderId && { from: 'site' as const }),
       about: aboutLink(link),
       usefulUntil: link.expiresAt,
       at,
@@ -88,7 +96,7 @@ async function mailLinks(
 export function askDelegates(
   ctx: Ctx,
   { mission, recipients }: { readonly mission: Mission; readonly recipients: readonly Recipient[] },
-  publicUrl: string,
+  sender: Sender,
   once: string,
 ): Promise<Result<null, 'NOBODY_TO_ASK' | Repeated>> {
   return runAction<null, 'NOBODY_TO_ASK'>(ctx, {
@@ -99,7 +107,7 @@ export function askDelegates(
       await lockMission(tx, mission.slug);
       const due = dueRecipients(recipients, await readRespondents({ db: readOnly(tx) }, mission), ctx.now());
       if (due.length === 0) return refuse('NOBODY_TO_ASK');
-      await mailLinks(tx, mission, due, publicUrl, ctx.now());
+      await mailLinks(tx, mission, due, sender, ctx.now());
       return ok(null);
     },
   });

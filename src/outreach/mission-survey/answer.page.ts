@@ -2,16 +2,18 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { readLink } from '#people/public.ts';
 import { keysOf } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from '../missions/access.page.ts';
 import { findMission } from '../missions/queries.ts';
+import { readRecipients } from '../missions/recipients.queries.ts';
 import { measureField } from '../missions/results.page.tsx';
+import { survivingSlug } from '../missions/withdrawn.queries.ts';
 import { type Answering, saveAnswer } from './actions.ts';
 import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
-import { readRecipients, readRespondents } from './queries.ts';
+import { readRespondents } from './queries.ts';
 import { askedMeasures, missionSurveyLinkKind, surveyPath } from './rules.ts';
 
 type LinkRow = Readonly<Record<'id' | 'mission' | 'delegate' | 'email', string>>;
@@ -19,13 +21,18 @@ type LinkRow = Readonly<Record<'id' | 'mission' | 'delegate' | 'email', string>>
 /** A link works while its company is in the delegation, and would still be sent to the same address. */
 async function byLink({ ctx, params }: Visit): Promise<Answering> {
   const link = await readLink<LinkRow>(ctx, missionSurveyLinkKind, params['token'] ?? '');
-  const { row } = found(link?.state === 'open' && link.row.mission === params['slug'] ? link : null);
-  const mission = found(await findMission(ctx, row.mission));
+  const { row, state } = found(link);
+  const slug = await survivingSlug(ctx, row.mission);
+  const mission = found(slug === params['slug'] ? await findMission(ctx, slug) : null);
   const respondents = await readRespondents(ctx, mission);
-  const respondent = found(respondents.find((one) => keysOf(mission, one).includes(row.delegate)));
-  found(
-    (await readRecipients(ctx, mission)).find((one) => one.key === respondent.key && one.email === row.email),
-  );
+  const respondent = respondents.find((one) => keysOf(mission, one).includes(row.delegate));
+  const recipients = await readRecipients(ctx, mission);
+  if (
+    state !== 'open' ||
+    !respondent ||
+    !recipients.some((one) => one.key === respondent.key && one.email === row.email)
+  )
+    throw new Stop('NOT_FOUND', missionSurveyWords.linkGone);
   return { mission, respondent, linkId: row.id };
 }
 

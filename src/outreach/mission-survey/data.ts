@@ -1,3 +1,4 @@
+import { awardHolderSql } from '#funding/public.ts';
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { missionSurveyLinkKind } from './rules.ts';
 
@@ -25,7 +26,10 @@ export const missionSurveyData: DataDeclaration = {
           en: 'the results that the companies of your missions reported',
         },
         columns: 'mission delegate revision answer',
-        territory: '(select owner_id from outreach.mission as m where m.slug = mission)',
+        territory: `(select coalesce(${awardHolderSql('plan.award_id')}, m.owner_id)
+          from outreach.mission as m, lateral (
+            select award_id from outreach.mission_plan as p where p.mission = m.slug order by seq desc limit 1) as plan
+          where m.slug = mission)`,
         where: 'answer is not null',
       },
     },

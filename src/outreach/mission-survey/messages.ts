@@ -49,6 +49,10 @@ export const missionSurveyWords = {
     fr: 'Merci, vos réponses sont enregistrées. Ce lien permet de les corriger.',
     en: 'Thank you, your answers are saved. You can correct them with this link.',
   },
+  linkGone: {
+    fr: 'Ce lien ne fonctionne plus : il a expiré, l’entreprise a quitté la délégation, ou il ne vous est plus destiné. Écrivez à l’équipe de la mission.',
+    en: 'This link no longer works: it has expired, the company has left the delegation, or it is no longer meant for you. Write to the mission’s team.',
+  },
   subject: {
     fr: (mission: string) => `${mission} : vos résultats en quatre questions`,
     en: (mission: string) => `${mission}: four questions about your results`,

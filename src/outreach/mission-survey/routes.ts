@@ -4,6 +4,7 @@ import { everybody, form, those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { byParameter } from '../core/forms.page.ts';
 import { resultsForm } from '../missions/results.page.tsx';
+import { orWithdrawn } from '../missions/withdrawn.page.tsx';
 import { answerForm } from './answer.page.ts';
 import { publishForm, sendForm, showSurvey } from './team.page.tsx';
 
@@ -19,5 +20,8 @@ export const missionSurveyRoutes: readonly Route[] = [
       resultsForm,
     ),
   ),
-  ...form('/international/missions/:slug/bilan/:token', everybody(), answerForm),
+  ...form('/international/missions/:slug/bilan/:token', everybody(), {
+    ...answerForm,
+    show: orWithdrawn(answerForm.show),
+  }),
 ];

@@ -20,9 +20,10 @@ import { crumbsTo, ownMission } from '../missions/access.page.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords } from '../missions/messages.ts';
 import { readResults } from '../missions/queries.ts';
+import { type Recipient, readRecipients } from '../missions/recipients.queries.ts';
 import { askDelegates, dueRecipients, publishTotals } from './actions.ts';
 import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
-import { type Recipient, readRecipients, readRespondents } from './queries.ts';
+import { readRespondents } from './queries.ts';
 import { askedMeasures, type Respondent, shownTotal, surveyPath, type Total, totalsOf } from './rules.ts';
 
 const all = { ...words, ...missionSurveyWords };
@@ -64,7 +65,8 @@ export const sendForm: DeclaredForm<Survey> = fieldForm({
   mails: ({ ctx }, { recipients, respondents }) => ({
     to: dueRecipients(recipients, respondents, ctx.now()).length,
   }),
-  act: ({ ctx, site }, survey, { key }) => askDelegates(ctx, survey, site.publicUrl, key),
+  act: ({ ctx, site, viewer }, survey, { key }) =>
+    askDelegates(ctx, survey, { publicUrl: site.publicUrl, senderId: viewer.acting?.organisationId }, key),
   refusals: missionSurveyRefusals,
   back: (_, { mission }) => surveyPath(mission),
 });

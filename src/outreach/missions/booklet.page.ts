@@ -17,9 +17,10 @@ import {
   websiteStanding,
 } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
-import { sectorAndTown, whereAndWhen } from '../core/display.component.tsx';
+import { sectorAndTown } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import type { Mission } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import type { Delegation } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';

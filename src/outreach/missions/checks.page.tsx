@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { withWordsLeftOut } from '#kit/pdf/handout.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { invitationPickPath, needText, registerPermissions, someLackAccess } from '#register/public.ts';
-import { missionPath, pressPath } from '../core/access.rules.ts';
+import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
 import type { MissionPlan } from '../core/model.rules.ts';
 import { isPressEnglishOutdated, readPressSettings } from '../press/queries.ts';
 import type { Delegation } from './delegation.component.tsx';
@@ -43,8 +43,8 @@ export async function outdatedTranslations(visit: Visit): Promise<Fix[]> {
   return fixes;
 }
 
-async function pressFixes({ ctx, lang }: Visit, { owner }: MissionPlan): Promise<Fix[]> {
-  if (!owner) return [];
+async function pressFixes({ ctx, lang, viewer }: Visit, { owner }: MissionPlan): Promise<Fix[]> {
+  if (!owner || !mayWithAny(viewer, outreachPermissions, 'press.edit', owner.id)) return [];
   const reader = { db: ctx.db, territory: owner };
   const labels = [
     ...((await readPressSettings(reader)).email ? [] : [checkWords.pressContact]),

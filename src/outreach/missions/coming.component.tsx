@@ -5,8 +5,8 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { AgendaEntry, Visit } from '#kit/http/visit.ts';
 import type { Actor } from '#register/public.ts';
 import { missionPath, missionPicturePath } from '../core/access.rules.ts';
-import { whereAndWhen } from '../core/display.component.tsx';
 import { type MissionPlan, standOf } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import { delegationWords } from './delegation.messages.ts';
 import { missionsForIntroductions } from './introductions.queries.ts';
 import { findMission, listMissions, missionSlugsOf } from './queries.ts';
@@ -23,7 +23,7 @@ export async function comingMissions({ ctx, lang }: Visit): Promise<AgendaEntry[
   if (plans.length === 0) return [];
   const own = new Set((await missionsForIntroductions(ctx)).map((one) => one.slug));
   return plans
-    .filter((one) => own.has(one.slug) || (!one.owner && ctx.territory?.main !== false))
+    .filter((one) => own.has(one.slug) || (one.isProgrammes && ctx.territory?.main !== false))
     .map((one) => ({
       path: missionPath(one),
       title: one.name[lang],

@@ -9,26 +9,8 @@ import { missionMeasures } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { correctMission } from './actions.ts';
 import { delegationWords } from './delegation.messages.ts';
-import { missionWords } from './messages.ts';
 import { readResults } from './queries.ts';
 import { measureField, resultDayField } from './results.page.tsx';
-
-export const missionWithdrawal: ActScreens = correctionScreens({
-  load: (visit) => ownMission(visit, { withdrawn: true }),
-  page: ({ lang }, mission) => ({
-    record: {
-      kind: 'outreach/mission',
-      id: mission.slug,
-      title: mission.name,
-      listedOn: missionPath(mission),
-    },
-    crumbs: crumbsTo(mission, lang),
-    ownsPage: true,
-    lead: missionWords.withdrawLead[lang],
-  }),
-  act: ({ ctx }, mission, request) => correctMission(ctx, mission, request),
-  refusals,
-});
 
 export const resultCorrection: ActScreens = correctionScreens({
   load: async (visit) => {

@@ -1,5 +1,6 @@
 import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
 import { ownMissions } from './download.queries.ts';
+import { findFundedMissions } from './funded.component.tsx';
 import { findTradeShow } from './meeting-requests.page.ts';
 
 export const missionsData: DataWithFiles = {
@@ -20,6 +21,7 @@ export const missionsData: DataWithFiles = {
     'outreach.mission_result': { plain: 'mission measure', text: 'source' },
   },
   findTradeShow,
+  findFundedMissions,
   territoryFiles: jsonFile(
     'missions.json',
     {

@@ -6,10 +6,12 @@ import type { Visit } from '#kit/http/visit.ts';
 import { ClosedTag, Logo, NeedTags } from '#register/parts.tsx';
 import { introductionRequestPath, summaryIn, withCompanies } from '#register/public.ts';
 import { missionPath, missionPicturePath } from '../core/access.rules.ts';
-import { cohortLinks, missionDates, missionPlace, sectorAndTown } from '../core/display.component.tsx';
+import { cohortLinks, sectorAndTown } from '../core/display.component.tsx';
 import type { Mission } from '../core/model.rules.ts';
+import { missionDates, missionPlace } from '../core/trip.messages.ts';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
+import { FunderLine } from './funded.component.tsx';
 import { pressWords } from './messages.ts';
 
 export interface Delegation {
@@ -48,6 +50,7 @@ export function DelegationHero({ visit, mission, cards }: Delegation): VNode {
           {missionPlace(mission, lang)}, <span>{missionDates(mission, lang)}</span>
         </p>
         {intro && <p lang={untranslated(intro, lang)}>{intro[lang]}</p>}
+        <FunderLine visit={visit} mission={mission} />
         <p class="row no-print">
           {meeting && (
             <a class="button" href={meeting} rel="nofollow">

@@ -6,7 +6,9 @@ import { findMission, listMissions } from './queries.ts';
 /** The missions that a territory runs itself, for the download of all its data. */
 export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]> {
   const missions: object[] = [];
-  for (const { requestsTo, ...plan } of await listMissions(ctx)) {
+  for (const { requestsTo, holderId: _holderId, isProgrammes: _isProgrammes, ...plan } of await listMissions(
+    ctx,
+  )) {
     const mission = plan.owner?.id === territory.id && (await findMission(ctx, plan.slug));
     if (!mission) continue;
     const delegation = delegationOf(mission).map(({ name, siren }) => ({ name, siren }));

@@ -1,6 +1,5 @@
 import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
+import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -9,62 +8,18 @@ import { found } from '#kit/http/stop.ts';
 import { paged } from '#kit/ui/paged.tsx';
 import { actorSuggestions } from '#register/parts.tsx';
 import { missionPath } from '../core/access.rules.ts';
-import { missionCrumbs } from '../core/display.component.tsx';
-import { ctxForTie, englishCheckField, placeField, tieField } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
+import { type Delegate, delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
-import { joinFromCohort, joinMission, leaveMission, type NewPlan, planMission } from './actions.ts';
-import { outdatedEnglish } from './english.queries.ts';
-import { proposedRequestsTo, requestsToField } from './meeting-requests.page.ts';
+import { joinFromCohort, joinMission, leaveMission } from './actions.ts';
 import { missionWords } from './messages.ts';
-import { findDelegate, listTerritories, missionTies } from './queries.ts';
+import { isComing, mailedToConcerned, tellCompaniesField, tellerOf } from './news.component.ts';
+import { findDelegate } from './queries.ts';
+import { archivedMembers } from './recipients.queries.ts';
 
 const all = { ...words, ...missionWords };
 
-export const missionForm: ActScreens = fieldScreens({
-  load: async (visit) => {
-    const mission = 'slug' in visit.params ? await ownMission(visit) : null;
-    const ties = await missionTies(actionContextOf(visit), mission);
-    const asked = ties.filter((one) => one.owner && one.owner.id === visit.url.searchParams.get('pour'));
-    const offered = asked.length > 0 ? asked : ties;
-    const only = offered.length === 1 ? offered[0]?.owner : undefined;
-    const owner = only && (await listTerritories(visit.ctx)).find((one) => one.id === only.id);
-    const outdated = mission ? await outdatedEnglish(visit.ctx, mission.slug) : [];
-    return { mission, outdated, ties: offered, owner: owner ?? null };
-  },
-  fields: (_, { ties, owner, outdated }) =>
-    ask
-      .group<NewPlan>({
-        name: ask.said(all.name),
-        isEnglishChecked: englishCheckField(outdated.includes('name')),
-        place: placeField,
-        startsOn: ask.day(all.startsOn),
-        endsOn: ask.day(all.endsOn),
-        tie: tieField(ties).askedIf(!owner),
-        requestsTo: requestsToField(ties.some((one) => one.owner)),
-      })
-      .check(
-        ({ startsOn, endsOn }) => endsOn < startsOn && { field: 'endsOn', code: 'TOO_EARLY', day: startsOn },
-      ),
-  page: ({ lang }, { mission, ties, owner }) => {
-    const w = inLang(all, lang);
-    const form = owner ? { hidden: { tie: owner.id } } : { lead: w.planLead };
-    const closed = ties.length === 0 ? w.nothingToTie : null;
-    const values = { requestsTo: proposedRequestsTo(ties.some((one) => one.owner)) };
-    if (!mission) return { ...form, values, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
-    const tie = owner ? null : { id: mission.award?.id ?? null, title: null, standing: mission.standing };
-    return {
-      ...form,
-      title: w.change,
-      crumbs: crumbsTo(mission, lang),
-      saved: { ...mission, place: mission, tie },
-    };
-  },
-  act: (visit, { mission }, sent) => planMission(ctxForTie(visit, sent.values.tie), mission, sent),
-  refusals,
-  next: missionPath,
-});
+type Joiner = Omit<Delegate, 'key'> & { readonly tell: boolean };
 
 export const joinForm: ActScreens = fieldScreens({
   load: async (visit) => ({
@@ -76,13 +31,18 @@ export const joinForm: ActScreens = fieldScreens({
       .group({
         name: ask.text(all.actor, { hint: all.actorHint, data: actorSuggestions(visit) }).named('actor'),
         siren: ask.siren('SIREN', { hint: all.sirenHint, width: 'medium' }).optional(),
+        tell: tellCompaniesField(visit, isComing(visit, mission)),
       })
-      .resolve((typed) => findDelegate(visit.ctx, typed, mission.owner?.id ?? null))
+      .resolve<Joiner>(async ({ tell, ...typed }) => {
+        const delegate = await findDelegate(visit.ctx, typed, mission, visit.viewer.acting?.organisationId);
+        return delegate.ok ? ok({ ...delegate.value, tell }) : delegate;
+      })
       .check((one) => isDelegate(mission, one) && { field: 'actor', code: 'GOES_ALREADY' }),
   page: ({ lang, href }, { mission, cohorts }) => ({
     title: all.join[lang],
     lead: all.delegationLead[lang],
     crumbs: crumbsTo(mission, lang),
+    texts: { values: { tell: 'yes' } },
     before: cohorts.length > 0 && (
       <section aria-labelledby="cohorts">
         <h2 id="cohorts">{all.pick[lang]}</h2>
@@ -96,7 +56,8 @@ export const joinForm: ActScreens = fieldScreens({
       </section>
     ),
   }),
-  act: ({ ctx }, { mission }, sent) => joinMission(ctx, mission, sent),
+  mails: (visit, { mission }) => mailedToConcerned(isComing(visit, mission)),
+  act: (visit, { mission }, sent) => joinMission(visit.ctx, mission, sent, tellerOf(visit, sent.values.tell)),
   refusals,
 });
 
@@ -120,40 +81,51 @@ export const cohortForm: ActScreens = fieldScreens({
     };
   },
   // A post does not say from which page of the list it comes.
-  fields: (_, { others, rows }) =>
-    ask.section(
+  fields: (visit, { mission, others, rows }) => ({
+    ...ask.section(
       all.companies,
       { members: memberBoxes(others).askedAs(memberBoxes(rows)) },
       { kind: 'group' },
     ),
+    tell: tellCompaniesField(visit, isComing(visit, mission)),
+  }),
   page: ({ lang }, { mission, cohort, others, links }) => ({
     kicker: cohort.title[lang],
     title: all.pick[lang],
     lead: all.delegationLead[lang],
     crumbs: crumbsTo(mission, lang),
     before: links,
+    values: { tell: true },
     closed: others.length === 0 ? all.allGo[lang] : null,
     button: all.join[lang],
   }),
-  act: ({ ctx }, loaded, sent) => joinFromCohort(ctx, loaded, sent),
+  mails: (visit, { mission }) => mailedToConcerned(isComing(visit, mission)),
+  act: (visit, loaded, sent) => joinFromCohort(visit.ctx, loaded, sent, tellerOf(visit, sent.values.tell)),
   refusals,
 });
 
 export const leaveForm: ActScreens = fieldScreens({
-  load: (visit) => ownMission(visit),
-  fields: (_, mission) => ({
+  load: async (visit) => {
+    const mission = await ownMission(visit);
+    return { mission, members: [...delegatesOf(mission), ...(await archivedMembers(visit.ctx, mission))] };
+  },
+  fields: (visit, { mission, members }) => ({
     member: ask
-      .one(all.actor, delegatesOf(mission), (one) => ({ value: one.key, label: one.name }), {
+      .one(all.actor, members, (one) => ({ value: one.key, label: one.name }), {
         kind: 'picker',
       })
       .named('actor'),
+    tell: tellCompaniesField(visit, isComing(visit, mission)),
   }),
-  page: ({ lang }, mission) => ({
+  page: ({ lang }, { mission, members }) => ({
     title: all.leave[lang],
     lead: all.delegationLead[lang],
     crumbs: crumbsTo(mission, lang),
-    closed: delegatesOf(mission).length === 0 ? all.nobody[lang] : null,
+    closed: members.length === 0 ? all.nobody[lang] : null,
+    values: { tell: true },
   }),
-  act: ({ ctx }, mission, sent) => leaveMission(ctx, mission, sent),
+  mails: (visit, { mission }) => mailedToConcerned(isComing(visit, mission)),
+  act: (visit, { mission }, sent) =>
+    leaveMission(visit.ctx, mission, sent, tellerOf(visit, sent.values.tell)),
   refusals,
 });

@@ -11,7 +11,7 @@ export const missionsForIntroductions: FindMissions = async (ctx: Ctx) => {
     select mission from ${joinedProfiles} join register.actor on slug = actor
     where territory_id = ${territoryId}`.execute(ctx.db);
   const joined = new Set(rows.map((row) => row.mission));
-  return (await listMissions(ctx)).filter(({ owner, slug }) =>
-    owner ? owner.id === territoryId : joined.has(slug),
+  return (await listMissions(ctx)).filter(
+    ({ owner, isProgrammes, slug }) => owner?.id === territoryId || (isProgrammes && joined.has(slug)),
   );
 };

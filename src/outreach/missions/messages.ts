@@ -16,6 +16,47 @@ export const missionWords = {
     fr: 'Indiquez la destination, les dates et l’aide qui finance la mission.',
     en: 'Enter the destination, the dates and the award that funds the mission.',
   },
+  fundedBy: {
+    fr: (funder: string) => `Financeur : ${funder}. Aide :`,
+    en: (funder: string) => `Funder: ${funder}. Award:`,
+  },
+  alreadyFunded: {
+    fr: 'Vos aides financent déjà ces missions. S’il s’agit du même voyage, ouvrez sa page au lieu d’en créer une autre.',
+    en: 'Your awards already fund these missions. If this is the same trip, open its page instead of creating another.',
+  },
+  awardCancelled: {
+    fr: 'L’aide qui finançait cette mission est annulée, et la page ne cite plus son financeur. Si le voyage n’a pas lieu, retirez la mission : vous pourrez prévenir la délégation.',
+    en: 'The award that funded this mission is cancelled, and the page no longer names its funder. If the trip is off, withdraw the mission: you will be able to tell the delegation.',
+  },
+  archived: {
+    fr: (names: string) =>
+      `Ces membres ont quitté l’annuaire, et ne sont plus affichés : ${names}. Retirez-les de la délégation pour prévenir ceux qui devaient les rencontrer.`,
+    en: (names: string) =>
+      `These members have left the directory, and are no longer shown: ${names}. Remove them from the delegation to tell those who were to meet them.`,
+  },
+  tellOfArchived: {
+    fr: (name: string) => `Retirer un membre archivé et prévenir ses visiteurs : ${name}`,
+    en: (name: string) => `Remove an archived member and tell its visitors: ${name}`,
+  },
+  sameTrip: {
+    fr: (name: string) => `« ${name} » a lieu dans la même ville, aux mêmes dates. Est-ce le même voyage ?`,
+    en: (name: string) => `“${name}” is in the same city, on the same dates. Is it the same trip?`,
+  },
+  merge: { fr: 'Fusionner avec une autre mission', en: 'Merge with another mission' },
+  mergeLead: {
+    fr: 'Cette page garde son nom, son lieu et ses dates. Elle reçoit l’aide, la délégation, les appels, les demandes de rendez-vous et les réponses de l’autre, dont l’adresse mènera ici. De deux résultats, le plus récent est gardé : ils ne sont pas additionnés. L’autre page peut être rétablie, mais ses appels et ses demandes restent ici.',
+    en: 'This page keeps its name, place and dates. It receives the other’s award, delegation, calls, meeting requests and answers, and the other’s address will lead here. Of two results, the later is kept: they are not added up. The other page can be restored, but its calls and requests stay here.',
+  },
+  otherMission: { fr: 'Mission à fusionner dans celle-ci', en: 'Mission to merge into this one' },
+  chooseMission: { fr: 'Choisissez une mission', en: 'Choose a mission' },
+  nothingToMerge: {
+    fr: 'Aucune autre mission ne peut être fusionnée dans celle-ci.',
+    en: 'No other mission can be merged into this one.',
+  },
+  callsStayOpen: {
+    fr: 'Son appel à candidatures n’est pas annulé avec elle. Annulez-le depuis sa page :',
+    en: 'Its call for applications is not cancelled with it. Cancel it from its page:',
+  },
   startsOn: { fr: 'Premier jour', en: 'First day' },
   endsOn: { fr: 'Dernier jour', en: 'Last day' },
   delegation: { fr: 'La délégation', en: 'Delegation' },
@@ -31,8 +72,8 @@ export const missionWords = {
   },
   withdraw: { fr: 'Retirer la mission', en: 'Withdraw the mission' },
   withdrawLead: {
-    fr: 'Pour une mission annulée ou créée par erreur. Sa page et son dossier de presse ne seront plus en ligne. L’aide qui la finance ne change pas.',
-    en: 'For a mission that was cancelled or created by mistake. Its page and press kit will go offline. The award that funds it does not change.',
+    fr: 'Pour une mission annulée ou créée par erreur. Sa page et son dossier de presse ne seront plus en ligne ; si elle a eu des inscrits ou un appel, son adresse donnera le motif. L’aide qui la finance ne change pas.',
+    en: 'For a mission that was cancelled or created by mistake. Its page and press kit will go offline; if it had members or a call, its address will give the reason. The award that funds it does not change.',
   },
   join: { fr: 'Ajouter à la délégation', en: 'Add to the delegation' },
   pick: { fr: 'Choisir dans une promotion', en: 'Pick from a cohort' },

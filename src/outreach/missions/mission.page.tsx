@@ -2,10 +2,11 @@ import type { VNode } from 'preact';
 import { Corrections, MethodLink } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
-import { measuresOf, withAnyMandate } from '#funding/public.ts';
+import { measuresOf } from '#funding/public.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { scopedPath } from '#kit/context/scope.ts';
+import { eachMandate } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
@@ -17,9 +18,11 @@ import { page } from '#kit/ui/page.tsx';
 import { Actions } from '#kit/ui/page-head.tsx';
 import { LargeFigures } from '#register/parts.tsx';
 import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
-import { AwardTable, missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
+import { AwardTable, missionCrumbs } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { delegatesOf, type Mission } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
+import { missionAlerts } from './alerts.component.tsx';
 import { callsOfMission } from './calls.queries.ts';
 import { checksNotice, invitationOffer } from './checks.page.tsx';
 import { publicAddressOf } from './contact.queries.ts';
@@ -31,6 +34,8 @@ import { missionWords } from './messages.ts';
 import { findMission, listMissions } from './queries.ts';
 import { resultFigures } from './result-figures.component.ts';
 import { Results } from './results.page.tsx';
+import { startedMissions } from './started.queries.ts';
+import { mayReceive, otherOwnMissions } from './withdrawn.queries.ts';
 
 const all = { ...words, ...missionWords, ...delegationWords };
 
@@ -40,7 +45,7 @@ export async function readDelegation(visit: Visit): Promise<Delegation> {
 }
 
 /** The first two are buttons, and the others are in a menu. */
-function TeamActions({ visit, mission, cards }: Delegation): VNode {
+function TeamActions({ visit, mission, cards, mayMerge }: Delegation & { mayMerge: boolean }): VNode {
   const w = inLang(all, visit.lang);
   const { today } = actionContextOf(visit);
   const forms = {
@@ -51,6 +56,7 @@ function TeamActions({ visit, mission, cards }: Delegation): VNode {
     ...(mission.startsOn <= today && { resultats: w.record }),
     'resultats?saisie=budget': w.recordBudget,
     modification: w.change,
+    ...(mayMerge && { fusion: w.merge }),
     annulation: w.withdraw,
   };
   const links = Object.entries(forms).map(([noun, label], rank) => ({
@@ -79,7 +85,14 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
           <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
           {introductions}
           {award && <p>{w.wholeAward}</p>}
-          {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}
+          {award && (
+            <AwardTable
+              visit={visit}
+              awards={[award]}
+              names={measuresOf[award.call.purpose]}
+              missions={await startedMissions(visit.ctx, actionContextOf(visit).today)}
+            />
+          )}
           <Corrections visit={visit} corrections={corrections} mayEdit={mayEdit} />
         </div>
       </Fold>
@@ -138,7 +151,11 @@ export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise
   const delegation = await readDelegation(visit);
   const { mission, cards } = delegation;
   const title = mission.name[lang];
-  const mayEdit = withAnyMandate(actionContextOf(visit), (hand) => runsMission(hand, mission));
+  const runner = eachMandate(visit.viewer)
+    .map((viewer) => ({ ...actionContextOf(visit), viewer }))
+    .find((hand) => runsMission(hand, mission));
+  const mayEdit = runner !== undefined;
+  const others = runner ? await otherOwnMissions(runner, mission) : [];
   const hasBegun = mission.startsOn <= actionContextOf(visit).today;
   const calls = await callsOfMission(visit.ctx, mission);
   return page(visit, {
@@ -148,7 +165,8 @@ export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise
     crumbs: missionCrumbs(lang, mission),
     body: (
       <>
-        {mayEdit && <TeamActions {...delegation} />}
+        {mayEdit && <TeamActions {...delegation} mayMerge={others.some((one) => mayReceive(mission, one))} />}
+        {mayEdit && (await missionAlerts(visit, mission, others))}
         {mayEdit && (await checksNotice(delegation))}
         {mayEdit && (await invitationOffer(delegation))}
         <DelegationHero {...delegation} />

@@ -6,17 +6,24 @@ import { altField, creditField, photoFileField, photoLimits } from '#kit/fields/
 import { imageRefusals } from '#kit/files/images.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import type { Visit } from '#kit/http/visit.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { englishCheckField } from '../core/forms.page.ts';
 import { refusals } from '../core/messages.ts';
-import { delegatesOf, standOf } from '../core/model.rules.ts';
+import { delegatesOf, type Mission, standOf } from '../core/model.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { presentMission } from './actions.ts';
 import { delegationWords as w } from './delegation.messages.ts';
 import { outdatedEnglish } from './english.queries.ts';
+import { isComing, mailedToConcerned, tellCompaniesField, tellerOf } from './news.component.ts';
+import { newsWords } from './news.messages.ts';
 
 /** JPEG, for link previews and the booklet's cover. */
 const storedSize = { width: 1600, height: 1600, format: 'jpeg' } as const;
+
+function hasStands(visit: Visit, mission: Mission): boolean {
+  return isComing(visit, mission) && delegatesOf(mission).length > 0;
+}
 
 /** /international/missions/:slug/modification?saisie=page */
 export const presentationForm: ActScreens = fieldScreens({
@@ -24,7 +31,7 @@ export const presentationForm: ActScreens = fieldScreens({
     const mission = await ownMission(visit);
     return { ...mission, outdated: await outdatedEnglish(visit.ctx, mission.slug) };
   },
-  fields: (_, mission) => ({
+  fields: (visit, mission) => ({
     intro: ask.said(w.intro, { hint: w.introHint, max: 400 }).optional(),
     isEnglishChecked: englishCheckField(mission.outdated.includes('intro')),
     files: photoFileField(mission.picture ? w.otherPicture : w.picture).optional(),
@@ -43,6 +50,7 @@ export const presentationForm: ActScreens = fieldScreens({
       },
       { hint: w.standsHint },
     ),
+    tell: tellCompaniesField(visit, hasStands(visit, mission)),
   }),
   page: ({ lang }, mission) => ({
     title: w.present[lang],
@@ -54,9 +62,12 @@ export const presentationForm: ActScreens = fieldScreens({
       credit: mission.picture?.credit,
       stands: delegatesOf(mission).map((one) => standOf(mission, one)),
     },
+    values: { tell: true },
     button: w.save[lang],
   }),
-  act: async ({ ctx }, mission, { values, key }) => {
+  mails: (visit, mission) => mailedToConcerned(hasStands(visit, mission), newsWords.ifStandChanges),
+  act: async (visit, mission, { values, key }) => {
+    const { ctx } = visit;
     const { intro, isEnglishChecked, files, alt, credit, remove, stands } = values;
     const image = files
       ? await storeImage(ctx.files, files, storedSize)
@@ -73,6 +84,7 @@ export const presentationForm: ActScreens = fieldScreens({
       mission,
       { intro, isEnglishChecked, picture, stands: Object.fromEntries(given) },
       key,
+      tellerOf(visit, values.tell),
     );
   },
   refusals: { ...refusals, ...imageRefusals, ...photoRefusals },

@@ -6,8 +6,8 @@ import {
   rehearsalFlag,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
-import { whereAndWhen } from '../core/display.component.tsx';
 import { delegationOf } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import { findMission, listMissions } from './queries.ts';
 
 async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {

@@ -1,11 +1,9 @@
 import { sql } from 'kysely';
 import { corrected, isWithdrawn } from '#evidence/public.ts';
-import { readAwards, standings } from '#funding/public.ts';
+import { awardHolderSql, readAwards } from '#funding/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import type { ActionContext } from '#kit/context/action-context.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { eachMandate, may } from '#kit/context/viewer.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
@@ -18,7 +16,7 @@ import {
   slugInLink,
   survivorOf,
 } from '#register/public.ts';
-import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
+import { missionArea } from '../core/access.rules.ts';
 import {
   budgetLines,
   type Delegate,
@@ -27,7 +25,6 @@ import {
   type MissionResult,
   type NamedTerritory,
   type RequestsTo,
-  type Tie,
 } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
@@ -63,13 +60,15 @@ async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
 export async function findDelegate(
   ctx: Ctx,
   { name, siren }: Pick<Delegate, 'name' | 'siren'>,
-  ownerId: string | null,
+  { owner, isProgrammes }: Mission,
+  actingId: string | undefined,
 ): Promise<Result<Omit<Delegate, 'key'>, Objection>> {
+  const ownerId = owner?.id ?? null;
   const named = await actorsCalled(ctx, name);
   const actor = named.find((one) => siren === null || one.siren === siren);
   if (
     !actor &&
-    ownerId !== null &&
+    ownerId === actingId &&
     (await isTeamOnly(ctx, ownerId, { name, siren, slug: slugInLink(name) ?? null }))
   )
     return refuse({ field: 'actor', code: 'ACTOR_TEAM_ONLY' });
@@ -77,7 +76,7 @@ export async function findDelegate(
     return refuse({ field: 'actor', code: named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', text: name });
   if (actor) return ok({ name, siren: actor.siren, actor });
   const other = siren && (await searchEveryRegister(ctx, siren)).find((one) => one.siren === siren);
-  if (siren && !other && (await hasProfile(ctx, siren, ownerId)))
+  if (siren && !other && (await hasProfile(ctx, siren, isProgrammes ? null : ownerId)))
     return refuse({ field: 'siren', code: 'SIREN_NOT_PUBLIC' });
   return other
     ? refuse({ field: 'siren', code: 'SIREN_DIFFERS', text: other.name })
@@ -127,13 +126,18 @@ export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
     .select(['slug', 'standing', 'name', 'city', 'country', 'award_id', 'owner_id'])
     .select(['starts_on as startsOn', 'ends_on as endsOn', 'intro', 'picture', 'stands'])
     .select(sql<RequestsTo>`coalesce(requests_to, 'nobody')`.as('requestsTo'))
+    .select(sql.raw<string | null>(awardHolderSql('mission_plan.award_id')).as('holderId'))
     .orderBy('slug')
     .orderBy('seq', 'desc')
     .execute();
   const standing = await corrected(ctx, 'outreach/mission', rows, (one) => one.slug, options);
-  const territories = standing.some((one) => one.owner_id) ? await listTerritories(ctx) : [];
+  const territories = standing.some((one) => one.holderId ?? one.owner_id) ? await listTerritories(ctx) : [];
   return standing
-    .map((one) => ({ ...one, owner: territories.find(({ id }) => id === one.owner_id) ?? null }))
+    .map((one) => ({
+      ...one,
+      owner: territories.find(({ id }) => id === (one.holderId ?? one.owner_id)) ?? null,
+      isProgrammes: one.owner_id === null,
+    }))
     .filter((one) => hasArea(ctx, missionArea(one)))
     .sort((a, b) => b.startsOn.localeCompare(a.startsOn));
 }
@@ -192,32 +196,9 @@ export async function findMission(
       ...one,
       goes: one.profile && one.turn % 2 === 1 ? await actorNow(ctx, one.profile) : null,
     });
-  const award = (await readAwards(ctx, isAbroad)).find((one) => one.id === plan.award_id) ?? null;
-  return { ...plan, award, turns, companies, results };
-}
-
-/** What this person may tie a mission to. One that exists stays in its books, and with its territory. */
-export async function missionTies(hand: ActionContext, mission: Mission | null): Promise<Tie[]> {
-  const tieOf = (owner: Tie['owner'] & object): Tie => ({ id: null, title: null, standing: 'real', owner });
-  if (mission) return mission.owner ? [tieOf(mission.owner)] : programmeTies(hand, mission);
-  const own = eachMandate(hand.viewer)
-    .filter((viewer) => hasArea(hand.ctx, 'places') && may(viewer, outreachPermissions, 'mission.own'))
-    .flatMap(({ acting }) => (acting ? [[acting.organisationId, acting.organisationName] as const] : []));
-  return [
-    ...(hasArea(hand.ctx, 'international') ? await programmeTies(hand, null) : []),
-    ...[...new Map(own)].map(([id, name]) => tieOf({ id, name })),
-  ];
-}
-
-async function programmeTies(hand: ActionContext, mission: Mission | null): Promise<Tie[]> {
-  const awards = await readAwards(hand.ctx, (call) => isAbroad(call) && mayWrite(hand, call));
-  return [
-    ...awards.map(({ id, title, beneficiary, call }) => {
-      const said = `${title}, ${beneficiary}`;
-      return { id, title: { fr: said, en: said }, standing: call.envelope.standing, call };
-    }),
-    ...(mayWrite(hand) ? standings : []).map((standing) => ({ id: null, title: null, standing })),
-  ].filter((one) => mission === null || one.standing === mission.standing);
+  const awards = plan.award_id ? await readAwards(ctx, isAbroad) : [];
+  const award = awards.find((one) => one.id === plan.award_id) ?? null;
+  return { ...plan, announcerId: plan.owner_id, award, turns, companies, results };
 }
 
 /** The slugs of the missions that have a result. */

@@ -3,11 +3,14 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { outreachPermissions, ownMissionsPath } from '../core/access.rules.ts';
 import { byParameter } from '../core/forms.page.ts';
 import { downloadMissionBooklet } from './booklet.page.ts';
-import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
-import { cohortForm, joinForm, leaveForm, missionForm } from './forms.page.tsx';
+import { resultCorrection } from './corrections.page.ts';
+import { cohortForm, joinForm, leaveForm } from './forms.page.tsx';
 import { showMission, showMissionFrame, showMissionPicture, type TeamNotice } from './mission.page.tsx';
+import { missionForm } from './plan.page.tsx';
 import { presentationForm } from './presentation.page.ts';
 import { showOwnMissions } from './territory.page.tsx';
+import { mergeForm, missionWithdrawal } from './withdrawal.page.tsx';
+import { orWithdrawn } from './withdrawn.page.tsx';
 
 const steady = { steady: true } as const;
 const writers = those(outreachPermissions, 'mission.write');
@@ -15,7 +18,13 @@ const writers = those(outreachPermissions, 'mission.write');
 export const missionsRoutes = (teamNotice: TeamNotice): readonly Route[] => [
   ...form('/international/nouvelle-mission', writers, missionForm),
   at('GET', ownMissionsPath, everybody(), showOwnMissions, steady),
-  at('GET', '/international/missions/:slug', everybody(), (visit) => showMission(visit, teamNotice), steady),
+  at(
+    'GET',
+    '/international/missions/:slug',
+    everybody(),
+    orWithdrawn((visit) => showMission(visit, teamNotice)),
+    steady,
+  ),
   at(
     'GET',
     '/international/missions/:slug/modification',
@@ -29,7 +38,14 @@ export const missionsRoutes = (teamNotice: TeamNotice): readonly Route[] => [
   ...form('/international/missions/:slug/retrait', writers, leaveForm),
   ...form('/international/missions/:slug/resultats/:id', writers, resultCorrection),
   ...form('/international/missions/:slug/annulation', writers, missionWithdrawal),
-  at('GET', '/international/missions/:slug/livret.pdf', everybody(), downloadMissionBooklet, steady),
+  ...form('/international/missions/:slug/fusion', writers, mergeForm),
+  at(
+    'GET',
+    '/international/missions/:slug/livret.pdf',
+    everybody(),
+    orWithdrawn(downloadMissionBooklet),
+    steady,
+  ),
   at('GET', '/international/missions/:slug/image.jpg', everybody(), showMissionPicture),
-  at('GET', '/integrer/missions/:slug', everybody(), showMissionFrame, steady),
+  at('GET', '/integrer/missions/:slug', everybody(), orWithdrawn(showMissionFrame), steady),
 ];

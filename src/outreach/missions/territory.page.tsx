@@ -7,9 +7,9 @@ import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { missionPath, newMissionPath, outreachPermissions } from '../core/access.rules.ts';
-import { whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import type { MissionPlan } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import { missionWords } from './messages.ts';
 import { listMissions } from './queries.ts';
 

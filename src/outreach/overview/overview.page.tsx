@@ -14,6 +14,7 @@ import {
 } from '#funding/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { inBoth } from '#kit/context/public-pages.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -23,6 +24,7 @@ import { type Link, setting, type Task, tab, type WorkspaceSource } from '#kit/h
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { countMeetingVisitors } from '#register/public.ts';
 import { listCalls } from '../calls/queries.ts';
 import { competitionWords } from '../competitions/messages.ts';
 import { competitionTies, listCompetitions } from '../competitions/queries.ts';
@@ -38,17 +40,21 @@ import {
   pressPath,
   runsMission,
 } from '../core/access.rules.ts';
-import { AwardTable, CostTable, whereAndWhen } from '../core/display.component.tsx';
+import { AwardTable, CostTable } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { delegatesOf, type Mission } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import { hubWords } from '../hubs/messages.ts';
 import { missionSurveyWords } from '../mission-survey/messages.ts';
 import { askAfterDays } from '../mission-survey/rules.ts';
 import { comingPlans } from '../missions/coming.component.tsx';
 import { checkWords, delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
-import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
+import { findMission, listMissions, measuredMissions } from '../missions/queries.ts';
+import { archivedMembers } from '../missions/recipients.queries.ts';
+import { startedMissions } from '../missions/started.queries.ts';
+import { missionTies } from '../missions/ties.queries.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import { readPressSettings } from '../press/queries.ts';
 import { overviewWords } from './messages.ts';
@@ -62,7 +68,7 @@ export async function creationForms(hand: ActionContext): Promise<Link[]> {
   if (mayWrite(hand)) return [mission, competition];
   const taken = (await listCompetitions(hand.ctx)).map((one) => one.call_id);
   return [
-    ...((await missionTies(hand, null)).some((one) => !one.owner) ? [mission] : []),
+    ...((await missionTies(hand, null)).some((one) => !one.owner && !one.holderId) ? [mission] : []),
     ...((await competitionTies(hand)).some((one) => !taken.includes(one.id)) ? [competition] : []),
   ];
 }
@@ -77,9 +83,9 @@ export const showAbroad: Screen = async (visit) => {
   const awards = await readAwards(ctx, (call) => isAbroad(call) && call.envelope.standing === books);
   const competitions = (await listCompetitions(ctx)).map((one) => ({ ...one, path: competitionPath(one) }));
   const everyMission = await listMissions(ctx, { withdrawn: true });
-  const ofTerritories = new Set(everyMission.flatMap((one) => (one.owner ? missionPath(one) : [])));
+  const ofTerritories = new Set(everyMission.flatMap((one) => (one.isProgrammes ? [] : missionPath(one))));
   const missions = (await listMissions(ctx))
-    .filter((one) => !one.owner)
+    .filter((one) => one.isProgrammes || one.holderId)
     .map((one) => ({
       ...one,
       path: missionPath(one),
@@ -149,7 +155,12 @@ export const showAbroad: Screen = async (visit) => {
                 { head: w.state, cell: (one) => w[callState(one, hand.ctx.now())] },
               ]}
             />
-            <AwardTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
+            <AwardTable
+              visit={visit}
+              awards={awards}
+              names={measuresOf.event_abroad}
+              missions={await startedMissions(ctx, hand.today)}
+            />
             <CostTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
           </div>
         </Fold>
@@ -212,16 +223,28 @@ export const workspace: WorkspaceSource = {
     const measured = await measuredMissions(ctx);
     const called = new Set((await listCalls(ctx)).map((one) => one.state !== 'cancelled' && one.mission));
     const own: Mission[] = [];
-    const isTeam = may(viewer, outreachPermissions, 'mission.own');
-    for (const { slug, owner } of await listMissions(ctx)) {
-      const isOther = isTeam ? owner?.id !== viewer.acting?.organisationId : owner !== null;
+    const isTeam = may(viewer, outreachPermissions, 'mission.hold');
+    for (const { slug, owner, holderId } of await listMissions(ctx)) {
+      const isOther = isTeam ? (holderId ?? owner?.id) !== viewer.acting?.organisationId : owner !== null;
       const mission = isOther || measured.has(slug) ? null : await findMission(ctx, slug);
       if (mission && runsMission(hand, mission)) own.push(mission);
     }
     const tasks = own.flatMap((mission) => missionTasks(mission, called.has(mission.slug), hand.today));
-    return [...tasks, ...(await pressTasks(hand, own))];
+    return [...tasks, ...(await changeTasks(hand, own)), ...(await pressTasks(hand, own))];
   },
 };
+
+/** A member was archived, and those who were to meet it have not been told. */
+async function changeTasks({ ctx, today }: ActionContext, missions: readonly Mission[]): Promise<Task[]> {
+  const tasks: Task[] = [];
+  for (const mission of missions.filter((one) => today <= one.endsOn)) {
+    const archived = (await archivedMembers(ctx, mission)).map((one) => one.key);
+    if (archived.length === 0 || (await countMeetingVisitors(ctx, mission.slug, archived)) === 0) continue;
+    const label = inBoth((lang) => missionWords.tellOfArchived[lang](mission.name[lang]));
+    tasks.push({ path: `${missionPath(mission)}/retrait`, label, due: mission.startsOn });
+  }
+  return tasks;
+}
 
 /** A delegation that is about to leave has a press kit, which needs a contact. */
 async function pressTasks({ ctx, today }: ActionContext, missions: readonly Mission[]): Promise<Task[]> {

@@ -111,7 +111,10 @@ export async function recentMission(
 ): Promise<Mission | null> {
   const today = civilDay(ctx.now());
   const plan = (await listMissions(ctx))
-    .filter(({ owner, standing }) => standing === 'real' && (owner ? owner.id === territoryId : isNational))
+    .filter(
+      ({ owner, isProgrammes, standing }) =>
+        standing === 'real' && ((owner && owner.id === territoryId) || (isProgrammes && isNational)),
+    )
     .find(({ startsOn, endsOn }) => startsOn <= today && today <= addDays(endsOn, recentDays));
   return plan ? findMission(ctx, plan.slug) : null;
 }

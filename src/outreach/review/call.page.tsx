@@ -44,8 +44,8 @@ import {
 import { listedCall, placeListing } from '../calls/listing.queries.ts';
 import { callWords, stateNames } from '../calls/messages.ts';
 import { filedApplications, stateCounts, teamDrafts, winnersOf } from '../calls/queries.ts';
-import { missionPath, outreachPermissions } from '../core/access.rules.ts';
-import { listMissions } from '../missions/queries.ts';
+import { seatLink } from '../calls/trip.component.tsx';
+import { outreachPermissions } from '../core/access.rules.ts';
 import { winnerWords } from '../winners/messages.ts';
 import { cohortOfCall } from '../winners/queries.ts';
 import { ownApplications, ownPath } from './call-kind.page.tsx';
@@ -109,9 +109,8 @@ async function applicantLinks(visit: Visit, call: PlaceCall): Promise<CallLink[]
 
 async function prizeOf(visit: Visit, call: PlaceCall): Promise<ComponentChildren> {
   const { ctx, lang } = visit;
-  const mission = call.mission && (await listMissions(ctx)).find((one) => one.slug === call.mission);
-  if (mission)
-    return <a href={visit.href(missionPath(mission))}>{callWords.seatIn[lang](mission.name[lang])}</a>;
+  const seat = await seatLink(visit, call);
+  if (seat) return seat;
   const cohort = await cohortOfCall(ctx, call);
   const path = cohort && cohortPath(cohort);
   const name = callWords[call.prize][lang];

@@ -5,8 +5,10 @@ import { inLang, type Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { kindField } from '../applications/forms.page.ts';
 import { managedCall } from '../calls/access.page.ts';
@@ -20,8 +22,10 @@ import {
   manages,
   ownerListPath,
 } from '../calls/call.rules.ts';
-import { toApplicantsIn } from '../calls/mailed.component.ts';
+import { toApplicantsIn, withVisitors } from '../calls/mailed.component.ts';
 import { winnersOf } from '../calls/queries.ts';
+import { mailedToConcerned, tellCompaniesField, tellField } from '../missions/news.component.ts';
+import { newsWords } from '../missions/news.messages.ts';
 import { type AddActor, publishWinners, setCancelled, unpublishWinners } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
 import { ProfilesNotice } from '../winners/profiles.component.tsx';
@@ -56,6 +60,16 @@ function step(act: string, { call }: Steered, look: FormLook): FormLook & Pick<F
   return { ...look, path: editPath(call), hidden: { act } };
 }
 
+const ticked = { values: { tell: true } } as const;
+
+function tellVisitorsField(visit: Visit, { call }: Steered): FormField<boolean> {
+  return tellField(visit, newsWords.tellVisitors, call.mission !== null && call.resultsAt !== null);
+}
+
+function mailedOnCancelling(visit: Visit, { call, chosen }: Steered): Promise<Mailed> {
+  return withVisitors(visit, call, chosen, toApplicantsIn(visit, call, ['draft', 'filed', 'chosen']));
+}
+
 function folded({ lang }: Visit, label: Said, intro?: Said): FormLook {
   return { folded: label[lang], intro: intro?.[lang], button: { label: label[lang], kind: 'danger' } };
 }
@@ -78,47 +92,69 @@ export type Steps = Readonly<
   Record<'publish' | 'delete' | 'winners' | 'unpublish' | 'cancel' | 'restore', DeclaredForm<Steered>>
 >;
 
+const draftSteps: Pick<Steps, 'publish' | 'delete'> = {
+  publish: fieldForm({
+    ...shared,
+    form: ({ lang }, loaded) =>
+      step('publish', loaded, {
+        intro: winnerWords.publishCallLead[lang],
+        button: winnerWords.publishCall[lang],
+      }),
+    act: (visit, { call }, { key }) => publishCall(actionContextOf(visit), call, key, visit.lang),
+  }),
+  delete: fieldForm({
+    ...shared,
+    form: (visit, loaded) => step('delete', loaded, folded(visit, winnerWords.deleteDraft)),
+    act: (visit, { call }, { key }) => deleteDraftCall(actionContextOf(visit), call, key),
+    back: (_, { call }) => ownerListPath(call),
+  }),
+};
+
 /** By the value of their field `act`. */
 export function callSteps(addActor: AddActor): Steps {
   const w = winnerWords;
   return {
-    publish: fieldForm({
-      ...shared,
-      form: ({ lang }, loaded) =>
-        step('publish', loaded, { intro: w.publishCallLead[lang], button: w.publishCall[lang] }),
-      act: (visit, { call }, { key }) => publishCall(actionContextOf(visit), call, key, visit.lang),
-    }),
-    delete: fieldForm({
-      ...shared,
-      form: (visit, loaded) => step('delete', loaded, folded(visit, w.deleteDraft)),
-      act: (visit, { call }, { key }) => deleteDraftCall(actionContextOf(visit), call, key),
-      back: (_, { call }) => ownerListPath(call),
-    }),
+    ...draftSteps,
     winners: fieldForm({
       ...shared,
-      fields: (_, { call }) => ({ kind: kindField(call, w.addAs, { prompt: w.doNotAdd, hint: w.addHint }) }),
-      form: (visit, loaded) => step('winners', loaded, winnersLook(visit, loaded)),
+      fields: (visit, { call }) => ({
+        kind: kindField(call, w.addAs, { prompt: w.doNotAdd, hint: w.addHint }),
+        tell: tellCompaniesField(visit, call.mission !== null),
+      }),
+      form: (visit, loaded) => ({ ...step('winners', loaded, winnersLook(visit, loaded)), ...ticked }),
+      mails: (_, { call }) => mailedToConcerned(call.mission !== null),
       act: (visit, { call, absent, doubtful }, sent) =>
         publishWinners(actionContextOf(visit), call, { addActor, applications: absent, doubtful }, sent),
     }),
     unpublish: fieldForm({
       ...shared,
-      form: (visit, loaded) => step('unpublish', loaded, folded(visit, w.unpublish, w.unpublishLead)),
-      act: (visit, { call }, { key }) => unpublishWinners(actionContextOf(visit), call, key),
+      fields: (visit, { call }) => ({ tell: tellCompaniesField(visit, call.mission !== null) }),
+      form: (visit, loaded) => ({
+        ...step('unpublish', loaded, folded(visit, w.unpublish, w.unpublishLead)),
+        ...ticked,
+      }),
+      mails: (_, { call }) => mailedToConcerned(call.mission !== null),
+      act: (visit, { call }, { values, key }) =>
+        unpublishWinners(actionContextOf(visit), call, key, values.tell),
     }),
     cancel: fieldForm({
       ...shared,
-      fields: { reason: ask.long(w.cancelReason, { hint: w.cancelHint, max: 1000 }) },
-      form: (visit, loaded) => step('cancel', loaded, folded(visit, w.cancel)),
-      mails: (visit, { call }) => toApplicantsIn(visit, call, ['draft', 'filed', 'chosen']),
+      fields: (visit, loaded) => ({
+        reason: ask.long(w.cancelReason, { hint: w.cancelHint, max: 1000 }),
+        tell: tellVisitorsField(visit, loaded),
+      }),
+      form: (visit, loaded) => ({ ...step('cancel', loaded, folded(visit, w.cancel)), ...ticked }),
+      mails: mailedOnCancelling,
       act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
     }),
     restore: fieldForm({
       ...shared,
-      fields: { reason: ask.fixed(null) },
-      form: ({ lang }, loaded) =>
-        step('restore', loaded, { button: { label: w.restore[lang], kind: 'secondary' } }),
-      mails: (visit, { call }) => toApplicantsIn(visit, call, ['draft', 'filed', 'chosen']),
+      fields: (visit, loaded) => ({ reason: ask.fixed(null), tell: tellVisitorsField(visit, loaded) }),
+      form: ({ lang }, loaded) => ({
+        ...step('restore', loaded, { button: { label: w.restore[lang], kind: 'secondary' } }),
+        ...ticked,
+      }),
+      mails: mailedOnCancelling,
       act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
     }),
   };

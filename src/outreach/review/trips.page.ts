@@ -7,8 +7,8 @@ import type { CompanyItem, CompanySource, CompanyVisit } from '#register/public.
 import { callPath, phaseOf } from '../calls/call.rules.ts';
 import { listCalls } from '../calls/queries.ts';
 import { missionPath } from '../core/access.rules.ts';
-import { whereAndWhen } from '../core/display.component.tsx';
 import { type MissionPlan, mayStillRun, standOf } from '../core/model.rules.ts';
+import { whereAndWhen } from '../core/trip.messages.ts';
 import { publicAddressOf } from '../missions/contact.queries.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
 import { findMission, listMissions, missionsJoinedBy } from '../missions/queries.ts';

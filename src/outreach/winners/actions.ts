@@ -23,7 +23,7 @@ import { concernedApplications, filedApplications, findCall, lockCall } from '..
 import { outreachPermissions } from '../core/access.rules.ts';
 import { decisionSubject, shortlistSubject, winnerMails } from './messages.ts';
 import { unlinkedAmong } from './queries.ts';
-import { updateSeats } from './seats.actions.ts';
+import { updateSeats, updateSeatsAndTell } from './seats.actions.ts';
 
 type Decided = Pick<Application, 'id' | 'name' | 'reason'> & {
   readonly state: 'chosen' | 'refused' | 'waiting';
@@ -190,7 +190,10 @@ export function publishWinners(
   outer: ActionContext,
   loaded: PlaceCall,
   additions: Additions & { readonly doubtful: readonly Application[] },
-  { values: { kind }, key }: Submitted<{ readonly kind: string | null }>,
+  {
+    values: { kind, tell = false },
+    key,
+  }: Submitted<{ readonly kind: string | null; readonly tell?: boolean }>,
 ): Done {
   return withAddedActors(outer, additions, kind, (hand, added) =>
     changeCall(hand, loaded, key, async (tx, call) => {
@@ -208,17 +211,17 @@ export function publishWinners(
       await updateRow(tx, 'outreach.call', call.id, { results_at: resultsAt, added_kind: kind });
       return ok([
         callEvent(call, 'winners_published'),
-        ...(await updateSeats(hand.ctx, tx, { ...call, resultsAt })),
+        ...(await updateSeatsAndTell(hand, tx, { ...call, resultsAt }, tell, 'everybody')),
       ]);
     }),
   );
 }
 
-export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, key: string): Done {
+export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, key: string, tells = false): Done {
   return changeCall(hand, loaded, key, async (tx, call) => {
     if (!call.resultsAt) return refuse({ field: null, code: 'ALREADY_DONE' });
     await updateRow(tx, 'outreach.call', call.id, { results_at: null });
-    const seats = await updateSeats(hand.ctx, tx, { ...call, resultsAt: null });
+    const seats = await updateSeatsAndTell(hand, tx, { ...call, resultsAt: null }, tells, 'everybody');
     return ok([callEvent(call, 'winners_unpublished'), ...seats]);
   });
 }
@@ -227,7 +230,10 @@ export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, key: st
 export function setCancelled(
   hand: ActionContext,
   loaded: PlaceCall,
-  { values: { reason }, key }: Submitted<{ readonly reason: string | null }>,
+  {
+    values: { reason, tell = false },
+    key,
+  }: Submitted<{ readonly reason: string | null; readonly tell?: boolean }>,
 ): Done {
   const isCancelled = reason !== null;
   return changeCall(hand, loaded, key, async (tx, call) => {
@@ -238,7 +244,7 @@ export function setCancelled(
     const mail = isCancelled ? winnerMails.cancelled : winnerMails.restored;
     const concerned = await concernedApplications({ db: readOnly(tx) }, call);
     await mailApplicants(tx, hand, call, concerned, (_, lang) => worded(mail, { text: reason ?? '' }, lang));
-    const seats = await updateSeats(hand.ctx, tx, { ...call, state });
+    const seats = await updateSeatsAndTell(hand, tx, { ...call, state }, tell);
     return ok([callEvent(call, isCancelled ? 'cancelled' : 'restored'), ...seats]);
   });
 }

@@ -2,11 +2,14 @@ import { sql } from 'kysely';
 import { listCohorts } from '#champions/public.ts';
 import { setPickedCohort, withdrawPickedCohort } from '#champions/writes.ts';
 import type { JournalEvent } from '#journal/record.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { type Application, sirenOf } from '../calls/application.rules.ts';
 import { callPath, hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
+import { watchDelegation } from '../missions/news.actions.ts';
+import { findTrip } from '../missions/withdrawn.queries.ts';
 import { changeDelegation, type Traveller } from '../missions/writes.ts';
 import { cohortWithdrawal } from './messages.ts';
 
@@ -29,9 +32,12 @@ function traveller(application: Application, seat: string): Traveller {
  * change to either. Only what changed since the last time is done, so a company that the team took out by hand stays out.
  */
 export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<JournalEvent[]> {
+  const trip = await findTrip({ ...ctx, db: readOnly(tx) }, call.mission);
+  // A territory that no longer runs the mission changes nothing in it, but a company that gives up its seat still leaves.
+  const isForeign = trip !== null && call.owner.kind === 'territory' && trip.owner?.id !== call.owner.id;
   const rows = (await winnersOf({ db: readOnly(tx) }, call)).map((one) => ({
     ...one,
-    due: seatDue(call, one),
+    due: isForeign && one.state !== 'renounced' ? one.seat : seatDue(call, one),
   }));
   const changed = rows.filter((one) => one.due !== one.seat);
   const isWithdrawn = call.prize === 'cohort' && !hasPublicWinners(call);
@@ -57,4 +63,20 @@ export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<Jo
   await changeDelegation(tx, call.mission, { joining, leaving });
   const event = joining.length > 0 ? 'mission.joined' : 'mission.left';
   return [{ event, subject: `outreach/mission/${call.mission}` }];
+}
+
+/** `updateSeats`. With `tells`, the visitors of the companies that join or leave are told, and with `everybody` those companies too. */
+export async function updateSeatsAndTell(
+  hand: ActionContext,
+  tx: Tx,
+  call: PlaceCall,
+  tells: boolean,
+  whom: 'visitors' | 'everybody' = 'visitors',
+): Promise<JournalEvent[]> {
+  const tell = await watchDelegation(tx, tells ? hand : null, call.mission, {
+    visitorsOnly: whom === 'visitors',
+  });
+  const events = await updateSeats(hand.ctx, tx, call);
+  await tell();
+  return events;
 }

@@ -12,10 +12,10 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { answerIntroduction, setRefusal } from './answer.actions.ts';
 import { senderText } from './mail.messages.ts';
-import { outcomeForm, type SidePage } from './outcome-form.page.ts';
+import { asksOutcome, outcomeForm, type SidePage } from './outcome-form.page.ts';
 import { companySideWords, requestRefusals, stageNames } from './request.messages.ts';
 import { answers, stageOf, type WithSender } from './rules.ts';
-import { OutcomeLine, StageTag } from './status.component.tsx';
+import { OutcomeLine, ShowLine, StageTag } from './status.component.tsx';
 
 export interface CompanyPage extends SidePage {
   readonly actorId: string;
@@ -117,11 +117,14 @@ export function companyForms<Page extends CompanyPage>(load: Load<Page>): Compan
           <StageTag stage={stageOf(row)} lang={lang} />
         </div>
         <p class="muted">{details.filter(Boolean).join(' · ')}</p>
+        <ShowLine show={thing.showOf(row)} slug={row.slug} lang={lang} />
         {row.answer === 'accepted' && (
+          <p>
+            <a href={`mailto:${sender.email}`}>{sender.email}</a>
+          </p>
+        )}
+        {asksOutcome(thing, row, 'company') && (
           <>
-            <p>
-              <a href={`mailto:${sender.email}`}>{sender.email}</a>
-            </p>
             <OutcomeLine outcome={row.companyOutcome} lang={lang} />
             <outcome.Form {...props} />
           </>

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseExpiredIntroductions } from './erase.actions.ts';
+import { tellMeetings } from './show-news.actions.ts';
 import { unansweredTopic } from './unanswered.queries.ts';
 
 export const introductionsData: DataDeclaration = {
@@ -38,6 +39,7 @@ export const introductionsData: DataDeclaration = {
     'register.introduction_refusal': { merge: { actor_id: 'holder' } },
   },
   retention: [{ name: 'introductions', run: (ctx) => eraseExpiredIntroductions(ctx) }],
+  tellMeetings,
   mail: [unansweredTopic],
   links: [introductionLinkKind],
 };

@@ -4,6 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { timeZone } from '#kit/dates/instant.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type CountedGroup, type Funnel, funnelOf, type PublicCounts, publicCounts } from './funnel.rules.ts';
+import { afterTheirShow } from './shows.queries.ts';
 
 /** An address that nobody confirmed counts as confirmed once the team has forwarded it. */
 async function readGroups({ db }: Reader, which: RawBuilder<unknown>): Promise<CountedGroup[]> {
@@ -49,19 +50,24 @@ export async function missionIntroductions(
 export interface FollowUpCounts {
   /** Sent to a company between a week and three months ago. */
   readonly unanswered: number;
-  /** Accepted between one and four months ago. */
+  /** Accepted a month ago or more, after their show if they have one, for three months. */
   readonly withoutOutcome: number;
 }
 
 /** Older ones are left out, so that a task ends even if nobody ever answers. */
-export async function followUpCounts(ctx: Reader & Pick<Ctx, 'now'>): Promise<FollowUpCounts> {
+export async function followUpCounts(ctx: Ctx): Promise<FollowUpCounts> {
   const now = sql`${ctx.now()}::timestamptz`;
+  const lacksOutcome = await afterTheirShow(
+    ctx,
+    sql`${owned(ctx)} and answer = 'accepted' and coalesce(team_outcome, visitor_outcome, company_outcome) is null
+      and answered_at <= ${now} - interval '1 month'
+      and (answered_at >= ${now} - interval '4 months' or mission is not null and asked_at >= ${now} - interval '3 months')`,
+  );
   const { rows } = await sql<FollowUpCounts>`
     select count(*) filter (where answer is null and closed_at is null and confirmed_at is not null
         and decided_at between ${now} - interval '3 months' and ${now} - interval '7 days')::int as unanswered,
-      count(*) filter (where answer = 'accepted' and coalesce(team_outcome, visitor_outcome, company_outcome) is null
-        and answered_at between ${now} - interval '4 months' and ${now} - interval '1 month')::int as "withoutOutcome"
-    from register.introduction where ${owned(ctx)} and state = 'forwarded' and email is not null`.execute(
+      count(*) filter (where ${lacksOutcome})::int as "withoutOutcome"
+    from register.introduction as i where ${owned(ctx)} and state = 'forwarded' and email is not null`.execute(
     ctx.db,
   );
   return present(rows[0], 'an aggregate gives a row');

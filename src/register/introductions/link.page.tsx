@@ -1,4 +1,5 @@
 // /territoire/mise-en-relation/:token: a company's page for one request, or else the visitor's.
+
 import { hiddenField } from '#kit/fields/field-form.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -9,6 +10,7 @@ import { type CompanyPage, companyForms } from './company-forms.page.tsx';
 import { openLink } from './queries.ts';
 import { companySideWords, requestWords } from './request.messages.ts';
 import { isForCompany } from './rules.ts';
+import { readShows } from './shows.queries.ts';
 import { personalHeaders } from './status.component.tsx';
 import { postVisitorLink, showVisitorLink } from './visitor.page.tsx';
 
@@ -24,6 +26,7 @@ async function load(visit: Visit): Promise<LinkPage> {
     allowed: everybody(),
     path: visit.path,
     rows: [row].filter(isForCompany),
+    showOf: await readShows(visit.ctx, [row]),
     id: await hiddenField(visit, 'introduction'),
     actorId: row.actorId,
     company: row.company,

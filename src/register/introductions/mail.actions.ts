@@ -47,8 +47,7 @@ export async function sendMails(tx: Tx, ctx: Ctx, site: MailSite, mails: readonl
   if (site.mail === 'none') return;
   const at = ctx.now();
   const showOf = await readShows(
-    tx,
-    ctx,
+    { ...ctx, db: readOnly(tx) },
     mails.map((mail) => mail.row),
   );
   const linked = mails.map((mail) => ({ ...mail, link: newLink(introductionLinkKind, at) }));

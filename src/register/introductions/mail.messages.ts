@@ -3,9 +3,9 @@
 import { counted, de } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
-import type { TradeShow } from '#kit/context/trade-show.ts';
+import type { MeetingNews, TradeShow } from '#kit/context/trade-show.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import type { Introduction, IntroductionRequest, WithSender } from './rules.ts';
+import type { Introduction, IntroductionRequest, Side, WithSender } from './rules.ts';
 
 export const mailWords = {
   subject: {
@@ -36,6 +36,15 @@ export const mailWords = {
   stand: {
     fr: (company: string, stand: string) => `${company} : stand ${stand}`,
     en: (company: string, stand: string) => `${company}: stand ${stand}`,
+  },
+  cancelled: { fr: 'Cette mission est annulée.', en: 'This mission is cancelled.' },
+  yourMeeting: {
+    fr: (names: string) => `Cela concerne votre demande de rendez-vous avec : ${names}. Pour la revoir :`,
+    en: (names: string) => `This concerns your request for a meeting with: ${names}. To see it again:`,
+  },
+  theirMeeting: {
+    fr: (name: string) => `Cela concerne votre rendez-vous avec ${name}. Pour revoir sa demande :`,
+    en: (name: string) => `This concerns your meeting with ${name}. To see their request again:`,
   },
   waitsSubject: {
     fr: 'Une demande de rendez-vous vous attend',
@@ -158,6 +167,12 @@ export const mailWords = {
     en: (names: string) =>
       `A month ago we introduced you to: ${names}. What came of it: nothing, a meeting, a contract, an investment? Answer in one click on this page:`,
   },
+  meetingQuestion: {
+    fr: (names: string) =>
+      `À cette occasion, nous vous avons mis en relation avec : ${names}. Qu’en est-il sorti : rien, un rendez-vous, un contrat, un investissement ? Répondez en un clic sur cette page :`,
+    en: (names: string) =>
+      `For this event, we introduced you to: ${names}. What came of it: nothing, a meeting, a contract, an investment? Answer in one click on this page:`,
+  },
   outcomeUse: {
     fr: 'Seule notre équipe lit votre réponse. Les totaux publiés ne nomment personne. Nous ne vous relancerons pas.',
     en: 'Only our team reads your answer. Published totals name nobody. We will not ask again.',
@@ -197,9 +212,10 @@ export function withShow(
     const stand = show.stands.get(slug);
     return stand ? mailWords.stand[lang](company, stand) : [];
   });
-  const heading = [`${show.name[lang]} · ${show.whereAndWhen[lang]}`, ...stands].join('\n');
-  const isPending = rows.some((row) => row.answer === null);
-  return mail(isPending ? `${text.subject} (${show.name[lang]})` : text.subject, heading, text.body);
+  const details = show.isCancelled ? [mailWords.cancelled[lang]] : stands;
+  const heading = [`${show.name[lang]} · ${show.whereAndWhen[lang]}`, ...details].join('\n');
+  const namesShow = rows.some((row) => row.answer === null) && !text.subject.includes(show.name[lang]);
+  return mail(namesShow ? `${text.subject} (${show.name[lang]})` : text.subject, heading, text.body);
 }
 
 /** To the team. It holds nothing about the visitor, so an erasure need not find it. */
@@ -276,10 +292,11 @@ export function exchangeMail({ sender, company }: WithSender): WriteMail {
   };
 }
 
-export function outcomeMail(names: readonly string[]): WriteMail {
+export function outcomeMail(names: readonly string[], show: TradeShow | null): WriteMail {
   return (lang, url) => {
     const w = inLang(mailWords, lang);
-    return mail(w.outcomeSubject, w.outcomeQuestion(names.join(', ')), url, w.outcomeUse);
+    const question = (show ? w.meetingQuestion : w.outcomeQuestion)(names.join(', '));
+    return mail(w.outcomeSubject, question, url, w.outcomeUse);
   };
 }
 
@@ -296,5 +313,17 @@ export function closingMail(rows: readonly Introduction[]): WriteMail {
   return (lang, url) => {
     const w = inLang(mailWords, lang);
     return mail(w.closedSubject, w.closed(namesOf(rows, lang)), w.seeRequest, url);
+  };
+}
+
+export function showNewsMail(news: MeetingNews, rows: readonly WithSender[], side: Side): WriteMail {
+  return (lang, url) => {
+    const w = inLang(mailWords, lang);
+    const sentences = new Set(rows.map((row) => news.text(nameForVisitor(row, lang), lang)));
+    const meeting =
+      side === 'visitor'
+        ? w.yourMeeting(namesOf(rows, lang))
+        : w.theirMeeting(rows.map((row) => senderText(row.sender)).join(', '));
+    return mail(news.subject[lang], ...sentences, meeting, url);
   };
 }

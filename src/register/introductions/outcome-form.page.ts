@@ -1,3 +1,4 @@
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -6,15 +7,25 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Caller, reportOutcome } from './answer.actions.ts';
 import { outcomeNames, requestRefusals, requestWords } from './request.messages.ts';
-import { outcomes, type Side, type WithSender } from './rules.ts';
+import { mayHaveMet, outcomes, type Side, type WithSender } from './rules.ts';
+import type { ShowOf } from './shows.queries.ts';
 
 /** What one side may see, through a link or an account. */
 export interface SidePage extends Caller {
   /** Where its forms are sent. */
   readonly path: string;
   readonly rows: readonly WithSender[];
+  readonly showOf: ShowOf;
   /** Of the introduction that a button is about. */
   readonly id: string;
+}
+
+/** An answer that was given can always be changed. */
+export function asksOutcome({ ctx, showOf }: SidePage, row: WithSender, side: Side): boolean {
+  return (
+    row.answer === 'accepted' &&
+    (row[`${side}Outcome`] !== null || mayHaveMet(showOf(row), civilDay(ctx.now())))
+  );
 }
 
 /** One button for each outcome. Once a side has answered, they are folded. */

@@ -1,4 +1,5 @@
 // /mon-entreprise/mises-en-relation
+
 import { hiddenField } from '#kit/fields/field-form.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -16,6 +17,7 @@ import { introductionWords } from './messages.ts';
 import { introductionsSentTo } from './queries.ts';
 import { companySideWords } from './request.messages.ts';
 import { isForCompany } from './rules.ts';
+import { readShows } from './shows.queries.ts';
 
 interface OwnPage extends CompanyPage {
   readonly visit: CompanyVisit;
@@ -31,6 +33,7 @@ async function load(request: Visit): Promise<OwnPage> {
     allowed: hidden(companyPermissions, 'company.read'),
     path: companyPath(company, introductionsTab),
     rows: rows.toSorted((a, b) => Number(a.answer !== null) - Number(b.answer !== null)),
+    showOf: await readShows(ctx, rows),
     id: await hiddenField(visit, 'introduction'),
     actorId: company.id,
     email: company.reader.email,

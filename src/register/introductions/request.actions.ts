@@ -5,7 +5,7 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { introductionRetention, mailboxOf } from '#people/public.ts';
 import { countMailboxRequest } from '#people/writes.ts';
@@ -196,7 +196,7 @@ export function confirmRequest(ctx: Ctx, site: MailSite, requestId: string): Cha
     const rows = stored.map((row) => ({ ...row, isConfirmed: true }));
     const { approvesIntroductions } = await readCompanySettings(reader);
     const [recipients, earlier] = [await recipientsOf(reader, rows), await earlierRequests(tx, ctx, rows)];
-    const show = (await readShows(tx, ctx, rows))(stored[0]);
+    const show = (await readShows({ ...ctx, db: readOnly(tx) }, rows))(stored[0]);
     const routed = rows.map((row) => {
       const addressees = addresseesOf(row, recipients);
       if (row.refusesAll || !isReachable(row)) return { row, addressees, state: 'declined', held: null };

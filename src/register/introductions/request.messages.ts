@@ -171,3 +171,11 @@ export const requestRefusals = {
     en: 'Somebody has answered this request in the meantime. Their answer is shown below.',
   },
 } as const;
+
+export const showWords = {
+  stand: { fr: (stand: string) => `Stand ${stand}`, en: (stand: string) => `Stand ${stand}` },
+  notInDelegation: {
+    fr: 'Cette organisation ne figure pas dans la délégation.',
+    en: 'This organisation is not listed in the delegation.',
+  },
+} as const;

@@ -194,7 +194,8 @@ onPeople(
   'both sides are asked once what came of it, and the funnel and the mission count it',
   async (world) => {
     const lead = await directory(world);
-    const mission = await announceMission(lead, '/territoire/missions');
+    const dates = { startsOn: '2026-12-01', endsOn: '2026-12-04' };
+    const mission = await announceMission(lead, '/territoire/missions', dates);
     const form = await lead.follow(await lead.get('/acteurs/algolab'), teamWords.introduce);
     await lead.send(form.form(teamWords.send), { ...investor, lang: 'en', isAgreed: true });
     await storedMail(world, { to: investor.email, body: mailWords.writeTo.en(zoe) });

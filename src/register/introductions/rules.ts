@@ -1,7 +1,9 @@
 // See docs/reference/company.md#introductions.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import type { TradeShow } from '#kit/context/trade-show.ts';
 
 /** The public form. A personal link adds its secret to it. */
 export const requestPath = '/territoire/mise-en-relation';
@@ -111,6 +113,11 @@ export function takesAnswer(row: Introduction): boolean {
 /** What a company may read and answer. A request that the team forwarded with its address waits for no answer. */
 export function isForCompany(row: Introduction): row is WithSender {
   return hasSender(row) && row.isConfirmed && (row.answer !== null || takesAnswer(row));
+}
+
+/** Nobody is asked what came of a meeting before its show has begun, or if it is cancelled. */
+export function mayHaveMet(show: TradeShow | null, today: string): boolean {
+  return !show || (!show.isCancelled && show.startsOn <= today);
 }
 
 /** The team's record prevails. Otherwise the furthest of the two answers counts. Null is unknown. */

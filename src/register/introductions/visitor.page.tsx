@@ -1,4 +1,5 @@
 // The page of a visitor's link: the confirmation, then where each company stands.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -13,12 +14,13 @@ import { eraseVisitor } from './erase.actions.ts';
 import { messageField, nameField, organisationField } from './fields.component.ts';
 import { nameForVisitor, senderText } from './mail.messages.ts';
 import { introductionWords } from './messages.ts';
-import { outcomeForm, type SidePage } from './outcome-form.page.ts';
+import { asksOutcome, outcomeForm, type SidePage } from './outcome-form.page.ts';
 import { openLink, readRequest } from './queries.ts';
 import { confirmRequest, correctRequest, withdrawRequest } from './request.actions.ts';
 import { requestRefusals, requestWords } from './request.messages.ts';
 import { isPending, requestPath, stageOf, type WithSender } from './rules.ts';
-import { OutcomeLine, personalHeaders, StageTag } from './status.component.tsx';
+import { readShows } from './shows.queries.ts';
+import { OutcomeLine, personalHeaders, ShowLine, StageTag } from './status.component.tsx';
 
 interface VisitorPage extends SidePage {
   /** Holds what the rows share. */
@@ -34,6 +36,7 @@ async function load(visit: Visit): Promise<VisitorPage> {
     allowed: everybody(),
     path: visit.path,
     rows,
+    showOf: await readShows(visit.ctx, rows),
     first: found(rows[0]),
     id: await hiddenField(visit, 'introduction'),
   };
@@ -114,12 +117,13 @@ function Company({ visit, thing, row }: Props & { readonly row: WithSender }): V
         <StageTag stage={stageOf(row)} lang={lang} />
         {isPending(row) && <withdrawForm.Form {...props} />}
       </div>
+      <ShowLine show={thing.showOf(row)} slug={row.slug} lang={lang} />
       {row.contactEmail && (
         <p>
           <a href={`mailto:${row.contactEmail}`}>{row.contactEmail}</a>
         </p>
       )}
-      {row.answer === 'accepted' && (
+      {asksOutcome(thing, row, 'visitor') && (
         <>
           <OutcomeLine outcome={row.visitorOutcome} lang={lang} />
           <outcome.Form {...props} />
@@ -150,7 +154,10 @@ function Confirmation(props: Props): VNode {
     <>
       <ul aria-label={requestWords.companies[visit.lang]}>
         {thing.rows.map((row) => (
-          <li key={row.id}>{nameForVisitor(row, visit.lang)}</li>
+          <li key={row.id}>
+            {nameForVisitor(row, visit.lang)}
+            <ShowLine show={thing.showOf(row)} slug={row.slug} lang={visit.lang} />
+          </li>
         ))}
       </ul>
       <confirmForm.Form {...props} />

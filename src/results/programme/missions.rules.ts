@@ -1,5 +1,5 @@
-// What the programme's own missions add to the figures of its awards.
-import { type Award, type Position, sumAwards } from '#funding/public.ts';
+// What the missions that the programme announced or funds add to the figures of its awards.
+import { type Award, type Position, stateOf, sumAwards } from '#funding/public.ts';
 import type { StartedMission } from '#outreach/public.ts';
 import type { Figure } from '../core/figure.rules.ts';
 
@@ -40,8 +40,12 @@ function addedFigure(
   return [{ key: keys[measure], value, href: '/international', known: known.length, of: missions.length }];
 }
 
-export function missionFigures(all: readonly StartedMission[], ledger: Position): Figure[] {
+export function missionFigures(started: readonly StartedMission[], ledger: Position): Figure[] {
   const awards = ledger.envelopes.flatMap((one) => one.awards);
+  const all = started.filter(
+    ({ isProgrammes, awardId }) =>
+      isProgrammes || awards.some((one) => one.id === awardId && stateOf(one) !== 'cancelled'),
+  );
   const figuresOf = (missions: readonly StartedMission[]): Figure[] => [
     { key: 'missions', value: missions.length || null, href: '/international' },
     ...(Object.keys(keys) as Measure[]).flatMap((measure) => addedFigure(measure, missions, awards)),

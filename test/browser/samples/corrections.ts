@@ -8,6 +8,7 @@ export const correctionSamples: Readonly<Record<string, string | null>> = {
     '/international/concours/french-tech-ticket-saison-2/correction',
   '/international/concours/:slug/decomptes/:id': null,
   '/international/missions/:slug/annulation': '/international/missions/las-vegas-repetition/annulation',
+  '/international/missions/:slug/fusion': '/international/missions/las-vegas-repetition/fusion',
   '/international/missions/:slug/resultats/:id': null,
   '/labels/anterieurs/:slug/correction': '/labels/anterieurs/digital-grenoble-2014/correction',
   '/labels/anterieurs/:slug/etapes/:number': '/labels/anterieurs/digital-grenoble-2014/etapes/1',
