@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { hasSecret, type MessageState, messageStates, personName } from '#people/public.ts';
@@ -35,6 +36,13 @@ export function throughOf(key: SendingKey): Through {
   return key.by;
 }
 
+/** A member of a fund's committee who is revoked loses their mandate at once, and keeps their seat until the secretariat ends it. */
+const isNotRevoked = sql<boolean>`exists (
+  select from council.assembly as body where body.id = convocation.assembly_id and (not body.personal_votes or exists (
+    select from people.mandate as held
+    where held.organisation_id = body.organisation_id and held.person_id = sending.person_id
+      and (held.ends_on is null or held.ends_on > convocation.sitting_on))))`;
+
 /** The sending that this key opens, or null: a wrong secret and another's sitting look the same. */
 export async function readOwnSending(db: ReadDb, key: SendingKey): Promise<OwnSending | null> {
   const base = db
@@ -48,7 +56,8 @@ export async function readOwnSending(db: ReadDb, key: SendingKey): Promise<OwnSe
     .select(['sitting.id as sittingId', 'seat.id as seatId', 'seat.number as seatNumber'])
     .select('reading.at as readAt')
     .where(isLatestSending)
-    .where(isStillMember);
+    .where(isStillMember)
+    .where(isNotRevoked);
   const row =
     key.by === 'link'
       ? await base.where(hasSecret(convocationLinkKind, key.secret, 'sending')).executeTakeFirst()

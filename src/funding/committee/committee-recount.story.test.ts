@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { mandatesInForce } from '#people/public.ts';
+import { linkTo } from '../../../test/harness/bank-steps.ts';
 import { award, path, propose, slug } from '../../../test/harness/committee-file.ts';
+import { personalLinks } from '../../../test/harness/convocation-steps.ts';
 import { committeeVotes, press } from '../../../test/harness/investment-committee.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -118,4 +120,28 @@ story('the operator alone revokes, once, and may name the same person again', as
   });
   assert.match(named.text, /numérique Membre 1.*Expert — Préside/);
   await post(operator, to, fields);
+});
+
+story('a revoked member’s personal link no longer opens the applications', async (world) => {
+  await propose(world, '100 000');
+  const [operator, manager] = [await operatorOf(world), await world.enter('mandate/fund-manager')];
+  await press(operator, `${path}/constitution`, 'Constituer le comité', {
+    'member-4-email': 'auditor@exemple.invalid',
+  });
+  await press(manager, `${path}/seance`, 'Inscrire à l’ordre du jour', {
+    day: '2026-12-01',
+    place: 'Salle 1',
+  });
+  await press(manager, linkTo(await manager.get(path), 'Convoquer le comité'), 'Convoquer le conseil');
+  const links = await personalLinks(world.visitor());
+  const statuses = async (): Promise<number[]> => {
+    const all = [];
+    for (const link of links) all.push((await world.visitor().get(link)).status);
+    return all;
+  };
+  assert.deepEqual(await statuses(), [200, 200, 200, 200]);
+  await post(operator, `${path}/revocation`, { person: exampleId('person/auditor'), act: 'Décision 13' });
+  const after = await statuses();
+  assert.deepEqual(after.toSorted(), [200, 200, 200, 404]);
+  assert.equal((await world.visitor().raw(`${links[after.indexOf(404)]}/points/1/textes.pdf`)).status, 404);
 });
