@@ -55,7 +55,7 @@ function byStretches(old: readonly Comparable[], fresh: readonly Comparable[]): 
 }
 
 /** The first word counts twice, since it often names a row. */
-function wordsOf({ key }: Comparable): Set<string> {
+export function wordsOf({ key }: Comparable): Set<string> {
   const words = key.match(/[\p{L}\p{N}]+/gu) ?? [];
   return new Set([...words, ...words.slice(0, 1).map((word) => `^${word}`)]);
 }

@@ -1,5 +1,5 @@
 // Lays two edits of a sequence of pieces side by side, and finds the stretches that cannot simply be added up.
-import { laterRanks } from './align.ts';
+import { laterRanks, wordsOf } from './align.ts';
 import type { Piece } from './merge-pieces.ts';
 import { rowCells } from './rich-table.ts';
 
@@ -96,6 +96,47 @@ export function followMoves(slots: readonly Slot[]): Stretch[] {
 
 function isRowWithText(slot: Slot | undefined, side: keyof Slot): boolean {
   return slot?.[side].some((piece) => piece.kind === 'row' && nameOf(piece) !== '') ?? false;
+}
+
+/** With this share of the words that a piece lost, another piece is taken to hold its text. */
+const movedShare = 0.6;
+/** Each changed piece is compared with each other one. A text with more of them was written again. */
+const changedMax = 200;
+
+function wordsBeyond(pieces: readonly Piece[], others: readonly Piece[]): Set<string> {
+  const known = new Set(others.flatMap((piece) => [...wordsOf(piece)]));
+  return new Set(pieces.flatMap((piece) => [...wordsOf(piece)]).filter((word) => !known.has(word)));
+}
+
+/**
+ * From a piece that both changed to where one of them put its text, by joining, splitting, moving or making a list of it.
+ * A choice about the piece alone would keep that text twice.
+ */
+export function movedTexts(slots: readonly Slot[]): Stretch[] {
+  return sides.flatMap((side) => {
+    const changed = slots.flatMap((slot, rank) =>
+      isSame(slot.base, slot[side]) || isSame(slot.mine, slot.theirs)
+        ? []
+        : { rank, pieces: slot[side], gained: wordsBeyond(slot[side], slot.base) },
+    );
+    if (changed.length > changedMax) return [];
+    return slots.flatMap((slot, from): Stretch[] => {
+      const { base, mine, theirs } = slot;
+      const kept = slot[side];
+      const kind = base[0]?.kind;
+      if (!kind || isSame(base, mine) || isSame(base, theirs)) return [];
+      const lost = [...wordsBeyond(base, kept)];
+      const mayBeOtherHalf = (rank: number, pieces: readonly Piece[]): boolean =>
+        (kind === 'item' || kind === 'table') &&
+        Math.abs(rank - from) === 1 &&
+        pieces.some((piece) => piece.kind === kind);
+      const [target] = changed
+        .filter(({ rank, pieces }) => kept.length === 0 || mayBeOtherHalf(rank, pieces))
+        .filter(({ gained }) => lost.filter((word) => gained.has(word)).length > movedShare * lost.length)
+        .sort((a, b) => Math.abs(a.rank - from) - Math.abs(b.rank - from));
+      return target ? [[Math.min(from, target.rank), Math.max(from, target.rank)]] : [];
+    });
+  });
 }
 
 /** What one writer added under a list item that the other deleted. */

@@ -47,6 +47,10 @@ test('edits that would double, misplace or bring back a line are disputed', () =
     ['- a\n- b', '- b', '- a\n  - x\n- b'],
     ['- a', '- a\n- Un mot', '- a\n- Un mot de plus'],
     ['a\n\nb', 'a\n\nB', ''],
+    ['T\n\nUn mot ici', 'T\n\n- Un mot ici', 'T\n\n- Un mot là'],
+    ['T\n\nUn mot ici', 'T\n\n- Un mot ici', 'T'],
+    [table(rent, wages, travel), `${table(rent, wages)}\n\n${table(travel)}`, table(rent, wages)],
+    ['![](image:1)', '![](image:2)', '![Marie](image:1)'],
   ]) {
     assert.equal(mergeTexts(base, mine, theirs), null, mine);
     assert.equal(mergeTexts(base, theirs, mine), null, mine);
@@ -66,6 +70,29 @@ test('a dispute holds its own row or paragraph, and a split paragraph whole', ()
       ['| Poste | Montant | Année |', '| Salaires | 21 | 2027 |', '| Salaires | 22 | 2027 |'],
     ],
   );
+});
+
+test('choosing either version of a text that was joined, split, moved or listed keeps it once', () => {
+  for (const [base, mine, theirs] of [
+    ['Un mot.\n\nDeux noms.', 'Un mot. Deux noms.', 'Un mot.\n\nDeux verbes.'],
+    ['- Un mot. Deux noms.', '- Un mot.\n- Deux noms.', '- Un mot. Deux verbes.'],
+    ['T\n\nDeux noms.', 'T\n\n- Deux noms.', 'T\n\nDeux verbes.'],
+    ['Deux noms\n\nB\n\nC', 'B\n\nC\n\nDeux noms ici', 'Deux verbes\n\nB\n\nC'],
+    [
+      table(rent, wages, travel),
+      `${table(rent, wages)}\n\n${table(travel)}`,
+      table(rent, wages, 'Voyages|31|2026'),
+    ],
+  ])
+    for (const texts of [
+      { base, mine, theirs },
+      { base, mine: theirs, theirs: mine },
+    ])
+      for (const choice of ['mine', 'theirs'] as const)
+        assert.equal(
+          mergeByChoice(texts, () => choice),
+          texts[choice],
+        );
 });
 
 const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);

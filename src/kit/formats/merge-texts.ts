@@ -6,6 +6,7 @@ import {
   isChangedByBoth,
   isSame,
   joinedSlots,
+  movedTexts,
   orphans,
   type Slot,
   type Stretch,
@@ -81,11 +82,11 @@ export function mergeTexts(base: string, mine: string, theirs: string): string |
 
 function mergePieces(versions: Versions<Piece[]>, choose: Choose): Piece[] {
   const slots = slotsOf(versions);
-  const tangled = [...followMoves(slots), ...orphans(slots)];
+  const tangled = [...followMoves(slots), ...movedTexts(slots), ...orphans(slots)];
   const merges = slots.map(mergeOf);
-  const disputed = merges.flatMap((merge, rank): Stretch[] =>
-    merge ? [] : [withLooseProse(slots, [rank, rank])],
-  );
+  const disputed: Stretch[] = [];
+  for (const [rank, merge] of merges.entries())
+    if (!merge && rank > (disputed.at(-1)?.[1] ?? -1)) disputed.push(withLooseProse(slots, [rank, rank]));
   for (const [first, last] of separate([...tangled, ...disputed])) {
     merges.fill(null, first, last + 1);
     merges[first] = (ask, context) => settled(joinedSlots(slots.slice(first, last + 1)), ask, context);
@@ -139,12 +140,15 @@ function mergeOfEdits(pieces: Versions<Piece>): Merge | null {
   return source === null ? null : () => placed(pieceOf(source));
 }
 
-/** A picture's file, caption, width and row are changed apart. */
+/** A picture's file, caption, width and row are changed apart, but a caption is never given to another picture. */
 function mergedEmbed(sources: Versions<string>): string | null {
   const { base, mine, theirs } = mapVersions(sources, (source) =>
     richParts(source).find((part) => 'id' in part),
   );
   if (!base || mine?.kind !== base.kind || theirs?.kind !== base.kind) return null;
+  const captionsReplaced = (one: typeof base, other: typeof base): boolean =>
+    base.id !== '' && one.id !== base.id && other.id === base.id && other.label !== base.label;
+  if (captionsReplaced(mine, theirs) || captionsReplaced(theirs, mine)) return null;
   const names = ['id', 'label', 'width', 'isBeside'] as const;
   const values = names.map((name) => ({ name, base: base[name], mine: mine[name], theirs: theirs[name] }));
   if (values.some((one) => isDisputed(one))) return null;
