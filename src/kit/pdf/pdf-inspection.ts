@@ -3,7 +3,7 @@ import { inflateSync } from 'node:zlib';
 import { chunksOf } from '../files/hashed-file.ts';
 import { readPdfFault } from '../files/pdf-fault.ts';
 
-export type UnreadablePdf = 'damaged' | 'encrypted' | 'tooLarge';
+export type UnreadablePdf = 'damaged' | 'encrypted' | 'tooLarge' | 'covered';
 
 export interface ReadablePdf {
   readonly pages: number;
@@ -21,7 +21,10 @@ export const appendedPagesMax = 300;
 /** Pictures are copied as they are. The compiler unpacks the rest, which a small file can make huge. */
 const unpackedBytesMax = 48_000_000;
 
-const annotation = /\/Subtype\s*\/(Widget|Stamp|Ink|FreeText)\b/;
+const annotation =
+  /\/Subtype\s*\/(Widget|Stamp|Ink|FreeText|Text|Line|PolyLine|Highlight|Underline|StrikeOut|Caret)\b/;
+/** People hide a passage under such a shape. A page's copy leaves the shape out, and would show the passage. */
+const shape = /\/Subtype\s*\/(Square|Circle|Polygon|Redact)\b/;
 
 /** `copy` makes a PDF of these pages of the file and answers its size, or throws the compiler's message. */
 export async function inspectPdf(
@@ -32,12 +35,14 @@ export async function inspectPdf(
   if (fault) return { fault: fault === 'pdfEncrypted' ? 'encrypted' : 'damaged' };
   const scanned = scan(file);
   if (!scanned) return { fault: 'tooLarge' };
+  const { hasAnnotations, hasShapes } = scanned;
+  if (hasShapes) return { fault: 'covered' };
   try {
     const pages = countPages(copy);
     if (pages > appendedPagesMax) return { fault: 'tooLarge' };
     if (pages === 0) return { fault: 'damaged' };
     const bytes = copy(Array.from({ length: pages }, (_, rank) => rank + 1));
-    return { pages, bytes: Math.max(bytes, file.length), ...scanned };
+    return { pages, bytes: Math.max(bytes, file.length), hasAnnotations };
   } catch {
     return { fault: 'damaged' };
   }
@@ -54,9 +59,10 @@ function countPages(copy: (pages: readonly number[]) => number): number {
 }
 
 /** Null if its streams unpack to too much. */
-function scan(file: Buffer): Pick<ReadablePdf, 'hasAnnotations'> | null {
+function scan(file: Buffer): Record<'hasAnnotations' | 'hasShapes', boolean> | null {
   const text = file.toString('latin1');
   let hasAnnotations = annotation.test(text);
+  let hasShapes = shape.test(text);
   let room = unpackedBytesMax;
   for (const { 0: keyword, index } of text.matchAll(/(?<!end)stream\r?\n?/g)) {
     const dictionary =
@@ -68,9 +74,11 @@ function scan(file: Buffer): Pick<ReadablePdf, 'hasAnnotations'> | null {
     const unpacked = unpack(file.subarray(index + keyword.length), room);
     if (!unpacked) return null;
     room -= unpacked.length;
-    hasAnnotations ||= dictionary.includes('/ObjStm') && annotation.test(unpacked.toString('latin1'));
+    const objects = dictionary.includes('/ObjStm') ? unpacked.toString('latin1') : '';
+    hasAnnotations ||= annotation.test(objects);
+    hasShapes ||= shape.test(objects);
   }
-  return { hasAnnotations };
+  return { hasAnnotations, hasShapes };
 }
 
 /** Through every layer of compression. Empty for a stream that has none, and null beyond `room`. */

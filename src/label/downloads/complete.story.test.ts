@@ -78,6 +78,7 @@ onPeople(
 
     const path = `${dossier}/depots/1/dossier-complet.pdf`;
     assert.ok((await lead.get(`${dossier}/depots/1`)).root.querySelector(`a[href="${path}"]`));
+    (await lead.get(`${dossier}/depots/1`)).shows('Notre ambition').lacks('Comment répondez-vous');
     await storeIssuedDocuments(world);
     const kind = 'label.complete-dossier';
     assert.equal((await storedRows(world, 'people.issued_document', { kind })).length, 2);
@@ -118,6 +119,7 @@ onPeople('a file that cannot be shown gets a page that says why, and the others 
     asFile(whole, '\ntrailer << /Encrypt 9 0 R >>\n%%EOF'),
     asFile(whole, '\n99 0 obj << >> stream\n', packed, '\nendstream endobj\n%%EOF'),
     asFile(paper(...Array.from({ length: 301 }, () => ''))),
+    asFile(whole, '\n% /Subtype /Square\n'),
     asFile(whole, '\n% /Subtype /Widget\n'),
     asFile(paper(...Array.from({ length: 299 }, () => ''))),
   ];
@@ -130,7 +132,9 @@ onPeople('a file that cannot be shown gets a page that says why, and the others 
   assertInOrder(await lead.download(`${dossier}/dossier-complet.pdf`), [
     w.notPdf.fr,
     w.inArchive.fr('01', 'budget.csv'),
-    ...[w.damaged, w.damaged, w.encrypted, w.tooLarge, w.tooLarge, w.annotations].map((one) => one.fr),
+    ...[w.damaged, w.damaged, w.encrypted, w.tooLarge, w.tooLarge, w.covered, w.annotations].map(
+      (one) => one.fr,
+    ),
     'Annoté',
     w.noRoom.fr,
     'Recto',

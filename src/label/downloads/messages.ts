@@ -138,6 +138,10 @@ export const appendixWords = {
     fr: 'Ce PDF est protégé. Ses pages ne sont pas reproduites ici.',
     en: 'This PDF is protected. Its pages are not reproduced here.',
   },
+  covered: {
+    fr: 'Des formes sont dessinées sur ce PDF, peut-être pour masquer un passage. Ses pages ne sont pas reproduites ici.',
+    en: 'Shapes are drawn on this PDF, perhaps to hide a passage. Its pages are not reproduced here.',
+  },
   tooLarge: {
     fr: 'Ce PDF est trop volumineux pour être reproduit ici.',
     en: 'This PDF is too large to be reproduced here.',

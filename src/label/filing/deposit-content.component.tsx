@@ -15,7 +15,12 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
-import type { CallContent, CallCriterion, CallIndicator } from '../model/call-content.rules.ts';
+import {
+  type CallContent,
+  type CallCriterion,
+  type CallIndicator,
+  repeatsItsName,
+} from '../model/call-content.rules.ts';
 import { slotName } from '../model/completeness.rules.ts';
 import type { DepositContent, DepositFigure, Filled } from '../model/deposit-content.rules.ts';
 import { filingWords } from './messages.ts';
@@ -72,20 +77,21 @@ export function FrozenCriterion({
   ...props
 }: FrozenAnswersProps & { readonly criterion: CallCriterion }) {
   const { visit, content } = props;
+  const asks = !repeatsItsName(criterion);
   return (
     <>
       {criterion.questions.map((question) => {
         const { answer, rich } = content.answers.find((one) => one.question === question.key) ?? {};
         return (
           <article key={question.key}>
-            <h3>{question.ask[visit.lang]}</h3>
+            {asks && <h3>{question.ask[visit.lang]}</h3>}
             {props.underQuestion?.(question)}
             {answer && 'given' in answer && (
               <AnswerText
                 visit={visit}
                 answer={{ text: answer.given, rich }}
                 images={props.images}
-                topHeading={4}
+                topHeading={asks ? 4 : 3}
               />
             )}
             <Blank visit={visit} filled={answer} />
