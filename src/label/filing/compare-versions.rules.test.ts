@@ -42,3 +42,14 @@ test('a replaced piece shows both hashes, a corrected letter both versions, an a
     ],
   );
 });
+
+test('another summary is a difference, and the new wording of a count filed by 0.8 is none', () => {
+  const summary = { fr: 'Un port ouvert.', en: '' };
+  assert.deepEqual(compareVersions(one, { ...one, summary }).summaries, [
+    { key: 'summary', before: null, after: summary },
+  ]);
+  const counted = (given: object) =>
+    ({ ...one, figures: [{ indicator: 'emplois', figure: { given } }] }) as Frozen;
+  const count = { value: 440, precision: 'more_than', definition: 'territory_jobs' };
+  assert.ok(isSameVersion(compareVersions(counted(count), counted({ ...count, isMinimum: true }))));
+});

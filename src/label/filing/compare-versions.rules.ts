@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
@@ -25,6 +26,8 @@ export interface Changed<T> {
 
 type Letter = DepositContent['letters'][number];
 
+export type ComparedVersion = Frozen & Pick<DepositContent, 'summary'>;
+
 /** What differs from one version of a file to another; what is the same is not in it. */
 export interface VersionDifference {
   readonly answers: readonly (Changed<Filled<string>> & { readonly words: readonly TextPart[] })[];
@@ -36,10 +39,11 @@ export interface VersionDifference {
   readonly replies: readonly Difference[];
   readonly covers: readonly Changed<Cover>[];
   readonly labels: readonly Changed<NamedLabel>[];
+  readonly summaries: readonly Changed<Said>[];
 }
 
 /** Compares two versions, filed or not, item by item: a text by its words, all the rest as it stood before and after. */
-export function compareVersions(before: Frozen, after: Frozen): VersionDifference {
+export function compareVersions(before: ComparedVersion, after: ComparedVersion): VersionDifference {
   const answers = changes(before.answers, after.answers, (one) => one.question);
   const governance = changes(bodies(before), bodies(after), () => 'governance')[0];
   const asked = (after.questionnaire ?? before.questionnaire)?.asked;
@@ -64,6 +68,7 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
     covers: changes(before.cover ? [before.cover] : [], after.cover ? [after.cover] : [], () => 'cover'),
     // A version filed before release 0.9 does not hold its label.
     labels: before.label && after.label ? changes([before.label], [after.label], () => 'label') : [],
+    summaries: changes(summaries(before), summaries(after), () => 'summary'),
     replies: asked
       ? answerDifferences(asked, before.questionnaire?.answers ?? {}, after.questionnaire?.answers ?? {})
       : [],
@@ -84,6 +89,8 @@ function letterKey(letter: Frozen['letters'][number], { letters }: Frozen): stri
 
 const bodies = ({ governance }: Frozen): GovernanceContent[] => (governance ? [governance] : []);
 
+const summaries = ({ summary }: ComparedVersion): Said[] => (summary ? [summary] : []);
+
 function given(answer: Filled<string> | undefined): string {
   return answer && 'given' in answer ? withoutLiteralMarks(answer.given) : '';
 }
@@ -99,4 +106,7 @@ function changes<T>(before: readonly T[], after: readonly T[], keyOf: (one: T) =
   });
 }
 
-const textOf = (value: unknown): string => canonicalJson(value as Json);
+/** A count that was filed before release 0.9 lacks `isMinimum`, and is still the same count. */
+function textOf(value: unknown): string {
+  return canonicalJson(value as Json).replaceAll('"isMinimum":true,', '');
+}

@@ -23,16 +23,14 @@ import { WordDifference } from '../core/word-difference.component.tsx';
 import { embedWords } from '../dossier/embeds/messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { DeclaredGovernance } from '../dossier/governance/governance.component.tsx';
+import { modelWords } from '../letters/model/messages.ts';
+import { langOf, textIn } from '../letters/model/rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { slotName } from '../model/completeness.rules.ts';
-import {
-  type DepositCommitment,
-  type Filled,
-  type Frozen,
-  frozenPart,
-} from '../model/deposit-content.rules.ts';
+import { type DepositCommitment, type Filled, frozenPart } from '../model/deposit-content.rules.ts';
 import {
   type Changed,
+  type ComparedVersion,
   compareVersions,
   isSameVersion,
   type VersionDifference,
@@ -55,6 +53,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
   return (
     <>
       <LabelDifference visit={visit} difference={difference} />
+      <SummaryDifference visit={visit} difference={difference} />
       <Kind name={fillingWords.questionnaire[lang]} id="questionnaire" count={replies.length}>
         {replies.map(({ where, was, now }, rank) => (
           <article key={rank}>
@@ -186,6 +185,22 @@ function LabelDifference({ visit, difference }: Omit<VersionDifferencesProps, 'c
   );
 }
 
+function SummaryDifference({ visit, difference }: Omit<VersionDifferencesProps, 'call'>): VNode {
+  const { lang } = visit;
+  return (
+    <Kind name={modelWords.summary[lang]} id="summary" count={difference.summaries.length}>
+      {difference.summaries.map((one) => (
+        <Both
+          key={one.key}
+          visit={visit}
+          change={one}
+          say={(text) => <TypedText text={textIn(text, lang)} lang={langOf(text, lang)} />}
+        />
+      ))}
+    </Kind>
+  );
+}
+
 type KindProps = {
   readonly name: string;
   readonly id: string;
@@ -310,9 +325,14 @@ export const showComparison: Screen = async (visit) => {
   });
 };
 
-async function versionOf({ ctx }: Visit, candidature: Candidature, version: string): Promise<Frozen> {
-  if (version === draftWord) return frozenPart((await readFiling(ctx, candidature)).toFreeze);
-  return found(await findDeposit(ctx, candidature.id, Number(version))).content;
+async function versionOf(
+  { ctx }: Visit,
+  candidature: Candidature,
+  version: string,
+): Promise<ComparedVersion> {
+  if (version !== draftWord) return found(await findDeposit(ctx, candidature.id, Number(version))).content;
+  const { toFreeze } = await readFiling(ctx, candidature);
+  return { ...frozenPart(toFreeze), ...(toFreeze.summary && { summary: toFreeze.summary }) };
 }
 
 type ChoiceProps = {

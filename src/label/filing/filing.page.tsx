@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -85,7 +86,10 @@ export const showFiling: Screen = async (visit) => {
   const missing = missingFrom(call.content, draft);
   const last = deposits.at(-1);
   const lastContent = last && (await findDeposit(ctx, candidature.id, last.number))?.content;
-  const same = lastContent !== undefined && frozenFingerprint(lastContent) === draftFingerprint(toFreeze);
+  const same =
+    lastContent !== undefined &&
+    frozenFingerprint(lastContent) === draftFingerprint(toFreeze) &&
+    isDeepStrictEqual(lastContent.summary ?? null, toFreeze.summary ?? null);
   return page(visit, {
     title: last ? w.again : w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
