@@ -72,7 +72,10 @@ export async function announcementOf(
     title: candidature.title,
     carrier: candidature.carrier,
     call: candidature.call.name,
-    figures: figures.filter(({ key }) => draft.indicators.includes(key)),
+    // The page words a floor itself, so one that was published before release 0.9 has no change to publish.
+    figures: figures
+      .filter(({ key }) => draft.indicators.includes(key))
+      .map(({ figure: { isMinimum: _isMinimum, ...figure }, ...one }) => ({ ...one, figure })),
     model: draft.takesOffers ? (await readModel(ctx, candidature)).body : null,
   };
 }

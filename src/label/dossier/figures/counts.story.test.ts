@@ -14,6 +14,9 @@ import {
 } from '../../../../test/harness/support-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
+import { announcementOf, findAnnouncement } from '../../campaign/queries.ts';
+import { findCandidature } from '../../candidatures/queries.ts';
+import { noteWords } from '../../council-note/messages.ts';
 import { externalWords } from '../../external/messages.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
 import { countedBlock } from '../embeds/resolve.queries.ts';
@@ -45,12 +48,25 @@ onPeople('a dossier, its PDF and its public page give one count of jobs, as a fl
   const dossier = await start(lead);
   await writeAnswer(lead, dossier, 'projet', '![](block:figures)');
   await lead.send((await lead.get(`${dossier}/dossier/chiffres/emplois`)).form(registerCountWords.accept));
+  const noteForm = (await lead.get(`${dossier}/dossier/notes`)).form(noteWords.create);
+  const note = (await lead.send(noteForm, { council: 'Armor', project: 'Un port.' }))
+    .withStatus(200)
+    .lacks(oldFigureWords.title);
   await list(lead, 'Estran;PME;Brest;100\n');
+  (await lead.get(note.path)).shows(oldFigureWords.title, `${atLeast} 440`, `${atLeast} 540`);
 
   const preview = await previewAnnouncement(lead, dossier, { ...announcement, indicators: ['emplois'] });
   const jobs = textsOn(preview, '.campaign-figures strong').filter((text) => /[45]40/.test(text));
   assert.deepEqual(jobs, [`${atLeast} 440`]);
   preview.shows(oldFigureWords.title);
+  const candidature = await findCandidature(world.ctx, dossier.split('/').at(-1) ?? '');
+  const stored = candidature && (await findAnnouncement(world.ctx, candidature.id));
+  assert.ok(candidature && stored);
+  const { figures } = await announcementOf(world.ctx, candidature, stored.draft);
+  assert.deepEqual(
+    figures.map(({ figure }) => 'isMinimum' in figure),
+    [false],
+  );
 
   await recordFiling(lead, dossier);
   assert.ok(

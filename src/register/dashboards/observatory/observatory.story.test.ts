@@ -51,6 +51,11 @@ onPeople('the dashboard counts origins, outcomes and public funding', async (wor
     ...{ creees: 4, actives: 1, rachetees: 1, fermees: 1, parties: 1 },
     ...{ financees: 50, age: 2.5, 'levees-precoces': 33, concentration: 75 },
   });
+  const funded = async (places: string): Promise<string> =>
+    (await world.visitor().get(`/acteurs/tableau/parcours/financees?lieux=${places}`)).withStatus(200).text;
+  assert.match(await funded('38185,38421'), /Alvea/);
+  assert.doesNotMatch(await funded('38185,38421'), /Fovea/);
+  assert.doesNotMatch(await funded('44109'), /Alvea|Fovea/);
   assert.partialDeepStrictEqual(await observed(world, 'depuis=2000'), { creees: 5, actives: 2 });
   (await lead.follow(await lead.get('/acteurs/tableau'), figureNames.parties)).row(
     observatoryWords.companies,
@@ -91,6 +96,7 @@ onPeople('a laboratory shows its public companies, and a team-only one counts no
     '/cirra',
     '/institut-fictif',
     '/tableau/parcours/recherche',
+    '/tableau/parcours/recherche?lieux=38185,38421',
     '?linkedTo=institut-secretal',
   ])
     assert.doesNotMatch((await visitor.get(`/acteurs${path}`)).body, /Secretal|Borel/, path);
