@@ -75,7 +75,9 @@ export function followMoves(slots: readonly Slot[]): Stretch[] {
   for (const [side, other] of [sides, ['theirs', 'mine'] as const])
     for (const [key, [to = 0, ...copies]] of places[side]) {
       const [from, ...others] =
-        places.base.get(key) ?? (isRowWithText(slots[to], side) ? places[other].get(key) : []) ?? [];
+        places.base.get(key) ??
+        (places[other].has(key) && isRowWithText(slots[to], side) ? places[other].get(key) : []) ??
+        [];
       const [origin, target] = [slots[from ?? to], slots[to]];
       if (from === undefined || from === to || copies.length + others.length > 0 || !origin || !target)
         continue;
@@ -159,10 +161,13 @@ function nameOf({ kind, body }: Piece): string {
   return kind === 'row' ? (rowCells(body)[0] ?? '') : body.trim();
 }
 
+export function without(pieces: readonly Piece[], others: readonly Piece[]): Piece[] {
+  const keys = new Set(others.map(({ key }) => key));
+  return pieces.filter(({ key }) => !keys.has(key));
+}
+
 /** What both added at one place, each piece once. Null if they may be two versions of the same thing. */
 export function bothAdditions({ mine, theirs }: Slot): Piece[] | null {
-  const without = (pieces: readonly Piece[], others: readonly Piece[]): Piece[] =>
-    pieces.filter(({ key }) => !others.some((other) => other.key === key));
   const [own, other] = [without(mine, theirs), without(theirs, mine)];
   const hasProse = (pieces: readonly Piece[]): boolean =>
     pieces.some(({ kind }) => kind === 'prose' || kind === 'table');

@@ -14,6 +14,7 @@ import {
   slotsOf,
   type Versions,
   withLooseProse,
+  without,
 } from './merge-slots.ts';
 import { isDashRow, rowCells } from './rich-table.ts';
 import { embedSource, richParts } from './rich-text.ts';
@@ -106,7 +107,7 @@ function settled(slot: Slot, choose: Choose, context: string): Piece[] {
   );
   const choice = choose({ ...passages, context });
   if (choice !== 'both') return slot[choice];
-  return [...slot.mine, ...slot.theirs.filter(({ key }) => !slot.mine.some((own) => own.key === key))];
+  return [...slot.mine, ...without(slot.theirs, slot.mine)];
 }
 
 /** Null if the writer must choose between the two versions of the whole slot. */
