@@ -190,6 +190,7 @@ function addPicture({ pictures, place, reading }: Search, shown: Shown): void {
   const [widthMm = 0, heightMm = 0] = rotation % 180 === 0 ? lengths : lengths.toReversed();
   const share = Math.min(1, widthMm / reading.textWidthMm) || 1;
   const { label, name } = shown;
+  if (label !== '') reading.descriptions.add(label);
   pictures.push({
     ...file,
     crop,

@@ -8,12 +8,16 @@ export const wordNotices = {
   },
   hidden: { fr: 'Le contenu masqué dans Word n’est pas repris.', en: 'Content hidden in Word was left out.' },
   invisible: {
-    fr: 'Le texte invisible, de la même couleur que son fond, n’est pas repris.',
-    en: 'Invisible text, in the same colour as its background, was left out.',
+    fr: 'Le texte invisible, minuscule ou de la même couleur que son fond, n’est pas repris.',
+    en: 'Invisible text, tiny or in the same colour as its background, was left out.',
   },
   whiteText: {
     fr: 'Du texte écrit en blanc est maintenant en noir : vérifiez qu’il devait être lu.',
     en: 'Text written in white is now black: check that it was meant to be read.',
+  },
+  descriptions: {
+    fr: 'Le texte de remplacement de certaines images, que Word n’affiche pas, devient leur légende : relisez-les.',
+    en: 'The alternative text of some pictures, which Word does not show, became their caption: check them.',
   },
   struck: pasteNotes.struck,
   unknown: {

@@ -46,6 +46,12 @@ test('paths and automatic descriptions are no caption', () => {
   assert.deepEqual([...dropped, 'Description : Le plan'].map(labelOf), ['', '', '', '', '', 'Le plan']);
 });
 
+test('a description that becomes a caption is announced', () => {
+  const described = paragraph(picture('a', { attributes: 'descr="À remplacer"' }));
+  assertImport(described, '![À remplacer](image:x--30mm)', ['descriptions'], parts);
+  assertImport(described + caption('1'), '![Figure 1](image:x--30mm)', [], parts);
+});
+
 test('a caption goes to its own picture, above or below, and not to the next one after a chart', () => {
   const both = '![Figure 1](image:x--30mm)\n\n![Figure 2](image:x--30mm)';
   assertImport(paragraph(a) + caption('1') + paragraph(a) + caption('2'), both, [], parts);

@@ -3,7 +3,7 @@ import { PasteRefused } from '../editor/paste-limits.ts';
 import { blocksOf } from './blocks.ts';
 import { readBody } from './body.ts';
 import { type WordNotice, wordNotices } from './messages.ts';
-import { refuseIf, type WordDocument, type WordReading, WordRefused } from './model.ts';
+import { refuseIf, type WordBlock, type WordDocument, type WordReading, WordRefused } from './model.ts';
 import { openPackage } from './package.ts';
 import { type Reading, startReading } from './reading.ts';
 import { descendants } from './xml.ts';
@@ -26,12 +26,21 @@ function readDocument(reading: Reading): WordDocument {
   const read = blocksOf(readBody(reading));
   const blocks = notices.has('contents') ? read.filter(({ text }) => !contentsTitle.test(text)) : read;
   refuseIf(blocks.length === 0, 'empty');
+  if (printsDescription(blocks, reading)) notices.add('descriptions');
   if (hasHeaderOrFooter(reading)) notices.add('headers');
   if (new Set(blocks.flatMap(({ level }) => level || [])).size > 2) notices.add('headingLevels');
   return {
     blocks,
     notices: (Object.keys(wordNotices) as WordNotice[]).filter((notice) => notices.has(notice)),
   };
+}
+
+/** What Totem exported has its own descriptions: its pictures have its name, or stand in its bookmarks. */
+function printsDescription(blocks: readonly WordBlock[], { descriptions }: Reading): boolean {
+  return blocks
+    .filter(({ bookmarks }) => !bookmarks.some((name) => name.startsWith('_Tm')))
+    .flatMap(({ pictures }) => pictures)
+    .some(({ label, name }) => descriptions.has(label) && !name.startsWith('Totem '));
 }
 
 function hasHeaderOrFooter({ file }: Reading): boolean {

@@ -16,6 +16,8 @@ export interface Reading {
   readonly styles: Styles;
   readonly numbering: Numbering;
   readonly notices: Set<WordNotice>;
+  /** The pictures' alternative texts that a person wrote. */
+  readonly descriptions: Set<string>;
   readonly left: typeof limits;
   readonly textWidthMm: number;
   /** Whether the page has a colour, or something drawn behind its text. */
@@ -71,6 +73,7 @@ export function startReading(file: WordPackage): Reading {
     styles,
     numbering: new Numbering(relatedParts(file, 'numbering')[0]?.root, styles, notices),
     notices,
+    descriptions: new Set(),
     left: { ...limits },
     textWidthMm: textWidthMm(child(file.main.root, 'w:body', 'w:sectPr')),
     hasBackdrop: pages.some(({ root }) => hasBackdrop(root)),

@@ -9,7 +9,7 @@ import { integer, valueAt } from './xml.ts';
 
 export interface RunLook {
   readonly isHidden: boolean;
-  /** Its letters have the colour of what is behind them. */
+  /** Its letters have the colour of what is behind them, or are too small to be read. */
   readonly isInvisible: boolean;
   readonly isStruck: boolean;
   readonly isUnderlined: boolean;
@@ -25,6 +25,16 @@ export interface RunLook {
 
 const highlights: Readonly<Record<string, string>> = { black: '000000', white: 'FFFFFF' };
 
+/** In half points. */
+const unreadableSize = 4;
+
+/** Whether the eye takes these two `RRGGBB` for one colour. */
+function isAlike(one: string, other: string): boolean {
+  const channel = (colour: string, at: number): number => Number.parseInt(colour.slice(at, at + 2), 16);
+  const isColour = /^[0-9A-F]{12}$/.test(one + other);
+  return isColour && [0, 2, 4].every((at) => Math.abs(channel(one, at) - channel(other, at)) <= 8);
+}
+
 export function runLook(run: RunProperties, outerFill: string | undefined, reading: Reading): RunLook {
   const value = (name: string): string | undefined => valueAt(run.get(name));
   const highlight = isOn(run.get('w:highlight'))
@@ -33,21 +43,23 @@ export function runLook(run: RunProperties, outerFill: string | undefined, readi
   const fill = highlight ?? fillOf(run.get('w:shd')) ?? outerFill;
   const colour = value('w:color')?.toUpperCase() ?? 'AUTO';
   // The automatic colour turns white on a dark shading, but not under a highlight.
-  const isSameColour = colour === (fill ?? 'FFFFFF') || (colour === 'AUTO' && highlight === '000000');
+  const isSameColour = isAlike(colour, fill ?? 'FFFFFF') || (colour === 'AUTO' && highlight === '000000');
   const mayBeSeen = fill === undefined && reading.hasBackdrop;
   const isStruck = run.isToggled('w:strike') || isOn(run.get('w:dstrike'));
+  const size = integer(value('w:sz')) ?? 20;
   const notices: WordNotice[] = [];
-  if (isSameColour && mayBeSeen) notices.push('whiteText');
+  // The colour of a text box or of a table's style is not read, and may be white too.
+  if ((isSameColour && mayBeSeen) || (fill === 'any' && isAlike(colour, 'FFFFFF'))) notices.push('whiteText');
   if (isStruck) notices.push('struck');
   if (highlight && highlight !== 'FFFFFF') notices.push('decoration');
   return {
     isHidden: run.isToggled('w:vanish'),
-    isInvisible: isSameColour && !mayBeSeen,
+    isInvisible: (isSameColour && !mayBeSeen) || (size > 0 && size <= unreadableSize),
     isStruck,
     isUnderlined: isOn(run.get('w:u')),
     marks: { isBold: run.isToggled('w:b'), isItalic: run.isToggled('w:i') },
     font: fontOf(run.get('w:rFonts')),
-    size: integer(value('w:sz')) ?? 20,
+    size,
     raisedBy: integer(value('w:position')) ?? 0,
     alignment: value('w:vertAlign'),
     notices,

@@ -243,6 +243,10 @@ export class RunReader {
 
   #note(reference: Xml, mark: string | undefined, look: RunLook): void {
     if (this.#setting.place.isInNote || !this.#isShown(look)) return;
+    if (look.isInvisible) {
+      this.#flow.reading.notices.add('invisible');
+      return;
+    }
     const { number, blocks } = this.#flow.readNote(reference, mark);
     for (const block of blocks) this.#content.notes.push(block);
     this.#add(` (note ${number})`, { ...look, marks: {} }, {});

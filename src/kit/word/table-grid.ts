@@ -3,7 +3,7 @@ import { eachContent, fillOf, isDeleted } from './markup.ts';
 import { refuseIf } from './model.ts';
 import type { Item, Place, Reading } from './reading.ts';
 import { type Chain, isOn } from './styles.ts';
-import { child, descendants, integer, valueAt, type Xml } from './xml.ts';
+import { child, childrenNamed, descendants, integer, valueAt, type Xml } from './xml.ts';
 
 const cellsMax = 10_000;
 
@@ -29,8 +29,8 @@ export type CellReader = (cell: Xml, place: Place) => Item[];
 export function readGrid(table: Xml, outer: Place, reading: Reading, readCell: CellReader): GridRow[] {
   const tableStyle = reading.styles.chain(valueAt(table, 'w:tblPr', 'w:tblStyle'));
   const fill = fillOf(child(table, 'w:tblPr', 'w:shd')) ?? (hasShading(tableStyle) ? 'any' : outer.fill);
-  if (tableStyle.some((style) => descendants(child(style, 'w:tblStylePr'), 'w:vanish').length > 0))
-    reading.notices.add('unknown');
+  const hiding = hidingFormats(table, tableStyle, reading);
+  const allRows = descendants(table, 'w:tr');
   const rows: GridRow[] = [];
   let count = 0;
   eachContent(table, reading, outer.tags, (row) => {
@@ -41,7 +41,18 @@ export function readGrid(table: Xml, outer: Place, reading: Reading, readCell: C
       return true;
     }
     const rowFill = fillOf(child(row, 'w:tblPrEx', 'w:shd')) ?? fill;
-    const read = readRow(row, rows.at(-1), { ...outer, tableStyle, fill: rowFill }, reading, readCell);
+    const cells = descendants(row, 'w:tc');
+    const readInStyle: CellReader = (cell, place) => {
+      const isAt: Record<string, boolean> = {
+        firstRow: row === allRows[0],
+        lastRow: row === allRows.at(-1),
+        firstCol: cell === cells[0],
+        lastCol: cell === cells.at(-1),
+      };
+      const formats = hiding.filter(({ attributes }) => isAt[attributes['type'] ?? '']);
+      return readCell(cell, { ...place, tableStyle: [...formats, ...tableStyle] });
+    };
+    const read = readRow(row, rows.at(-1), { ...outer, fill: rowFill }, reading, readInStyle);
     count += read.covering.length;
     refuseIf(count > cellsMax, 'tableTooLarge');
     const isBlank = read.covering.every(({ items }) => items.length === 0);
@@ -49,6 +60,28 @@ export function readGrid(table: Xml, outer: Place, reading: Reading, readCell: C
     return true;
   });
   return rows;
+}
+
+/** The attribute of `w:tblLook` that turns each format on, and its bit in the older `val`. */
+const switches: ReadonlyMap<string, readonly [string, number]> = new Map([
+  ['firstRow', ['firstRow', 0x20]],
+  ['lastRow', ['lastRow', 0x40]],
+  ['firstCol', ['firstColumn', 0x80]],
+  ['lastCol', ['lastColumn', 0x100]],
+]);
+
+/** The parts of a table's style that hide its first or last row or column. One that hides other cells is reported. */
+function hidingFormats(table: Xml, style: Chain, { notices }: Reading): Xml[] {
+  const look = child(table, 'w:tblPr', 'w:tblLook')?.attributes ?? {};
+  const formats = style
+    .flatMap((one) => childrenNamed(one, 'w:tblStylePr'))
+    .filter((one) => isOn(child(one, 'w:rPr', 'w:vanish')));
+  return formats.filter(({ attributes }) => {
+    const [name, bit = 0] = switches.get(attributes['type'] ?? '') ?? [];
+    if (!name) notices.add('unknown');
+    const written = look[name ?? ''];
+    return written ? /^(1|true|on)$/.test(written) : (Number.parseInt(look['val'] ?? '04A0', 16) & bit) > 0;
+  });
 }
 
 function hasShading(style: Chain): boolean {

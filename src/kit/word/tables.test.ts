@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import { cell, paragraph, row, run, table } from '../../../test/harness/word-files.ts';
+import { cell, paragraph, row, run, style, table } from '../../../test/harness/word-files.ts';
 import { assertImport } from '../../../test/harness/word-reading.ts';
 
 const header = '<w:tblHeader/>';
@@ -34,6 +34,17 @@ test('deleted and hidden rows, and the text of a merged cell that Word does not 
     `<w:sdt><w:sdtContent>${row(['C', '4'])}</w:sdtContent></w:sdt>`,
   );
   assertImport(body, '| A | B |\n| --- | --- |\n| ^^ | 1 |\n| C | 4 |', ['trackedChanges', 'hidden']);
+});
+
+test('a column that the table’s style hides is left out, where the table turns that on', () => {
+  const format = (type: string, look: string): string =>
+    `<w:tblStylePr w:type="${type}"><w:rPr>${look}</w:rPr></w:tblStylePr>`;
+  const parts = { styles: style('T', 'T', format('firstRow', '<w:b/>') + format('lastCol', '<w:vanish/>')) };
+  const body = (look: string): string =>
+    table(`<w:tblPr><w:tblStyle w:val="T"/><w:tblLook ${look}/></w:tblPr>`, row(['A', 'B']));
+  assertImport(body('w:lastColumn="1"'), '| A |  |', ['hidden'], { parts });
+  assertImport(body('w:val="0100"'), '| A |  |', ['hidden'], { parts });
+  assertImport(body('w:lastColumn="0"'), '| A | B |', [], { parts });
 });
 
 test('a table in a cell becomes lines, a frame its content, and a colour alone is announced', () => {

@@ -26,6 +26,16 @@ test('text in the colour of its background is left out, and white text on a colo
   assertImport(paragraph(behind + run('Titre', white)), 'Titre', ['whiteText', 'shapes']);
 });
 
+test('tiny and nearly white texts are left out with their notes, and white text in a box is announced', () => {
+  const pale = '<w:color w:val="FEFEFE"/>';
+  const call = `<w:r><w:rPr>${pale}</w:rPr><w:footnoteReference w:id="1"/></w:r>`;
+  const parts = { footnotes: `<w:footnote w:id="1">${paragraph('Interne')}</w:footnote>` };
+  const body = paragraph(run('Oui') + run('petit', '<w:sz w:val="2"/>') + run('pâle', pale) + call);
+  assertImport(body, 'Oui', ['invisible'], { parts });
+  const box = `<wps:wsp><wps:txbx><w:txbxContent>${paragraph(run('Blanc', pale))}</w:txbxContent></wps:txbx></wps:wsp>`;
+  assertImport(paragraph(drawing(box)), 'Blanc', ['whiteText', 'textBoxes']);
+});
+
 test('tracked changes are accepted with a notice, a deleted end of paragraph too', () => {
   const change = `<w:del><w:r><w:delText>90</w:delText></w:r></w:del><w:ins>${run('40')}</w:ins>`;
   const body =
