@@ -11,9 +11,10 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
-import { filesOfAssets, filesOfBlock, type ShownFile } from '../../model/rich-answer.rules.ts';
+import { filesOfAssets, filesOfBlock, type ShownFile, shownFile } from '../../model/rich-answer.rules.ts';
 import { embedsOf } from '../answers/rules.ts';
 import { readAnswers } from '../draft.queries.ts';
+import { findPreviewPicture } from '../word/queries.ts';
 import { addPicture } from './actions.ts';
 import { championsId } from './champions.queries.ts';
 import { readAssets } from './queries.ts';
@@ -59,8 +60,14 @@ export async function draftPicture(
   return pictureResponse(visit, filesOfBlock(found(await findBlock(ctx, candidature, [], championsId))));
 }
 
-export const showDraftPicture: Screen = async (visit) =>
-  draftPicture(visit, await ownDossier(visit), 'writer');
+export const showDraftPicture: Screen = async (visit) => {
+  const { ctx, viewer, params } = visit;
+  const candidature = await ownDossier(visit);
+  const previewed = await findPreviewPicture(ctx, candidature.id, viewer.personId, params['image'] ?? '');
+  return previewed
+    ? pictureResponse(visit, [shownFile(previewed, 'jpeg')])
+    : draftPicture(visit, candidature, 'writer');
+};
 
 /** For the editor, which gets `{id}` or `{message}`. */
 export const postPicture: Screen = async (visit) => {

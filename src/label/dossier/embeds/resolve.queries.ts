@@ -7,7 +7,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
-import type { AnswerBlock, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
+import type { AnswerBlock, AnswerImage, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
 import { directoryReader, presentedOwnFigures } from '../figures/counts.queries.ts';
 import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
@@ -67,17 +67,19 @@ export async function countedBlock(reader: Ctx, dossier: Dossier, id: string): P
   return block && { ...block, id };
 }
 
-/** Adds `rich` to each text of syntax 2. */
+/** Adds `rich` to each text of syntax 2. `previewed` are pictures that the dossier does not have yet. */
 export async function withEmbeds<Text extends WrittenText>(
   ctx: Ctx,
   dossier: Dossier,
   texts: readonly Text[],
+  previewed: readonly AnswerImage[] = [],
 ): Promise<(Text & { readonly rich?: RichAnswer })[]> {
   if (texts.every(({ syntax }) => syntax !== 2)) return [...texts];
   const assets = await readAssets(ctx, dossier.id);
   const images = new Map(
     assets.filter((one) => one.kind === 'image').map(({ content }) => [content.id, content]),
   );
+  for (const image of previewed) images.set(image.id, image);
   const idsIn = (text: Text, kind: string): string[] => [
     ...new Set(embedsOf(text).flatMap((one) => (one.kind === kind ? one.id : []))),
   ];

@@ -13,6 +13,7 @@ import { type AnswerWrite, answerConstraints, answerEvent, writeAnswer } from '.
 import { embedsMax, embedsOf, type LimitFault, limitFault, type WrittenText } from '../answers/rules.ts';
 import { lockDraft } from '../draft.actions.ts';
 import { findRevision, readAnswers, type SavedAnswer } from '../draft.queries.ts';
+import { storeAssets } from '../embeds/actions.ts';
 import type { Place } from './parts.rules.ts';
 import { type Proposal, withoutImport } from './proposals.rules.ts';
 import type { ImportedAnswer, WordImport } from './queries.ts';
@@ -161,6 +162,13 @@ async function writeAll(
       if (rows.length === 0) return refuse('STALE');
       for (const write of writes)
         if (!(await writeAnswer(tx, viewer, candidature.id, write, at))) return refuse('STALE');
+      const shown = new Set(writes.flatMap(embedsOf).map(({ id }) => id));
+      const pictures = imported.content.pictures.filter(({ id }) => shown.has(id));
+      await storeAssets(
+        tx,
+        candidature.id,
+        pictures.map((content) => ({ kind: 'image', content })),
+      );
       return ok(null);
     },
     constraints: answerConstraints,

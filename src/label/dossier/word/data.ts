@@ -8,6 +8,13 @@ export const wordImportData: DataDeclaration = {
       plain: 'state places changes',
       text: 'file_name content',
       authors: { label: 'person_id mandate_id' },
+      files: {
+        hashes: [`jsonb_path_query(content, 'lax $.pictures[*].sha256') #>> '{}'`],
+        name: {
+          fr: ['image de fichier Word', 'images de fichiers Word'],
+          en: ['picture from a Word file', 'pictures from Word files'],
+        },
+      },
       expires: {
         from: 'at',
         days: 30,

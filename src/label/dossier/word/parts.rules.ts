@@ -1,5 +1,6 @@
 // The parts of a Word file as they are kept until its import, and the question to which each goes.
 import type { WordNotice } from '#kit/word/messages.ts';
+import type { AnswerImage } from '../../model/rich-answer.rules.ts';
 import { headingSource, type Pictures, sectionText } from './section-text.rules.ts';
 import type { Section } from './sections.rules.ts';
 
@@ -16,6 +17,8 @@ export interface Part extends Pick<Section, 'kind' | 'title' | 'question' | 'con
 export interface ReadFile {
   readonly parts: readonly Part[];
   readonly notices: readonly WordNotice[];
+  /** The dossier gets only those that an accepted answer shows. */
+  readonly pictures: readonly AnswerImage[];
   readonly lostPictures: number;
 }
 
@@ -39,7 +42,7 @@ export function partsOf(
     const base = bases.get(section);
     return {
       kind,
-      title: title.slice(0, 300),
+      title: title.slice(0, 300).toWellFormed(),
       question,
       parent,
       heading: heading ? headingSource(heading) : '',

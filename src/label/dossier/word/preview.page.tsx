@@ -43,7 +43,7 @@ async function loadPreview(visit: Visit): Promise<Preview> {
   const answers = await readAnswers(ctx, candidature.id);
   const found = proposalsOf(keys, imported.content.parts, imported.places, answers);
   const writes = found.map(({ question, take }) => ({ ...take.written, question }));
-  const after = await withEmbeds(ctx, candidature, writes);
+  const after = await withEmbeds(ctx, candidature, writes, imported.content.pictures);
   const changed = answers.filter(({ question }) => found.some((one) => one.question === question));
   const current = await withEmbeds(ctx, candidature, changed);
   const proposals = found.map((proposal, at): ShownProposal => {

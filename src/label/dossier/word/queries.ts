@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
+import type { AnswerImage } from '../../model/rich-answer.rules.ts';
 import type { WrittenText } from '../answers/rules.ts';
 import { findAnswerText } from '../draft.queries.ts';
 import { keyOfText, textDigits } from './keys.rules.ts';
@@ -56,6 +57,19 @@ export async function findImport(
   const { rows } = await sql<WordImport>`select ${listed}, content, places, changes from label.word_import
     where id = ${id} and candidature_id = ${candidatureId} and ${visibleTo(personId)}`.execute(ctx.db);
   return rows[0] ?? null;
+}
+
+/** A picture of a file that this person sent, and has not imported yet. */
+export async function findPreviewPicture(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  personId: string | null,
+  id: string,
+): Promise<AnswerImage | null> {
+  const { rows } = await sql<{ picture: AnswerImage }>`select picture
+    from label.word_import, jsonb_array_elements(content -> 'pictures') as picture
+    where candidature_id = ${candidatureId} and state = 'draft' and person_id = ${personId}`.execute(ctx.db);
+  return rows.find(({ picture }) => picture.id === id)?.picture ?? null;
 }
 
 /** The text that this answer had when it was exported with this key. Null for a file of another dossier. */

@@ -17,7 +17,6 @@ import { labelPermissions, signature } from '../../core/permissions.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { editableText, embedsOf, type WrittenText } from '../answers/rules.ts';
 import { readAnswers } from '../draft.queries.ts';
-import { storeAssets } from '../embeds/actions.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { readAssets } from '../embeds/queries.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
@@ -71,7 +70,7 @@ export async function uploadWordFile(
     );
     const places = proposedPlaces(parts);
     const isPlaced = parts.some(({ kind }) => kind === 'exported') && !places.includes('');
-    const content: ReadFile = { parts, notices, lostPictures: lost };
+    const content: ReadFile = { parts, notices, pictures: added, lostPictures: lost };
     const { at, person_id, mandate_id } = signature(viewer, ctx.now());
     const id = newId(at);
     return runAction<Uploaded, never>(ctx, {
@@ -79,11 +78,6 @@ export async function uploadWordFile(
       once: null,
       events: { event: 'word_file.uploaded', subject: `label/draft/${candidature.id}` },
       work: async (tx) => {
-        await storeAssets(
-          tx,
-          candidature.id,
-          added.map((image) => ({ kind: 'image', content: image })),
-        );
         await sql`insert into label.word_import
             (id, candidature_id, state, file_name, content, places, changes, at, person_id, mandate_id)
           values (${id}, ${candidature.id}, 'draft', ${file.name}, ${JSON.stringify(content)},

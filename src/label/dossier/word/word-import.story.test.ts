@@ -56,6 +56,8 @@ story('a whole Word file is shared by its headings, previewed, imported and undo
   for (const { key } of [first, second, third, fourth])
     await writeAnswer(lead, file, key, key === second.key ? 'Ancien.' : '');
   const before = await texts();
+  const assets = async () => (await storedRows(world, 'label.dossier_asset', { candidature_id: id })).length;
+  const assetsBefore = await assets();
   const halves = await sharp({ create: { width: 100, height: 40, channels: 3, background: 'blue' } })
     .extend({ right: 100, background: 'red' })
     .png()
@@ -73,6 +75,9 @@ story('a whole Word file is shared by its headings, previewed, imported and undo
     '# Notre histoire',
     'Fondée en 2020.',
     '# Annexes',
+    new Paragraph({
+      children: [new ImageRun({ type: 'png', data: halves, transformation: { width: 90, height: 18 } })],
+    }),
     ...Array(60).fill('mot '.repeat(250)),
   );
   const cropped = withBody(whole, (xml) => xml.replace('<a:srcRect/>', '<a:srcRect r="50000"/>'));
@@ -84,6 +89,11 @@ story('a whole Word file is shared by its headings, previewed, imported and undo
   const preview = await lead.send(unplaced.form(w.showPreview), places);
   assert.deepEqual(Object.values(situations(preview)), ['new', 'replaces', 'new', 'new']);
   assert.ok(preview.root.querySelector(`[data-question="${fourth.key}"] .notice`));
+  const previewed = preview.root.querySelector('.word-proposal img').getAttribute('src');
+  const colleague = await outsideWriter(world, lead, file, 'wanda@example.org');
+  assert.equal((await lead.raw(previewed)).status, 200);
+  assert.equal((await colleague.raw(previewed)).status, 404);
+  assert.equal(await assets(), assetsBefore);
   assert.throws(() => preview.form(w.apply).bodyWith(decide(preview, 'take', 'take', 'take', 'take')));
   assert.deepEqual(Object.values((await lead.send(preview.form(w.apply))).refusals(importRefusals)), [
     'CHOICE_REQUIRED',
@@ -95,6 +105,8 @@ story('a whole Word file is shared by its headings, previewed, imported and undo
   assert.deepEqual(await texts(), { ...before, [third.key]: 'Écrit entre-temps.' });
   const done = await lead.send(stale.form(w.apply), decide(stale, 'take', 'add', 'take'));
   const after = await texts();
+  assert.equal(await assets(), assetsBefore + 1, 'the picture of the annexes stays out');
+  assert.equal((await colleague.raw(previewed)).status, 200);
   const [, picture] =
     /^Visible\.\n\n## Détail\n\n!\[\]\(image:(\w+)--50mm\)$/.exec(after[first.key]) ??
     assert.fail(after[first.key]);
@@ -132,7 +144,7 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
   await writeAnswer(lead, file, third, 'Budget de 90 000 €.');
   const before = await texts();
   for (const same of [docx, await lead.download(`/en${file}/dossier.docx`)])
-    (await upload(lead, same)).shows(w.unchanged).lacks(generatedChanged);
+    (await upload(lead, same)).shows(w.unchanged).lacks(generatedChanged).lacks(wordNotices.descriptions);
 
   const corrected = withBody(docx, (xml) =>
     xml.replace(/(?<= )(alpha|bravo|charlie)\./g, 'juste.').replace('>Sommaire<', '>Table<'),
