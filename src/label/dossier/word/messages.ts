@@ -22,6 +22,10 @@ export const wordImportWords = {
   remove: { fr: 'Abandonner ce fichier', en: 'Discard this file' },
 
   notices: { fr: 'À savoir sur ce fichier', en: 'About this file' },
+  otherDossier: {
+    fr: 'Ce fichier vient d’un autre dossier : ses blocs de données afficheront les chiffres de celui-ci, et non ceux du fichier.',
+    en: 'This file comes from another application, so its data blocks will show this one’s figures instead of those in the file.',
+  },
   lostPictures: {
     fr: (count: number) =>
       `${counted(count, 'fr', 'image n’a pas pu être reprise', 'images n’ont pas pu être reprises')} : format non lu, fichier endommagé ou images trop nombreuses.`,

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
+import { richParts } from '#kit/formats/rich-text.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { wordNotices } from '#kit/word/messages.ts';
 import { wordImportWords as w } from './messages.ts';
@@ -21,7 +22,12 @@ export function FileNotices({
 }): VNode | null {
   const { parts, notices, lostPictures } = imported.content;
   const placed = destinations(parts, imported.places);
+  const hasOtherData = parts.some(
+    ({ kind, base, text }) =>
+      kind === 'exported' && base === undefined && richParts(text).some((part) => part.kind === 'block'),
+  );
   const sentences = [
+    ...(hasOtherData ? [w.otherDossier[lang]] : []),
     ...parts
       .filter(({ kind }, rank) => kind === 'generated' && placed[rank] === null)
       .map((part) => w.generatedChanged[lang](partTitle(part, lang))),

@@ -14,6 +14,7 @@ import { findCandidature } from '../../candidatures/queries.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { readAnswers } from '../draft.queries.ts';
 import { questionsOf } from './headings.rules.ts';
+import { keyOfText } from './keys.rules.ts';
 import { importRefusals, wordImportWords as w } from './messages.ts';
 
 const generatedChanged = w.generatedChanged.fr('').slice(4);
@@ -150,7 +151,7 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
     xml.replace(/(?<= )(alpha|bravo|charlie)\./g, 'juste.').replace('>Sommaire<', '>Table<'),
   );
   const preview = await upload(lead, corrected);
-  preview.shows(generatedChanged);
+  preview.shows(generatedChanged).lacks(w.otherDossier);
   assert.deepEqual(situations(preview), { [first]: 'corrected', [second]: 'merged', [third]: 'disputed' });
   assert.deepEqual(
     preview.root
@@ -166,6 +167,12 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
   });
   assert.deepEqual(await storedRows(world, 'label.dossier_asset', { candidature_id: id }), assets);
   assert.deepEqual(situations(await upload(lead, corrected)), { [third]: 'disputed' });
+
+  const other = await upload(
+    lead,
+    withBody(corrected, (xml) => xml.replace(keyOfText(rich), keyOfText('Autre dossier.'))),
+  );
+  other.shows(w.otherDossier);
 
   await fileRehearsal(world);
   const filed = await lead.download(`${file}/depots/1/dossier.docx`);
