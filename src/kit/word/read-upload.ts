@@ -1,5 +1,5 @@
 // Reads an uploaded Word file in a process of its own, which is limited in time and in memory.
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { JobFailed, JobProcess } from '../base/job-process.ts';
@@ -14,6 +14,9 @@ const reader = new JobProcess<ReadJob, ReadAnswer>(new URL('./read-child.ts', im
   env: { NODE_OPTIONS: '--max-old-space-size=128 --max-semi-space-size=4' },
 });
 
+/** The process holds the file and its unpacked pictures outside its heap. */
+const megabytesFor = (bytes: number): number => Math.floor((2.5 * bytes) / 1e6);
+
 /** The pictures' files last until `use` ends. */
 export async function withWordUpload<Done, Refusal>(
   path: string,
@@ -24,7 +27,8 @@ export async function withWordUpload<Done, Refusal>(
 ): Promise<Result<Done, Refusal | WordRefusal>> {
   const folder = await mkdtemp(join(tmpdir(), 'totem-word-'));
   try {
-    const answer = await reader.run({ path, folder }).catch((error: unknown): ReadAnswer => {
+    const more = megabytesFor((await stat(path)).size);
+    const answer = await reader.run({ path, folder }, more).catch((error: unknown): ReadAnswer => {
       if (error instanceof JobFailed) return { refusal: 'tooLarge' };
       throw error;
     });
