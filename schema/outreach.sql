@@ -170,10 +170,12 @@ CREATE TABLE outreach.mission_answer (
   answer jsonb,
   revision integer,
   at timestamptz NOT NULL,
+  team_id uuid,
   PRIMARY KEY (id),
   CONSTRAINT mission_answer_revision UNIQUE (mission, revision),
   UNIQUE (token_hash),
   FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
+  FOREIGN KEY (team_id) REFERENCES people.organisation(id),
   CHECK ((answer IS NULL) = (revision IS NULL))
 );
 

@@ -19,7 +19,7 @@ import { delegationWords } from '../missions/delegation.messages.ts';
 import { readResults } from '../missions/queries.ts';
 import type { Recipient } from '../missions/recipients.queries.ts';
 import { missionSurveyWords as w } from './messages.ts';
-import { readRespondents } from './queries.ts';
+import { readRespondents, teamIdOf } from './queries.ts';
 import {
   type Answer,
   missionSurveyLinkKind,
@@ -93,9 +93,15 @@ async function mailLinks(
   );
 }
 
+interface Surveyed {
+  readonly mission: Mission;
+  /** See `readerTeamId`. */
+  readonly teamId: string | null;
+}
+
 export function askDelegates(
   ctx: Ctx,
-  { mission, recipients }: { readonly mission: Mission; readonly recipients: readonly Recipient[] },
+  { mission, teamId, recipients }: Surveyed & { readonly recipients: readonly Recipient[] },
   sender: Sender,
   once: string,
 ): Promise<Result<null, 'NOBODY_TO_ASK' | Repeated>> {
@@ -105,7 +111,8 @@ export function askDelegates(
     events: missionEvent(mission, 'surveyed'),
     work: async (tx) => {
       await lockMission(tx, mission.slug);
-      const due = dueRecipients(recipients, await readRespondents({ db: readOnly(tx) }, mission), ctx.now());
+      const respondents = await readRespondents({ db: readOnly(tx) }, mission, teamId);
+      const due = dueRecipients(recipients, respondents, ctx.now());
       if (due.length === 0) return refuse('NOBODY_TO_ASK');
       await mailLinks(tx, mission, due, sender, ctx.now());
       return ok(null);
@@ -134,9 +141,9 @@ export function saveAnswer(
     events: missionEvent(mission, 'answered'),
     work: async (tx) => {
       await lockMission(tx, mission.slug);
-      await sql`insert into outreach.mission_answer (id, mission, delegate, answer, revision, at)
+      await sql`insert into outreach.mission_answer (id, mission, delegate, answer, revision, at, team_id)
         select ${newId(at)}::uuid, ${mission.slug}::text, ${respondent.key}::text, ${JSON.stringify(answer)}::jsonb,
-          coalesce(max(revision), 0) + 1, ${at}::timestamptz
+          coalesce(max(revision), 0) + 1, ${at}::timestamptz, ${teamIdOf(mission)}::uuid
         from outreach.mission_answer where mission = ${mission.slug}`.execute(tx);
       return ok(null);
     },
@@ -146,7 +153,7 @@ export function saveAnswer(
 /** Records these totals as the mission's results, if they are still those that were shown. */
 export function publishTotals(
   ctx: Ctx,
-  mission: Mission,
+  { mission, teamId }: Surveyed,
   shown: readonly Total[],
   once: string,
 ): Promise<Result<null, 'TOTALS_CHANGED' | Repeated>> {
@@ -158,7 +165,7 @@ export function publishTotals(
     work: async (tx) => {
       await lockMission(tx, mission.slug);
       const reader = { ...ctx, db: readOnly(tx) };
-      const respondents = await readRespondents(reader, mission);
+      const respondents = await readRespondents(reader, mission, teamId);
       const totals = totalsOf(respondents, await readResults(reader, mission.slug, { withdrawn: true }));
       const ready = totals.filter((one) => one.state === 'ready').map(shownTotal);
       if (!shown.every((one) => ready.includes(shownTotal(one)))) return refuse('TOTALS_CHANGED');

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
@@ -13,7 +14,7 @@ import { measureField } from '../missions/results.page.tsx';
 import { survivingSlug } from '../missions/withdrawn.queries.ts';
 import { type Answering, saveAnswer } from './actions.ts';
 import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
-import { readRespondents } from './queries.ts';
+import { readerTeamId, readRespondents } from './queries.ts';
 import { askedMeasures, missionSurveyLinkKind, surveyPath } from './rules.ts';
 
 type LinkRow = Readonly<Record<'id' | 'mission' | 'delegate' | 'email', string>>;
@@ -24,7 +25,7 @@ async function byLink({ ctx, params }: Visit): Promise<Answering> {
   const { row, state } = found(link);
   const slug = await survivingSlug(ctx, row.mission);
   const mission = found(slug === params['slug'] ? await findMission(ctx, slug) : null);
-  const respondents = await readRespondents(ctx, mission);
+  const respondents = await readRespondents(ctx, mission, null);
   const respondent = respondents.find((one) => keysOf(mission, one).includes(row.delegate));
   const recipients = await readRecipients(ctx, mission);
   if (
@@ -39,7 +40,12 @@ async function byLink({ ctx, params }: Visit): Promise<Answering> {
 async function byTeam(visit: Visit): Promise<Answering> {
   const mission = await ownMission(visit);
   const key = visit.url.searchParams.get('entreprise');
-  const respondent = found((await readRespondents(visit.ctx, mission)).find((one) => one.key === key));
+  const respondents = await readRespondents(
+    visit.ctx,
+    mission,
+    readerTeamId(actionContextOf(visit), mission),
+  );
+  const respondent = found(respondents.find((one) => one.key === key));
   return { mission, respondent, linkId: null };
 }
 

@@ -1,4 +1,3 @@
-import { awardHolderSql } from '#funding/public.ts';
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { missionSurveyLinkKind } from './rules.ts';
 
@@ -26,10 +25,7 @@ export const missionSurveyData: DataDeclaration = {
           en: 'the results that the companies of your missions reported',
         },
         columns: 'mission delegate revision answer',
-        territory: `(select coalesce(${awardHolderSql('plan.award_id')}, m.owner_id)
-          from outreach.mission as m, lateral (
-            select award_id from outreach.mission_plan as p where p.mission = m.slug order by seq desc limit 1) as plan
-          where m.slug = mission)`,
+        territory: 'team_id',
         where: 'answer is not null',
       },
     },

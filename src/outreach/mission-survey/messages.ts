@@ -49,6 +49,10 @@ export const missionSurveyWords = {
     fr: 'Merci, vos réponses sont enregistrées. Ce lien permet de les corriger.',
     en: 'Thank you, your answers are saved. You can correct them with this link.',
   },
+  givenToOthers: {
+    fr: 'Des entreprises ont répondu avant que cette mission vous soit confiée. Leurs réponses ne sont ni montrées ni comptées ici : vous pouvez les leur redemander.',
+    en: 'Some companies answered before this mission became yours. Their answers are neither shown nor counted here: you can ask them again.',
+  },
   linkGone: {
     fr: 'Ce lien ne fonctionne plus : il a expiré, l’entreprise a quitté la délégation, ou il ne vous est plus destiné. Écrivez à l’équipe de la mission.',
     en: 'This link no longer works: it has expired, the company has left the delegation, or it is no longer meant for you. Write to the mission’s team.',

@@ -1,12 +1,29 @@
 import { sql } from 'kysely';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { writes } from '../core/access.rules.ts';
 import { delegatesOf, keysOf, type Mission } from '../core/model.rules.ts';
 import type { Answer, Respondent } from './rules.ts';
 
-/** Each member of today's delegation, with its latest answer. */
-export async function readRespondents({ db }: Pick<Ctx, 'db'>, mission: Mission): Promise<Respondent[]> {
+/** The organisation that runs the mission today. Null if the programme runs it alone. */
+export function teamIdOf({ holderId, announcerId }: Mission): string | null {
+  return holderId ?? announcerId;
+}
+
+/** For somebody who runs the mission: the team whose answers they read. Null for the programme, which reads all those of its missions. */
+export function readerTeamId(hand: ActionContext, mission: Mission): string | null {
+  return mission.isProgrammes && writes(hand, mission.award?.call) ? null : teamIdOf(mission);
+}
+
+/** Each member of today's delegation, with its latest answer. With `teamId`, the latest that was given to that team. */
+export async function readRespondents(
+  { db }: Pick<Ctx, 'db'>,
+  mission: Mission,
+  teamId: string | null,
+): Promise<Respondent[]> {
   const { rows } = await sql<{ delegate: string; answer: Answer | null; at: Date }>`
     select delegate, answer, at from outreach.mission_answer where mission = ${mission.slug}
+      and (answer is null or ${teamId}::uuid is null or team_id = ${teamId}::uuid)
     order by revision desc nulls last, at desc`.execute(db);
   return delegatesOf(mission).map((one) => {
     const keys = keysOf(mission, one);

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
@@ -23,13 +24,14 @@ import { readResults } from '../missions/queries.ts';
 import { type Recipient, readRecipients } from '../missions/recipients.queries.ts';
 import { askDelegates, dueRecipients, publishTotals } from './actions.ts';
 import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
-import { readRespondents } from './queries.ts';
+import { readerTeamId, readRespondents } from './queries.ts';
 import { askedMeasures, type Respondent, shownTotal, surveyPath, type Total, totalsOf } from './rules.ts';
 
 const all = { ...words, ...missionSurveyWords };
 
 interface Survey {
   readonly mission: Mission;
+  readonly teamId: string | null;
   readonly respondents: readonly Respondent[];
   readonly recipients: readonly Recipient[];
   readonly totals: readonly Total[];
@@ -39,14 +41,21 @@ async function load(visit: Visit): Promise<Survey> {
   const { ctx, site } = visit;
   const mission = await ownMission(visit);
   found(mission.startsOn <= civilDay(ctx.now()) ? mission : null);
-  const respondents = await readRespondents(ctx, mission);
+  const teamId = readerTeamId(actionContextOf(visit), mission);
+  const respondents = await readRespondents(ctx, mission, teamId);
   const known = site.mail === 'none' ? [] : await readRecipients(ctx, mission);
   const refusing = await unsubscribedAmong(
     ctx,
     known.map((one) => one.email),
   );
   const totals = totalsOf(respondents, await readResults(ctx, mission.slug, { withdrawn: true }));
-  return { mission, respondents, totals, recipients: known.filter((one) => !refusing.has(one.email)) };
+  return {
+    mission,
+    teamId,
+    respondents,
+    totals,
+    recipients: known.filter((one) => !refusing.has(one.email)),
+  };
 }
 
 function readyTotals({ totals }: Survey): Total[] {
@@ -92,7 +101,7 @@ export const publishForm: DeclaredForm<Survey> = fieldForm({
     values: { totals: readyTotals(survey) },
     button: all.publish[lang],
   }),
-  act: ({ ctx }, { mission }, { values, key }) => publishTotals(ctx, mission, values.totals, key),
+  act: ({ ctx }, survey, { values, key }) => publishTotals(ctx, survey, values.totals, key),
   refusals: missionSurveyRefusals,
   back: (_, { mission }) => missionPath(mission),
 });
@@ -192,6 +201,9 @@ export const showSurvey: Screen = async (visit) => {
   const w = inLang(all, lang);
   const survey = await load(visit);
   const { mission, recipients, respondents } = survey;
+  const hasUnread = (await readRespondents(ctx, mission, null)).some(
+    (one, rank) => one.answer && !respondents[rank]?.answer,
+  );
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
@@ -200,6 +212,7 @@ export const showSurvey: Screen = async (visit) => {
     body: (
       <>
         <MissingMail visit={visit} advice={w.noMail} />
+        {hasUnread && <Notice kind="info" text={w.givenToOthers} />}
         {dueRecipients(recipients, respondents, ctx.now()).length > 0 && (
           <sendForm.Form visit={visit} thing={survey} />
         )}
