@@ -12,7 +12,11 @@ import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';
 import { refusals, words } from './core/messages.ts';
+import { missionSurveyWords } from './mission-survey/messages.ts';
+import { callsOfMission } from './missions/calls.queries.ts';
+import { findFundedMissions } from './missions/funded.component.tsx';
 import { missionWords as w } from './missions/messages.ts';
+import { findMission } from './missions/queries.ts';
 import { missionsHeld } from './public.ts';
 
 const announce = '/international/nouvelle-mission';
@@ -80,6 +84,8 @@ onEmpty('a mission that the holder announces follows its award to another holder
   assert.equal((await office.get(`${lisbon}/ajout`)).status, 404);
   (await office.get('/international')).shows(missionPlan.nameFr);
 
+  const call = await openPlaceCall(holder, '/places', { prize: 'mission:salon-de-lisbonne', places: '2' });
+
   const next = await person('Ivan', ['territory_lead', 'iroise']);
   (await fills(next, form, { ...request, siret: rehearsalSirets[2] })).withStatus(200);
   const organisation = ids.get('iroise') ?? '';
@@ -95,6 +101,8 @@ onEmpty('a mission that the holder announces follows its award to another holder
   const second = await person('Marc', ['fund_manager', 'fund']);
   (await fills(second, `${award}/approbation-avenant`, { act: 'Acte 3' }, 'avenant.pdf')).withStatus(200);
   assert.equal((await holder.get(`${lisbon}/ajout`)).status, 404);
+  const moving = await findMission(world.ctx, 'salon-de-lisbonne');
+  assert.deepEqual(moving && (await callsOfMission(world.ctx, moving)).map((one) => one.path), [call]);
   assert.equal((await holder.post(`${lisbon}/annulation`, { reason: 'Non' })).status, 404);
   (
     await next.send((await next.get(`${lisbon}/modification`)).form(w.change), { endsOn: '2027-03-06' })
@@ -133,10 +141,37 @@ onEmpty('two missions of one trip become one, and the other’s address leads to
   assert.equal((await world.visitor().get(`${lisbon}/presse`)).path, `${own}/presse`);
   assert.equal((await missionsHeld(world.ctx, ids.get('armor') ?? '', '2027-01-01', '2027-12-31')).length, 1);
 
+  const printed = `/territoire/mise-en-relation?mission=salon-de-lisbonne&company=${slug}`;
+  (await world.visitor().get(printed)).shows('Armor à Lisbonne');
+
   assert.equal((await correct(office, `${lisbon}/annulation`, 'restore')).path, lisbon);
+  assert.deepEqual(
+    (await findFundedMissions(world.ctx, awardId)).flatMap((one) => one.results['planned'] ?? []),
+    [6_100_000],
+  );
   (await correct(office, `${lisbon}/annulation`, 'withdraw')).shows(correctionWords.restore);
   assert.equal((await world.visitor().get(lisbon)).path, lisbon, 'it is no longer merged');
 });
+
+onEmpty(
+  'a holder does not read the answers that were given before the mission was its own',
+  async (world) => {
+    const { office, holder, awardId } = await fundPavilion(world);
+    const past = { ...missionPlan, startsOn: '2026-10-05', endsOn: '2026-10-08' };
+    await office.post(announce, { ...past, tie: 'real' });
+    await office.post(`${lisbon}/ajout`, { actor: 'Libra', siren: '000000109' });
+    const survey = `${lisbon}/resultats?saisie=entreprises`;
+    const answer = `${lisbon}/resultats?saisie=reponse&entreprise=siren:000000109`;
+    (await office.post(answer, { contacts: '739' })).shows('739');
+    (await office.post(`${lisbon}/modification`, { ...past, tie: awardId })).withStatus(200);
+
+    (await holder.get(survey)).shows(missionSurveyWords.givenToOthers).lacks('739');
+    assert.doesNotMatch((await holder.get(answer)).withStatus(200).body, /value="739"/);
+    (await office.get(survey)).shows('739').lacks(missionSurveyWords.givenToOthers);
+    (await holder.post(answer, { contacts: '857' })).shows('857').lacks(missionSurveyWords.givenToOthers);
+    (await office.get(survey)).shows('857');
+  },
+);
 
 story('a holder that is no territory runs its mission, and two awards are not merged', async (world) => {
   const file = await anotherFile(world, { call: events, until: 'agreed', by: 1 });

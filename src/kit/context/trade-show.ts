@@ -2,6 +2,8 @@ import type { Lang, Said } from '../base/i18n.ts';
 
 /** A mission, as the mail about a request for a meeting needs it. */
 export interface TradeShow {
+  /** After a merge, that of the mission that was kept. */
+  readonly slug: string;
   readonly name: Said;
   readonly whereAndWhen: Said;
   /** Of its public page. */

@@ -1,20 +1,21 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { scopedPath } from '#kit/context/scope.ts';
+import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import type { Mission } from '../core/model.rules.ts';
 
-/** The published calls that give a seat in this mission. They have the mission's owner. */
+/** The published calls that give a seat in this mission. Each is on its owner's site, which may not be the mission's. */
 export async function callsOfMission(
   { db }: Pick<Ctx, 'db'>,
-  { slug, owner }: Mission,
+  { slug }: Mission,
 ): Promise<{ slug: string; path: string; title: Said }[]> {
-  const { rows } = await sql<{ slug: string; title: Said }>`
-    select slug, title from outreach.call where mission = ${slug} and state = 'published' order by id`.execute(
-    db,
-  );
-  return rows.map((call) => {
-    const path = `/places/${call.slug}`;
-    return { ...call, path: owner ? scopedPath('territory', owner, path) : path };
-  });
+  const { rows } = await sql<{ slug: string; title: Said; owner: Scope }>`
+    select c.slug, c.title, jsonb_build_object('id', o.id, 'slug', o.slug,
+      'main', o.kind <> 'territory' or o.id = (select register.main_territory())) as owner
+    from outreach.call as c join people.organisation as o on o.id = c.owner_id
+    where c.mission = ${slug} and c.state = 'published' order by c.id`.execute(db);
+  return rows.map(({ owner, ...call }) => ({
+    ...call,
+    path: scopedPath('territory', owner, `/places/${call.slug}`),
+  }));
 }

@@ -16,6 +16,7 @@ export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]>
     const contracts = mission.results.find((one) => one.measure === 'contracts') ?? null;
     missions.push({
       ...plan,
+      owner_id: territory.id,
       delegation,
       results: mission.results.filter((one) => one !== contracts),
       contracts,

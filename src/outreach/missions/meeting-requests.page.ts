@@ -11,7 +11,7 @@ import { delegatesOf, mayStillRun, type RequestsTo, standOf } from '../core/mode
 import { whereAndWhen } from '../core/trip.messages.ts';
 import { delegationWords, requestsToNames } from './delegation.messages.ts';
 import { findMission } from './queries.ts';
-import { findTrip } from './withdrawn.queries.ts';
+import { findTrip, survivingSlug } from './withdrawn.queries.ts';
 
 /** For `NewPlan.requestsTo`. Only a territory's own mission may skip its team's approval. */
 export function requestsToField(isTerritorys: boolean): FormField<RequestsTo | undefined> {
@@ -24,7 +24,8 @@ export function proposedRequestsTo(isTerritorys: boolean): RequestsTo {
   return isTerritorys ? 'company' : 'team';
 }
 
-export async function findTradeShow(ctx: Ctx, slug: string): Promise<TradeShow | null> {
+export async function findTradeShow(ctx: Ctx, asked: string): Promise<TradeShow | null> {
+  const slug = await survivingSlug(ctx, asked);
   const current = await findMission(ctx, slug);
   const isCancelled = !current && (await findTrip(ctx, slug))?.isCancelled === true;
   const mission = isCancelled ? await findMission(ctx, slug, { withdrawn: true }) : current;
@@ -32,6 +33,7 @@ export async function findTradeShow(ctx: Ctx, slug: string): Promise<TradeShow |
   const { name, owner, requestsTo, standing, startsOn, endsOn } = mission;
   const isDirect = !isCancelled && requestsTo === 'company' && mayStillRun(mission, civilDay(ctx.now()));
   return {
+    slug,
     name,
     whereAndWhen: inBoth((lang) => whereAndWhen(mission, lang)),
     path: missionPath(mission),

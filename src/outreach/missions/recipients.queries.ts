@@ -25,7 +25,7 @@ async function readApplicants(ctx: Ctx, { slug }: Mission): Promise<Applicant[]>
   const { rows } = await sql<Omit<Applicant, 'email'> & Record<'applicant' | 'email', string | null>>`
     select a.id as key, a.name, a.seat, a.organisation_id as applicant, a.contact_email as email, c.owner_id as "keeperId"
     from outreach.application as a join outreach.call as c on c.id = a.call_id
-    where c.mission = ${slug} and (a.seat is not null or c.state = 'published' and a.state in ('filed', 'chosen'))
+    where c.mission = ${slug} and (a.seat is not null or c.state = 'published' and a.state in ('filed', 'chosen', 'waiting'))
     order by a.id`.execute(ctx.db);
   const addresses = await addressesByOrganisation(
     ctx,

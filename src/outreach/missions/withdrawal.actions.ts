@@ -11,16 +11,45 @@ import { moveIntroductions } from '#register/writes.ts';
 import { missionPath, outreachPermissions } from '../core/access.rules.ts';
 import { constraints, type Refused, type Written } from '../core/actions.ts';
 import type { Mission } from '../core/model.rules.ts';
+import { missionMeasures } from '../core/outcome.rules.ts';
 import { lockMission } from './actions.ts';
 import { type Teller, tellOfState, watchPlan } from './news.actions.ts';
 import { mergeReason, stateNews } from './news.messages.ts';
-import { findMission } from './queries.ts';
+import { findMission, readResults } from './queries.ts';
+import { survivingSlug } from './withdrawn.queries.ts';
 import { changeDelegation } from './writes.ts';
 
 const allowed = those(outreachPermissions, 'mission.write');
 
 export function recordOf(mission: Mission): CorrectedRecord {
   return { kind: 'outreach/mission', id: mission.slug, title: mission.name, listedOn: missionPath(mission) };
+}
+
+/** A mission that is restored takes back the results that the merge copied, which would otherwise count twice. */
+async function withdrawCopiedResults(tx: Tx, ctx: Ctx, restored: Mission, reason: string): Promise<void> {
+  const reader = { ...ctx, db: readOnly(tx) };
+  const slug = await survivingSlug(reader, restored.slug);
+  if (slug === restored.slug) return;
+  const copies = (await readResults(reader, slug)).filter((copy) =>
+    restored.results.some(
+      ({ id, measure, value, asOf, source }) =>
+        Number(id) < Number(copy.id) &&
+        measure === copy.measure &&
+        value === copy.value &&
+        asOf === copy.asOf &&
+        source.name === copy.source.name,
+    ),
+  );
+  const listedOn = missionPath({ slug });
+  for (const { id, measure } of copies)
+    await addCorrection(tx, {
+      record: { kind: 'outreach/mission_result', id, title: missionMeasures[measure].name, listedOn },
+      action: 'withdrawn',
+      content: null,
+      reason,
+      formPath: `${listedOn}/resultats/${id}`,
+      at: ctx.now(),
+    });
 }
 
 /** `isMerged`: it is being restored after a merge, which it then forgets. */
@@ -36,6 +65,7 @@ export function setMissionState(
     once: key,
     work: async (tx) => {
       await lockMission(tx, mission.slug);
+      if (action === 'restored') await withdrawCopiedResults(tx, ctx, mission, reason);
       const content = isMerged ? { mergedInto: null } : null;
       if (!action || !(await addCorrection(tx, { record, action, content, reason, formPath, at: ctx.now() })))
         return refuse(meanwhile);
@@ -70,9 +100,9 @@ async function mergeResults(tx: Tx, kept: Mission, other: Mission): Promise<void
       values (${kept.slug}, ${measure}, ${value}, ${asOf}, ${JSON.stringify(source)}::jsonb, ${answered}, ${delegates})`.execute(
       tx,
     );
-  await sql`insert into outreach.mission_answer (id, mission, delegate, answer, revision, at)
+  await sql`insert into outreach.mission_answer (id, mission, delegate, answer, revision, at, team_id)
     select gen_random_uuid(), ${kept.slug}::text, delegate, answer, row_number() over (order by revision) + (
-        select coalesce(max(revision), 0) from outreach.mission_answer where mission = ${kept.slug}), at
+        select coalesce(max(revision), 0) from outreach.mission_answer where mission = ${kept.slug}), at, team_id
     from outreach.mission_answer as given
     where mission = ${other.slug} and answer is not null and not exists (
       select from outreach.mission_answer as own

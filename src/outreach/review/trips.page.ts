@@ -33,17 +33,19 @@ async function tripItems(visit: CompanyVisit, plan: MissionPlan): Promise<Compan
 }
 
 /** Leads to the mission's call. Without one that takes applications, to the team that runs it. */
-async function offerItems({ ctx, lang }: CompanyVisit, plan: MissionPlan): Promise<CompanyItem[]> {
+async function offerItems({ ctx, lang, company }: CompanyVisit, plan: MissionPlan): Promise<CompanyItem[]> {
   const w = inLang(delegationWords, lang);
   const item = { section: 'open', title: plan.name[lang], details: [whereAndWhen(plan, lang)] } as const;
+  const isOwn = plan.owner?.id === company.territory.id;
   const call = (await listCalls(ctx)).find(
     (one) =>
       one.mission === plan.slug &&
+      (one.owner.kind !== 'territory' || (isOwn && one.owner.id === company.territory.id)) &&
       one.state === 'published' &&
       ['to_come', 'open'].includes(phaseOf(one, ctx.now())),
   );
   if (call) return [{ ...item, path: callPath(call), action: w.seeCall }];
-  if (!plan.owner) return [{ ...item, path: missionPath(plan) }];
+  if (!plan.owner || !isOwn) return [{ ...item, path: missionPath(plan) }];
   // The team's mail to a company already gives its lead's address for replies.
   const address =
     (await publicAddressOf(ctx, plan.owner)) ??
@@ -60,7 +62,8 @@ export const missionItems: CompanySource = async (visit) => {
   const joined = new Set((await missionsJoinedBy(ctx, company)).map((one) => one.slug));
   const items: CompanyItem[] = [];
   for (const plan of plans.reverse()) {
-    const isOffered = today < plan.startsOn && (!plan.owner || plan.owner.id === company.territory.id);
+    const isOffered =
+      today < plan.startsOn && (plan.isProgrammes || !plan.owner || plan.owner.id === company.territory.id);
     if (joined.has(plan.slug)) items.push(...(await tripItems(visit, plan)));
     else if (isOffered) items.push(...(await offerItems(visit, plan)));
   }

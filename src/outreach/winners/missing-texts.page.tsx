@@ -19,7 +19,7 @@ async function profilesForm({ visit, mission, cards }: Delegation): Promise<stri
   const ctx = { ...visit.ctx, territory: mission.owner };
   for (const { slug } of await callsOfMission(ctx, mission)) {
     const call = await findCall(ctx, slug);
-    if (!call || !manages(visit.viewer, call)) continue;
+    if (!call || call.owner.id !== mission.owner.id || !manages(visit.viewer, call)) continue;
     const winners = (await winnersOf(ctx, call)).filter(({ actor }) =>
       cards.some((one) => one.key === actor?.slug),
     );

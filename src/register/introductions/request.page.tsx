@@ -30,6 +30,7 @@ import { introductionWords } from './messages.ts';
 import { requestIntroductions, sentOnce } from './request.actions.ts';
 import { requestRefusals, requestWords } from './request.messages.ts';
 import { type FindMissions, limits, type MissionChoice, requestPath } from './rules.ts';
+import { readShows } from './shows.queries.ts';
 
 /** A longer shortlist is cut, so that the form stays readable. */
 const slugsMax = 50;
@@ -44,13 +45,26 @@ interface Named {
   readonly mission: MissionChoice | undefined;
 }
 
+/** A booklet may still name a mission that was merged into another. */
+async function askedMission(
+  { ctx, url }: Visit,
+  findMissions: FindMissions,
+): Promise<MissionChoice | undefined> {
+  const asked = { mission: url.searchParams.get('mission') };
+  if (!asked.mission) return undefined;
+  const missions = await findMissions(ctx);
+  const named = missions.find((one) => one.slug === asked.mission);
+  if (named) return named;
+  const kept = (await readShows(ctx, [asked]))(asked);
+  return missions.find((one) => one.slug === kept?.slug);
+}
+
 async function load(visit: Visit, findMissions: FindMissions): Promise<Named> {
   const posted = (await postedForm(visit))?.all('company') ?? [];
   const slugs = [...new Set([...visit.url.searchParams.getAll('company'), ...posted])].slice(0, slugsMax);
   const named = await namedCompanies({ db: visit.ctx.db, territory: found(visit.ctx.territory) }, slugs);
-  const asked = visit.url.searchParams.get('mission');
   return {
-    mission: asked ? (await findMissions(visit.ctx)).find((one) => one.slug === asked) : undefined,
+    mission: await askedMission(visit, findMissions),
     offered: named.filter((one) => one.obstacle === null),
     unavailable: named.filter((one) => one.obstacle !== null),
     unknownCount: slugs.length - named.flatMap((one) => one.asked).length,
