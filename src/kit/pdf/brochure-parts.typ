@@ -334,7 +334,7 @@
   show outline.entry: set block(above: 0.27cm)
   set outline.entry(fill: repeat(gap: 2pt, text(fill: line-colour.darken(20%), ".")))
   set text(size: 10.5pt)
-  outline(title: data.contents, depth: 1)
+  outline(title: data.contents, depth: data.at("contentsDepth", default: 1))
 }
 
 // A square of the cover's pattern: its ground, then a disc or the quarter of one around a corner.

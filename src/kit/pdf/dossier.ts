@@ -92,6 +92,8 @@ export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   /** Below the title. */
   readonly coverText: string;
   readonly coverPicture: Picture | null;
+  /** 2 lists the second level of headings in a PDF's contents too. */
+  readonly contentsDepth?: 1 | 2;
   /** Comes before the contents in a PDF. */
   readonly opening: readonly PdfBlock[];
   readonly blocks: readonly DossierBlock[];

@@ -81,13 +81,14 @@ export function pageData(
 type SetText = (text: string, limit?: number) => string;
 
 function dossierData(
-  { lang, coverText, opening, meta, issuedBefore09, appendices }: Dossier,
+  { lang, coverText, contentsDepth, opening, meta, issuedBefore09, appendices }: Dossier,
   set: SetText,
 ): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
     splitsRows: !issuedBefore09,
     coverText: set(coverText),
+    contentsDepth,
     opening: blocksData(opening, set),
     appendices: appendices && appendicesData(appendices, set),
     meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),

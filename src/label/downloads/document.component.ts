@@ -47,6 +47,8 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
     coverText: call.name[lang],
     coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
     colour: look.colour ?? undefined,
+    // With a single criterion, the contents would have one line for all the answers.
+    contentsDepth: call.content.criteria.length === 1 && !dossier.isBefore09 ? 2 : 1,
     opening: [
       ...chapter(w.summary, summaryBlocks(dossier, lang)),
       ...chapter(w.keyFigures, figures.keyFigures()),

@@ -9,7 +9,10 @@ export const printWarningWords = {
     en: 'Everything is filled in, but some files need checking.',
   },
   IMAGE_MISSING: { fr: 'Une image attend son fichier.', en: 'A picture still needs its file.' },
-  IMAGE_UNDESCRIBED: { fr: 'Une image n’a pas de description.', en: 'A picture has no description.' },
+  IMAGE_UNDESCRIBED: {
+    fr: 'Au moins une image n’a pas de description, que les lecteurs d’écran demandent.',
+    en: 'At least one picture has no description, which screen readers need.',
+  },
   BLOCK_EMPTY: { fr: 'Un bloc de données est vide.', en: 'A data block is empty.' },
   SIGNS_UNPRINTABLE: {
     fr: 'Le PDF omettra des caractères qu’il ne peut pas imprimer. Remplacez-les, ou joignez le fichier Word, qui les garde.',

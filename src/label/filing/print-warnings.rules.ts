@@ -40,10 +40,10 @@ export function printWarnings(
       return [{ code: kind === 'image' ? 'IMAGE_MISSING' : 'BLOCK_EMPTY', text: label }];
     return kind === 'image' && label === '' ? [{ code: 'IMAGE_UNDESCRIBED', text: '' }] : [];
   });
+  const distinct = new Map([...ofEmbeds, ...wideTables].map((one) => [one.code + one.text, one]));
   const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word)).map(withoutMarkup);
   return [
-    ...ofEmbeds,
-    ...wideTables,
+    ...distinct.values(),
     ...(lostHere.length > 0
       ? [{ code: 'SIGNS_UNPRINTABLE', text: lostHere.join(' ').slice(0, 300).toWellFormed() } as const]
       : []),

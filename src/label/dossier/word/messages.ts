@@ -50,6 +50,10 @@ export const wordImportWords = {
     fr: (count: number) => `${formatNumber(count, 'fr')} car.`,
     en: (count: number) => `${formatNumber(count, 'en')} char.`,
   },
+  pictures: {
+    fr: (count: number) => counted(count, 'fr', 'image'),
+    en: (count: number) => counted(count, 'en', 'picture'),
+  },
   headingOnly: { fr: 'Titre seul.', en: 'Heading only.' },
   likely: {
     fr: (rank: number) => `Peut-être la question ${rank}.`,

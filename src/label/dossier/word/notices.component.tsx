@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
-import { richParts } from '#kit/formats/rich-text.ts';
+import { richParts, visibleLength } from '#kit/formats/rich-text.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { wordNotices } from '#kit/word/messages.ts';
 import { wordImportWords as w } from './messages.ts';
@@ -10,6 +10,13 @@ import type { WordImport } from './queries.ts';
 export function partTitle({ title, continues }: Part, lang: Lang): string {
   const name = title || w.untitled[lang];
   return continues ? w.continued[lang](name) : name;
+}
+
+/** How long a text is, with its pictures, which have no characters. */
+export function sizeText(text: string, lang: Lang): string {
+  const pictures = richParts(text).filter(({ kind }) => kind === 'image').length;
+  const length = w.length[lang](visibleLength(text, 2));
+  return pictures > 0 ? `${length}, ${w.pictures[lang](pictures)}` : length;
 }
 
 /** Everything that the import leaves out or changes by itself. */

@@ -3,7 +3,6 @@ import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { visibleLength } from '#kit/formats/rich-text.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
@@ -13,7 +12,7 @@ import { importCrumbs, type OwnImport, sentImport } from './access.page.ts';
 import { placeParts } from './actions.ts';
 import { likelyQuestion, questionsOf } from './headings.rules.ts';
 import { importRefusals, wordImportWords as w } from './messages.ts';
-import { FileNotices, partTitle } from './notices.component.tsx';
+import { FileNotices, partTitle, sizeText } from './notices.component.tsx';
 import { type Part, type Place, proposedPlaces } from './parts.rules.ts';
 import { excerpt, shortened } from './readable.rules.ts';
 
@@ -40,9 +39,7 @@ function placeField(label: string, choices: readonly Choice[], hint?: string): F
 function hintOf(part: Part, call: CallContent, isAsked: boolean, lang: Lang): string {
   const likely = isAsked ? likelyQuestion(call, part.title) : null;
   const content =
-    part.text === ''
-      ? w.headingOnly[lang]
-      : `${excerpt(part.text)} (${w.length[lang](visibleLength(part.text, 2))})`;
+    part.text === '' ? w.headingOnly[lang] : `${excerpt(part.text)} (${sizeText(part.text, lang)})`;
   return likely ? `${w.likely[lang](questionsOf(call).indexOf(likely) + 1)} ${content}` : content;
 }
 

@@ -2,18 +2,19 @@ import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { richParts, visibleLength } from '#kit/formats/rich-text.ts';
+import { richParts } from '#kit/formats/rich-text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
-import { type DifferenceBudget, textDifference } from '../../core/text-difference.rules.ts';
+import { type DifferenceBudget, type TextPart, textDifference } from '../../core/text-difference.rules.ts';
 import { WordDifference } from '../../core/word-difference.component.tsx';
 import { limitRefusals } from '../answers/messages.ts';
 import type { LimitFault } from '../answers/rules.ts';
 import { AnswerText, type ShownText } from '../answers/text.component.tsx';
 import { situationWords, wordImportWords as w } from './messages.ts';
+import { sizeText } from './notices.component.tsx';
 import type { Proposal } from './proposals.rules.ts';
-import { excerpt, isMostlySame, withShortContext } from './readable.rules.ts';
+import { excerpt, isMostlySame, withoutMarks, withShortContext } from './readable.rules.ts';
 
 export interface ShownProposal extends Proposal {
   readonly rank: number;
@@ -26,15 +27,29 @@ export function limitText({ code, text }: LimitFault, lang: Lang): string {
   return limitRefusals[code][lang].replace('{text}', formatNumber(Number(text), lang));
 }
 
-/** A picture is named by its description, its size and the start of its id, so that another picture shows as a change. */
-function comparedText(text: string, lang: Lang): string {
+type Reading = (source: string) => string;
+
+/** A picture is named by its description and its size. One that the other text lacks also has the start of its id, so that it shows as a change. */
+function comparedText(text: string, other: string, read: Reading, lang: Lang): string {
   const sources = richParts(text).map((part) => {
-    if (!('id' in part)) return withoutLiteralMarks(part.source);
-    if (part.kind === 'block') return `[${w.data[lang]} (${part.id}) ${part.label}]`;
-    const details = [part.id.slice(0, 6), part.width && `${part.width} mm`, part.isBeside && w.beside[lang]];
-    return `[${w.picture[lang]} (${details.filter(Boolean).join(', ')}) ${part.label}]`;
+    if (!('id' in part)) return read(part.source);
+    const details = [
+      !other.includes(`:${part.id}`) && part.id.slice(0, part.kind === 'block' ? undefined : 6),
+      part.width && `${part.width} mm`,
+      part.isBeside && w.beside[lang],
+    ];
+    const name = w[part.kind === 'block' ? 'data' : 'picture'][lang];
+    return `[${[name, part.label, ...details].filter(Boolean).join(', ')}]`;
   });
   return sources.join('\n\n');
+}
+
+/** The words that differ. The syntax's marks are shown only where nothing else has changed. */
+function difference(before: string, after: string, budget: DifferenceBudget, lang: Lang): TextPart[] {
+  const compare = (read: Reading): TextPart[] =>
+    textDifference(comparedText(before, after, read, lang), comparedText(after, before, read, lang), budget);
+  const words = compare(withoutMarks);
+  return words.every(({ kind }) => kind === 'same') ? compare(withoutLiteralMarks) : words;
 }
 
 interface Props {
@@ -50,11 +65,11 @@ export function ProposalView({ visit, proposal, images, budget }: Props): VNode 
   const { rank, title, situation, before, take, add, current, after } = proposal;
   const { text } = take.written;
   const isCompared = before.trim() !== '' && !take.fault;
-  const compared = isCompared && textDifference(comparedText(before, lang), comparedText(text, lang), budget);
+  const compared = isCompared && difference(before, text, budget, lang);
   const parts = compared && (situation !== 'replaces' || isMostlySame(compared)) && compared;
   const summary = (label: string, source: string): VNode => (
     <p>
-      <strong>{label}</strong> {excerpt(source)} ({w.length[lang](visibleLength(source, 2))})
+      <strong>{label}</strong> {excerpt(source)} ({sizeText(source, lang)})
     </p>
   );
   const folded = (label: string, answer: ShownText): VNode => (

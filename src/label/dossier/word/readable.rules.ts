@@ -1,5 +1,6 @@
 // Texts and their differences as the preview shows them.
 import { inlineRuns } from '#kit/formats/markdown-tree.ts';
+import { isDashRow, isTableRow, rowCells } from '#kit/formats/rich-table.ts';
 import type { TextPart } from '../../core/text-difference.rules.ts';
 
 /** How many characters are shown on each side of a change. */
@@ -20,6 +21,29 @@ export function isMostlySame(parts: readonly TextPart[]): boolean {
   const length = (kind: TextPart['kind']): number =>
     parts.reduce((sum, part) => sum + (part.kind === kind ? part.text.length : 0), 0);
   return length('same') > Math.min(length('added'), length('removed'));
+}
+
+function inlineText(source: string): string {
+  return inlineRuns(source)
+    .map(({ text, link }) => (link && link !== text ? `${text} (${link})` : text))
+    .join('');
+}
+
+function rowText(line: string): string {
+  return rowCells(line)
+    .filter((cell) => cell !== '<<')
+    .map((cell) => (cell === '^^' ? '' : inlineText(cell.replaceAll('<br>', ' '))) || '–')
+    .join(' | ');
+}
+
+/** A text of syntax 2 as it reads: a line for each paragraph, item or row, and each link with its address. */
+export function withoutMarks(source: string): string {
+  const lines = source.split('\n').flatMap((line) => {
+    if (isTableRow(line)) return isDashRow(line) ? [] : rowText(line);
+    const [, marker = '', text = ''] = /^\s*(#{1,6} |[-*] |\d+[.)] )?(.*)$/s.exec(line) ?? [];
+    return marker.replace(/#+ /, '').replace(/[-*]/, '•') + inlineText(text);
+  });
+  return lines.join('\n');
 }
 
 /** The first words of a text of syntax 2, without its marks. */

@@ -69,8 +69,11 @@ export async function uploadWordFile(
       new Map(bases),
     );
     const places = proposedPlaces(parts);
-    const isPlaced = parts.some(({ kind }) => kind === 'exported') && !places.includes('');
-    const content: ReadFile = { parts, notices, pictures: added, lostPictures: lost };
+    const isExported = parts.some(({ kind }) => kind === 'exported');
+    const isPlaced = isExported && !places.includes('');
+    // The footer of Totem's own file is Totem's.
+    const told = notices.filter((notice) => !isExported || notice !== 'headers');
+    const content: ReadFile = { parts, notices: told, pictures: added, lostPictures: lost };
     const { at, person_id, mandate_id } = signature(viewer, ctx.now());
     const id = newId(at);
     return runAction<Uploaded, never>(ctx, {

@@ -145,7 +145,10 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
   await writeAnswer(lead, file, third, 'Budget de 90 000 €.');
   const before = await texts();
   for (const same of [docx, await lead.download(`/en${file}/dossier.docx`)])
-    (await upload(lead, same)).shows(w.unchanged).lacks(generatedChanged).lacks(wordNotices.descriptions);
+    (await upload(lead, same))
+      .shows(w.unchanged)
+      .lacks(generatedChanged)
+      .lacks(wordNotices.descriptions, wordNotices.headers);
 
   const corrected = withBody(docx, (xml) =>
     xml.replace(/(?<= )(alpha|bravo|charlie)\./g, 'juste.').replace('>Sommaire<', '>Table<'),
