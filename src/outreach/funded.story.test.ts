@@ -59,6 +59,7 @@ onEmpty(
       await person('Alix', ['territory_lead', 'armor']),
       await person('Marc', ['fund_manager', 'fund']),
     ];
+    (await lead.get(`${award}/rapport`)).shows(fundedMissionWords.notPublished);
     await lead.post(`${lisbon}/resultats`, { ...counted, contacts: '137', investment: '250 000' });
     await lead.post(`${lisbon}/resultats`, { ...counted, act: 'budget', spent: '48 000' });
     (await manager.get('/international')).shows('137', words.fromMissions);

@@ -159,6 +159,8 @@ onPeople(
     };
     const days = { 'tranche-1-day': '2026-12-01' };
     assert.deepEqual((await fills(manager, `${file}/proposition`, days)).refusals(fundingRefusals), required);
+    const bare = await fills(manager, `${file}/proposition`, { ...days, interestRate: '2,5' });
+    assert.deepEqual(bare.refusals(fundingRefusals), { ...required, interestRate: 'RATE_WITHOUT_UNIT' });
     const proposed = await fills(manager, `${file}/proposition`, days, 'contrat-secret.pdf');
     const contract = proposed.root.querySelector('main a[href*="/pieces/"]')?.getAttribute('href') ?? '';
     assert.deepEqual([(await manager.raw(contract)).status, (await holder.raw(contract)).status], [200, 404]);

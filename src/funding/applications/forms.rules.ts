@@ -275,6 +275,7 @@ export function readRepayment(
     conditions: read.has('repayment') ? read.text('repayment', 5000) : null,
     contract: file ? { name: file.name, sha256: file.sha256 } : kept,
   };
+  if (/^[\d\s.,]+$/.test(repayment.rate ?? '')) read.object('interestRate', 'RATE_WITHOUT_UNIT');
   if (repayment.lastDay && read.sound('repaidBy') && repayment.lastDay < earliestEnd)
     read.object('repaidBy', 'DAY_BEFORE', { day: earliestEnd });
   const isBlank = Object.values(repayment).every((value) => value === null);

@@ -78,9 +78,10 @@ function MissionLines({ visit, award, missions }: Props): VNode {
 
 /** Above a report's form. */
 export function MissionFiguresNotice(props: Props): VNode | null {
-  if (missionTotals(props.award, props.missions).length === 0) return null;
+  if (props.missions.length === 0) return null;
+  const hasFigures = missionTotals(props.award, props.missions).length > 0;
   return (
-    <Notice kind="info" text={fundedMissionWords.proposed[props.visit.lang]}>
+    <Notice kind="info" text={fundedMissionWords[hasFigures ? 'proposed' : 'notPublished'][props.visit.lang]}>
       <MissionLines {...props} />
     </Notice>
   );

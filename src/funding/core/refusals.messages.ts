@@ -325,6 +325,10 @@ export const fundingRefusals = {
     fr: 'Cette demande a été retirée le {day}. Rien n’a été modifié.',
     en: 'This application was withdrawn on {day}. Nothing was changed.',
   },
+  RATE_WITHOUT_UNIT: {
+    fr: 'Écrivez le taux comme la convention doit le dire, par exemple « 2,5 % par an ».',
+    en: 'Write the rate as the agreement should state it, for example “2.5% a year”.',
+  },
   REPAYMENT_REQUIRED: {
     fr: 'Remplissez ce champ : la convention doit dire comment la somme est remboursée, sauf si un contrat est joint aux conditions.',
     en: 'Fill in this field. The agreement must say how the money is repaid, unless a contract is attached to the terms.',

@@ -16,7 +16,7 @@ export interface Repayment {
   readonly contract: Contract | null;
 }
 
-export type RepaymentRefusal = 'REPAYMENT_REQUIRED' | 'DAY_BEFORE';
+export type RepaymentRefusal = 'REPAYMENT_REQUIRED' | 'RATE_WITHOUT_UNIT' | 'DAY_BEFORE';
 
 export const contractSlot = 'contract';
 
