@@ -138,7 +138,7 @@ onEmpty(
     for (const user of Object.values(users)) await user.open('/mon-espace');
     await prepareCandidature({ user: async (name) => (name === 'Anna' ? users.Anna : users.Bruno) });
     await users.Anna.follow('Emplois de l’écosystème');
-    users.Anna.sees('plus de 1 370', '3 entreprises sur 4');
+    users.Anna.sees('au moins 1 370', '3 entreprises sur 4');
 
     assert.equal(await names(world, 'sort=headcount'), 'Alpha,Beta,Gamma,Delta');
     assert.equal(await names(world, 'sort=raised'), 'Gamma,Alpha,Beta,Delta');

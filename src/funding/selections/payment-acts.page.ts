@@ -87,18 +87,18 @@ export const approveAct: SelectionAct = {
         ...(check.needsReason && {
           questions: [{ kind: 'text', name: 'reason', label: w.reason, hint: w.reasonHint }],
         }),
-        seen: {
-          seen: check.account.id,
-          warnings: warningsVersion(check),
-          signature: signatureOf(award),
-          ...(isUnsigned && { unsigned: 'yes' }),
-        },
+        seen: { seen: check.account.id, warnings: warningsVersion(check) },
+        isUnsigned,
         action: (by, sent) => approveOrder(by, order, sent),
       });
     };
   },
-  fields: (read, own, { questions }): Record<string, string> =>
-    questions ? { checked: 'yes', accountReason: read.text(own('reason'), 500) } : {},
+  fields: (read, own, { questions }): Record<string, string> => ({
+    ...(questions && { checked: 'yes', accountReason: read.text(own('reason'), 500) }),
+    // As in the form of one order. A post of an earlier release has neither field.
+    ...(read.has('signature') && { signature: 'shown' }),
+    ...(read.has(own('unsigned')) && { unsigned: 'yes' }),
+  }),
 };
 
 export const confirmAct: SelectionAct = {
