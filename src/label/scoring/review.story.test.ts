@@ -249,7 +249,14 @@ story('files and letters of the deposited version open for the expert, and no ot
   const links = page.root.querySelectorAll(`a[href^="/en${address}/"]`);
   assert.deepEqual(
     links.map((one) => one.text),
-    ['PDF', 'DOCX', 'ZIP with attachments', 'deposee.pdf', 'Structure 1 (fictive)'],
+    [
+      'PDF',
+      'Complete PDF, with the signed papers',
+      'DOCX',
+      'ZIP with attachments',
+      'deposee.pdf',
+      'Structure 1 (fictive)',
+    ],
   );
   const [piece = '', letter = ''] = links.slice(-2).map((one) => one.getAttribute('href') ?? '');
   assert.equal((await expert.raw(piece)).headers.get('content-type'), 'application/pdf');
