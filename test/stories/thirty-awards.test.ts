@@ -354,7 +354,8 @@ async function checkDocuments(reader: Visitor, { name, file }: Company, count: n
     root.querySelectorAll('main a').map((one) => one.getAttribute('href') ?? ''),
   );
   const paths = [...new Set(links)].filter((one) => /[./]pdf$/.test(one));
-  assert.equal(paths.length, count, `${name}: ${paths.join(' ')}`);
+  const issued = paths.filter((one) => !one.endsWith('/demande.pdf'));
+  assert.equal(issued.length, count, `${name}: ${paths.join(' ')}`);
   const folder = process.env['TOTEM_TEST_PDFS'];
   if (!folder) return;
   await mkdir(folder, { recursive: true });
