@@ -97,7 +97,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     hidden: { seen: refusalsVersion([application]) },
   })),
   reissue: stepForm('reissue', reissueDocuments, ({ application, templates, clauses }, { lang }) => ({
-    values: clauseValues(clauses, lang),
+    saved: clauseValues(clauses, lang),
     questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang, [application]),
   })),
   withdraw: stepForm('withdraw', withdrawApplication, (_, { ask }) => ({ questions: [ask.reasons] })),
