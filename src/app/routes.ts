@@ -82,6 +82,7 @@ import { threadRoutes } from '#proof/thread/routes.ts';
 import { completionRoutes } from '#register/completion/routes.ts';
 import { readFirstNames } from '#register/contacts/first-names.queries.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
+import { filtersOnUnpaid } from '#register/contacts/sent-mail.rules.ts';
 import { closedAmong } from '#register/core/closure.queries.ts';
 import { addNamedActor } from '#register/editing/actions.ts';
 import { followUpRoutes } from '#register/follow-ups/routes.ts';
@@ -192,6 +193,7 @@ export function routesWith(
     ...listViewRoutes(declared),
     ...mailingRoutes(declared, {
       recordMailing: recordSentMail,
+      filtersOnUnpaid,
       closedAmong,
       firstNames: readFirstNames,
       templates: messageTemplates,

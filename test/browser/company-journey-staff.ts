@@ -87,7 +87,7 @@ export async function sendSurvey(team: Visitor, title: string, year: string): Pr
 }
 
 export async function remindOfDues(team: Visitor): Promise<void> {
-  const form = await team.get('/territoire/adherents/selection/courriel?selection=tout');
+  const form = await team.get('/territoire/adherents/selection/courriel?selection=tout&paiement=non');
   await team.send(form.form(mailingWords.send), { subject: 'Cotisation', text: 'Merci de la régler.' });
 }
 

@@ -99,6 +99,7 @@ async function sendReminder(year: Year, template: MessageTemplate): Promise<numb
     }),
     bulk: { publicUrl: '', lang: 'fr' },
     event: null,
+    reminderChoice: true,
   };
   const typed = { ...typedMessage(template, 'fr'), missing: '', seen: mailing.version };
   await saved(sendMailing(ctx, request, submitted(typed, 'example/year/reminder')));

@@ -140,12 +140,15 @@ onPeople(
     await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [
       hashedAddress(email).mailboxHash,
     ]);
-    const write = async (list: string, subject: string) =>
-      team.send((await team.get(`${list}/selection/courriel?selection=tout`)).form(mailingWords.send), {
-        subject,
-        text: 'Bonjour {nom_du_destinataire},\nMerci.',
-      });
-    await write('/territoire/adherents', 'Cotisation');
+    const write = async (list: string, subject: string, filter = '') =>
+      team.send(
+        (await team.get(`${list}/selection/courriel?selection=tout${filter}`)).form(mailingWords.send),
+        {
+          subject,
+          text: 'Bonjour {nom_du_destinataire},\nMerci.',
+        },
+      );
+    await write('/territoire/adherents', 'Cotisation', '&paiement=non');
     assert.match(
       (await storedMail(world, { subject: 'Cotisation', to: email })).body,
       /^Bonjour Inès \(fictive\),/,

@@ -187,7 +187,7 @@ export interface Recipient {
   readonly actorId?: string | null;
   /** By column id: what a mail quotes, where the cell shows something else in place of a missing value. */
   readonly mergeValues?: Readonly<Record<string, string | null>>;
-  /** A message whose recipients all owe dues is a reminder, from which nobody can unsubscribe. */
+  /** They can be sent a dues reminder, from which nobody can unsubscribe. */
   readonly owesDues?: boolean;
   /** Where they can pay them. */
   readonly paymentUrl?: string | null;
@@ -319,3 +319,6 @@ export function inviteAction(listPath: string, lang: Lang): BulkAction {
 export function isInvitation(query: URLSearchParams): boolean {
   return query.get('act') === invitationAct;
 }
+
+/** Tells a list's `recipients` whether the sender chose a dues reminder: `oui` or `non`. A post without that question lacks it. */
+export const reminderParameter = 'relance';

@@ -5,7 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { FormField, RuleFault } from '#kit/fields/form-field.ts';
 import type { MergeField } from '#kit/lists/list.ts';
 import { closedField } from './closed.component.ts';
-import { mailingWords, templateWords } from './mailing.messages.ts';
+import { mailingWords, reminderWords, templateWords } from './mailing.messages.ts';
 import {
   type Gap,
   otherLang,
@@ -28,6 +28,7 @@ export interface DraftValues extends TypedMessage {
   /** The version of the recipients that the form showed. */
   readonly seen: string;
   readonly closed: string;
+  readonly reminder: boolean;
   readonly paymentLink: boolean;
   readonly templateTitle: string | null;
   /** The version of the open template that the form showed. */
@@ -39,6 +40,7 @@ interface DraftOptions {
   /** A personal link, which a subject must not hold: subjects are shown to the team. */
   readonly link: MergeField | null;
   readonly hasFirstNames: boolean;
+  readonly offersReminder: boolean;
   readonly payment?: MergeField | null;
   readonly gaps: readonly Gap[];
   readonly closedNames: readonly string[];
@@ -97,9 +99,17 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
     .group<DraftValues & { fields: null; readers: null }>({
       missing: gapsField(gaps, lang),
       closed: closedField(closedNames, lang).asText(),
+      reminder: ask
+        .tick(reminderWords.question, { hint: reminderWords.hint })
+        .or(false)
+        .askedIf(options.offersReminder),
       subject: subject(w.subject),
       text: body(w.text, options.hasFirstNames ? `${w.firstNameHint} ${w.textHint}` : w.textHint),
-      paymentLink: ask.tick(paymentLinkLabel).or(false).askedIf(Boolean(options.payment)),
+      paymentLink: ask
+        .tick(paymentLinkLabel)
+        .or(false)
+        .shownWhen('reminder', ['yes'])
+        .askedIf(Boolean(options.payment)),
       fields: fieldsNote(fields, lang),
       textLang: ask.choice(w.textLang, languages, { hint: w.textLangHint, prompt: false }).asText(),
       readers: ask.note(w.readers(...readers)),

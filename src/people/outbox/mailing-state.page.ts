@@ -7,7 +7,13 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { eventParameter, isInvitation, type MergeField, type Recipient } from '#kit/lists/list.ts';
+import {
+  eventParameter,
+  isInvitation,
+  type MergeField,
+  type Recipient,
+  reminderParameter,
+} from '#kit/lists/list.ts';
 import type { Audience, MailedList } from '#kit/lists/routes.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import { addressesOf } from '../core/persons.queries.ts';
@@ -20,8 +26,8 @@ import {
   type OfferedEvent,
 } from './invitation.rules.ts';
 import type { MailingRequest } from './mailing.actions.ts';
-import { invitationWords } from './mailing.messages.ts';
-import { isReminder, withoutAddresses } from './mailing.rules.ts';
+import { invitationWords, reminderWords } from './mailing.messages.ts';
+import { isReminder, withoutAddresses, withoutSettled } from './mailing.rules.ts';
 import {
   type Composed,
   compose,
@@ -46,6 +52,8 @@ export interface MailingSources extends Pick<MailingRequest, 'recordMailing'> {
   readonly closedAmong: ClosedAmong;
   /** From the contacts of the request's territory. */
   firstNames(ctx: Ctx, recipients: readonly Recipient[]): Promise<FirstNameOf>;
+  /** Whether a list's query keeps only unpaid dues. */
+  filtersOnUnpaid(query: URLSearchParams): boolean;
   readonly templates: TemplateStore;
   readonly events: EventSource;
 }
@@ -56,8 +64,11 @@ interface Invitation {
   readonly offered: readonly OfferedEvent[];
 }
 
-export interface MailingState extends Chosen {
+interface Selected extends Chosen, Pick<MailingRequest, 'reminderChoice'> {
   readonly audience: Audience;
+}
+
+export interface MailingState extends Selected {
   readonly form: FormField<DraftValues>;
   readonly templates: Templates;
   readonly invitation: Invitation | null;
@@ -95,11 +106,48 @@ async function reachable(
   list: MailedList,
   { recipients }: Audience,
   event: InvitedEvent | null,
+  reminderChoice: boolean | null,
 ): Promise<readonly Recipient[]> {
+  if (!isBulkList(list)) return recipients;
   if (!event)
-    return isBulkList(list) && !isReminder(recipients) ? withoutUnsubscribed(visit, recipients) : recipients;
+    return isReminder(recipients, reminderChoice)
+      ? withoutSettled(recipients, reminderWords.owesNothing[visit.lang])
+      : withoutUnsubscribed(visit, recipients);
   const reason = invitationWords.registered[visit.lang];
   return withoutUnsubscribed(visit, withoutAddresses(recipients, event.registered, reason));
+}
+
+/** The recipients depend on whether the mailing is a dues reminder, which the page proposes under a filter on unpaid dues. */
+async function readSelected(
+  visit: Visit,
+  list: MailedList,
+  sources: MailingSources,
+  event: InvitedEvent | null,
+): Promise<Selected> {
+  const selection = await withSelection(visit);
+  const select = async (reminderChoice: boolean | null): Promise<Selected> => {
+    const url = new URL(selection.url);
+    if (reminderChoice === null) url.searchParams.delete(reminderParameter);
+    else url.searchParams.set(reminderParameter, reminderChoice ? 'oui' : 'non');
+    const audience = await list.audience({ ...selection, url });
+    const recipients = await reachable(visit, list, audience, event, reminderChoice);
+    return { ...(await chooseRecipients(visit, recipients, sources.closedAmong)), audience, reminderChoice };
+  };
+  const proposed = sources.filtersOnUnpaid(selection.url.searchParams);
+  if (!(await postedForm(visit))) {
+    const shown = await select(proposed);
+    // If all have unsubscribed, the form still opens, so that a reminder can be chosen.
+    const canRemind =
+      !event && shown.audience.recipients.some((one) => one.owesDues && one.addresses.length > 0);
+    return canRemind && shown.obstacle === 'NO_ADDRESS' ? { ...shown, obstacle: null } : shown;
+  }
+  const isTicked = (await hiddenField(visit, 'reminder')) !== '';
+  if (isTicked || (await hiddenField(visit, 'reminderAsked')) !== '') return select(isTicked);
+  const inferred = await select(null);
+  const seen = await hiddenField(visit, 'seen');
+  // A program of an earlier release sends the version of the page, which proposed another choice.
+  const isCurrent = seen === inferred.mailing.version || seen === (await select(proposed)).mailing.version;
+  return isCurrent ? { ...inferred, mailing: { ...inferred.mailing, version: seen } } : inferred;
 }
 
 export async function readMailing(
@@ -109,13 +157,14 @@ export async function readMailing(
 ): Promise<MailingState> {
   const { ctx, lang, viewer } = visit;
   const selection = await withSelection(visit);
-  const audience = await list.audience(selection);
   const isBulk = isBulkList(list);
   const invitation =
     isBulk && isInvitation(selection.url.searchParams)
       ? await readInvitation(selection, sources.events)
       : null;
   const event = invitation?.event ?? null;
+  const chosen = await readSelected(visit, list, sources, event);
+  const { audience, mailing, closedNames, reminderChoice } = chosen;
   const link = event && (await linkField(visit, event));
   const payment = invitation ? null : paymentLinkField(audience.recipients, lang);
   const fields = [
@@ -125,12 +174,6 @@ export async function readMailing(
     ...audience.fields,
     ...(payment ? [payment] : []),
   ];
-  const chosen = await chooseRecipients(
-    visit,
-    await reachable(visit, list, audience, event),
-    sources.closedAmong,
-  );
-  const { mailing, closedNames } = chosen;
   const obstacle = invitation && !event?.isOpen ? 'NO_EVENT' : chosen.obstacle;
   const known = await languagesOf(ctx, obstacle ? [] : mailing.addresses);
   const addressees = obstacle
@@ -139,11 +182,20 @@ export async function readMailing(
   const others = new Set(addressees.filter((one) => one.lang === otherLang(lang)).map((one) => one.address))
     .size;
   const readers = [mailing.addresses.length - others, others] as const;
-  const options = { fields, link, payment, hasFirstNames: isBulk, gaps: [], closedNames, readers };
+  const offersReminder = !invitation && audience.recipients.some((one) => one.owesDues);
+  const options = {
+    fields,
+    link,
+    payment,
+    offersReminder,
+    hasFirstNames: isBulk,
+    gaps: [],
+    closedNames,
+    readers,
+  };
   const state = {
     ...chosen,
     obstacle,
-    audience,
     form: draftFields(options, lang),
     templates: await readTemplates(selection, sources.templates),
     invitation,
@@ -154,7 +206,8 @@ export async function readMailing(
   const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
   const draft = withReadyTranslation(linkingTo(visit.site.publicUrl, draftOf(read.value, lang)), event, lang);
-  const ending = link ?? (read.value.paymentLink ? payment : null);
+  const ending =
+    link ?? (read.value.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
   const merged = compose(
     ending ? endingWith(draft, ending, fields) : draft,
     addressees,

@@ -38,6 +38,8 @@ export interface MailingRequest {
   readonly bulk: Omit<BulkOrigin, 'at'> | null;
   /** The event that it invites to. */
   readonly event: InvitedEvent | null;
+  /** Whether the sender chose a dues reminder. Null if the post lacks the question. */
+  readonly reminderChoice: boolean | null;
 }
 
 /** Puts each message in the outbox, and answers how many. */
@@ -75,12 +77,14 @@ export async function sendMailing(
 async function queueMessages(
   tx: Tx,
   ctx: Ctx,
-  { audience, recordMailing, merged, bulk, event }: MailingRequest,
+  { audience, recordMailing, merged, bulk, event, reminderChoice }: MailingRequest,
   at: Date,
 ): Promise<number> {
   const { recipients, back } = audience;
   const mailingId = newId(at);
-  const isAboutRows = !event && recipients.every((one) => one.about);
+  const reminds = !event && isReminder(recipients, reminderChoice);
+  // Greetings to somebody who owes dues must still leave once they have paid.
+  const isAboutRows = reminds || (!event && recipients.every((one) => one.about && !one.owesDues));
   const messages = merged.messages.map(({ recipient, subject, body, lang, format, ranks }) => ({
     format,
     mailingId,
@@ -94,20 +98,24 @@ async function queueMessages(
     at,
   }));
   if (!bulk) return (await addMessages(tx, messages)).length;
-  const queued =
-    !event && isReminder(recipients)
-      ? new Map(
-          (await addMessages(tx, messages)).map((id, rank) => [
-            present(messages[rank], 'a queued message'),
-            id,
-          ]),
-        )
-      : await addBulkMessages(tx, messages, { ...bulk, at });
+  const queued = reminds
+    ? new Map(
+        (await addMessages(tx, messages)).map((id, rank) => [
+          present(messages[rank], 'a queued message'),
+          id,
+        ]),
+      )
+    : await addBulkMessages(tx, messages, { ...bulk, at });
   const aboutActors = [...queued].flatMap(([{ ranks }, messageId]) => {
     const actorIds = new Set(ranks.flatMap((rank) => recipients[rank]?.actorId ?? []));
     return [...actorIds].map((actorId) => ({ actorId, messageId }));
   });
-  await recordMailing(tx, ctx, { address: back, isInvitation: event !== null, messages: aboutActors });
+  await recordMailing(tx, ctx, {
+    address: back,
+    isInvitation: event !== null,
+    isReminder: reminderChoice === null ? undefined : reminds,
+    messages: aboutActors,
+  });
   await event?.record(
     tx,
     [...queued].map(([{ recipient: email, ranks }, messageId]) => {

@@ -196,6 +196,15 @@ export const invitationWords = {
   },
 } as const;
 
+export const reminderWords = {
+  question: { fr: 'C’est une relance de cotisation', en: 'This is a dues reminder' },
+  hint: {
+    fr: 'Une relance ne part qu’à ceux qui doivent leur cotisation, même désabonnés, et sans lien de désabonnement.',
+    en: 'A reminder goes only to those who owe dues, even if they unsubscribed, and has no link to unsubscribe.',
+  },
+  owesNothing: { fr: 'aucune cotisation due', en: 'no dues owed' },
+} as const;
+
 export const unsubscribeWords = {
   title: { fr: 'Se désabonner', en: 'Unsubscribe' },
   lead: {

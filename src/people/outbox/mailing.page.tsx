@@ -75,6 +75,7 @@ async function submit(
     merged,
     bulk: isBulkList(list) ? { publicUrl: visit.site.publicUrl, lang: visit.lang } : null,
     event,
+    reminderChoice: state.reminderChoice,
   };
   if (act === 'test') {
     const tested = await sendTest(visit.ctx, request, ownAddress);
@@ -145,9 +146,14 @@ function mailingPage(
       list: query,
       format: 'markdown',
       seen: mailing.version,
+      reminderAsked: 'yes',
       ...(open && { templateSeen: templateVersion(open) }),
     },
-    values: typed?.values ?? { paymentLink: true, ...startingValues(visit, state) },
+    values: typed?.values ?? {
+      paymentLink: true,
+      reminder: state.reminderChoice === true,
+      ...startingValues(visit, state),
+    },
     // Turbo shows the answer to a form only if it is a redirection or an error, and a preview is neither.
     data: { turbo: 'false' },
     // Enter presses the first one, which sends nothing.

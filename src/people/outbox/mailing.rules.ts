@@ -95,10 +95,20 @@ export interface SentMailing {
   readonly address: string;
   /** It is then no reminder, whatever the list. */
   readonly isInvitation?: boolean;
+  /** What the sender chose. Without it, the address decides. */
+  readonly isReminder?: boolean | undefined;
   readonly messages: readonly { readonly actorId: string; readonly messageId: string }[];
 }
 
-/** Dues are owed under a membership, so a reminder also reaches those who refuse the team's other mail. */
-export function isReminder(recipients: readonly Recipient[]): boolean {
-  return recipients.every((one) => one.owesDues);
+/**
+ * Dues are owed under a membership, so a reminder also reaches those who refuse the team's other mail.
+ * `choice` is null for a post that lacks the question: it is then a reminder if every recipient owes dues.
+ */
+export function isReminder(recipients: readonly Recipient[], choice: boolean | null): boolean {
+  if (choice === null) return recipients.every((one) => one.owesDues);
+  return choice && recipients.some((one) => one.owesDues);
+}
+
+export function withoutSettled(recipients: readonly Recipient[], excluded: string): Recipient[] {
+  return recipients.map((one) => (one.owesDues || one.excluded ? one : { ...one, excluded }));
 }

@@ -10,9 +10,9 @@ export const paymentLinkLabel = {
   en: 'Add the payment link at the end',
 } as const;
 
-/** Null unless every recipient owes dues that can be paid online. */
+/** Null unless a recipient owes dues that can be paid online. */
 export function paymentLinkField(recipients: readonly Recipient[], lang: Lang): MergeField | null {
-  if (recipients.length === 0 || !recipients.every((one) => one.paymentUrl)) return null;
+  if (!recipients.some((one) => one.paymentUrl)) return null;
   return {
     id: names[otherLang(lang)],
     head: names[lang],

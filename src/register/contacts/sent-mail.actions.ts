@@ -13,7 +13,7 @@ import { isDuesReminder, namedDuesYear, viewWithFilters } from './sent-mail.rule
 export async function recordSentMail(
   tx: Tx,
   ctx: Ctx,
-  { address, isInvitation, messages }: SentMailing,
+  { address, isInvitation, isReminder: isChosen, messages }: SentMailing,
 ): Promise<void> {
   if (messages.length === 0) return;
   const at = ctx.now();
@@ -22,7 +22,7 @@ export async function recordSentMail(
   const views = await sql<{ id: string; query: string }>`select id, query from register.saved_view
     where picture = 'table' and coalesce(list_path, '/territoire/acteurs') = ${path} and ${owned(ctx)}
       and id not in (select view_id from register.saved_view_withdrawal) order by saved_at desc`.execute(tx);
-  const isReminder = !isInvitation && isDuesReminder({ path, query });
+  const isReminder = isChosen ?? (!isInvitation && isDuesReminder({ path, query }));
   // A list that names no year shows the latest one that has begun and has members.
   const duesYear = sql`coalesce(${namedDuesYear({ path, query })}::int, (select max(year) from register.membership
     where ${owned(ctx)} and deleted_at is null and year <= ${Number(civilDay(at).slice(0, 4))}))`;

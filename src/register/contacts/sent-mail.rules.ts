@@ -12,10 +12,22 @@ const membersPath = '/territoire/adherents';
 /** A filter on membership, dues or the last reminder, with any operator: `membership=unpaid`, `dues_paid-sauf=yes`. */
 const duesFilter = /^(membership|member|dues|last_reminder)([-_]|$)/;
 
-/** A mailing counts as a dues reminder when it is sent from the members' list, or from a table filtered on dues. */
+/** A mailing can be a dues reminder when it is sent from the members' list, or from a table filtered on dues. */
 export function isDuesReminder({ path, query }: ListAddress): boolean {
   if (isInvitation(query)) return false;
   return path === membersPath || [...query].some(([name, value]) => value !== '' && duesFilter.test(name));
+}
+
+/** Whether a filter of the members' list or of the table keeps only unpaid dues. */
+export function filtersOnUnpaid(query: URLSearchParams): boolean {
+  const isOnly = (name: string, values: readonly string[]): boolean =>
+    query.getAll(name).every((value) => values.includes(value));
+  return [...new Set(query.keys())].some(
+    (name) =>
+      (/^membership(_\d{4})?$/.test(name) && isOnly(name, ['unpaid'])) ||
+      (/^(paiement|dues_paid(_\d{4})?)$/.test(name) && isOnly(name, ['non', 'no'])) ||
+      (/^(paiement|dues_paid(_\d{4})?)-sauf$/.test(name) && isOnly(name, ['oui', 'yes'])),
+  );
 }
 
 /** The year whose dues the address names, as `annee=2027` or in a filter such as `membership_2027=unpaid`. */

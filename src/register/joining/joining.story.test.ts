@@ -117,7 +117,10 @@ onPeople(
     await other.manager.send((await other.manager.get('/mon-entreprise')).form(w.join));
     const members = (year: number) => team.get(`/territoire/adherents?annee=${year}`);
     await saveForm(team, '/territoire/adherents/nouvelle', { organisation: other.name, year: '2027' });
-    await sendMail(team, await openMail(team, await members(2027), 'tout'));
+    await sendMail(
+      team,
+      await openMail(team, await team.get('/territoire/adherents?annee=2027&paiement=non'), 'tout'),
+    );
     await storedRow(world, 'register.sent_mail', { dues_year: 2027 });
     const today = /\d\d(\/11\/|\snov\S*\s)2026/;
     assert.match((await members(2027)).text, today);

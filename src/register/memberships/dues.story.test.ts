@@ -20,6 +20,7 @@ import { noPayment } from './payment.rules.ts';
 import { membersPath } from './rules.ts';
 
 const paymentUrl = 'https://paiement.example/adhesion';
+const unpaidPath = `${membersPath}?paiement=non`;
 const payment = { paidOn: '2026-03-14', paymentMethod: 'Carte', paymentReference: 'PAY-77' };
 
 async function delivered(world: World): Promise<Mail[]> {
@@ -50,7 +51,7 @@ onPeople(
     assert.deepEqual(faultyFields(await api.send('PATCH', path, payment)), ['paid']);
     const request = (await manager.get('/mon-entreprise/adhesion')).link(memberWords.request);
     assert.equal((await manager.raw(request)).headers.get('content-type'), 'application/pdf');
-    await sendMail(team, await openMail(team, await team.get(membersPath), 'tout'), 'Relance');
+    await sendMail(team, await openMail(team, await team.get(unpaidPath), 'tout'), 'Relance');
     await storedMail(world, { to: email, subject: 'Relance', body: paymentUrl });
     await runTask(world, 'memberships');
     await storedMail(world, { to: email, body: 'Par virement' });
@@ -209,7 +210,7 @@ onPeople('the author of a reminder that failed reads its recipient', async (worl
   const api = await apiAs(world, 'territory-lead');
   await api.done('POST', '/memberships', { organisation: 'Brassik', year: 2026, duesCents: 15_000 });
   await delivered(world);
-  await sendMail(team, await openMail(team, await team.get(membersPath), 'tout'), 'Relance');
+  await sendMail(team, await openMail(team, await team.get(unpaidPath), 'tout'), 'Relance');
   await storedRow(world, 'people.outbox_message', { recipient: email, subject: 'Relance', bulk: false });
   await deliverOutbox(world.ctx, { send: () => Promise.reject(new MailError('550 5.1.1', 'permanent')) });
   (await team.get(ownMailPath)).shows(email, 'Relance');

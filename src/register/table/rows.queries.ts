@@ -5,7 +5,7 @@ import { isId } from '#kit/base/ids.ts';
 import { type AreaState, hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
-import type { Recipient } from '#kit/lists/list.ts';
+import { type Recipient, reminderParameter } from '#kit/lists/list.ts';
 import { deadAmong } from '#people/public.ts';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
@@ -220,7 +220,7 @@ export async function readSomeValues(
 
 /**
  * Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link.
- * From a table that is filtered on dues, a message to those who all owe them goes where dues mail does.
+ * From a table that is filtered on dues, a reminder goes where dues mail does.
  */
 export async function actorRecipients(
   ctx: TableReader,
@@ -241,8 +241,9 @@ export async function actorRecipients(
       .sort((a, b) => Number(a.year === duesYear) - Number(b.year === duesYear))
       .map((one) => [one.actorId, one]),
   );
-  const isReminder = actors.every((one) => owed.has(one.id));
-  const paymentUrl = isReminder ? (await readCompanySettings(ctx)).paymentUrl : null;
+  const choice = address.query.get(reminderParameter);
+  const isReminder = choice === null ? actors.every((one) => owed.has(one.id)) : choice === 'oui';
+  const paymentUrl = owed.size > 0 ? (await readCompanySettings(ctx)).paymentUrl : null;
   const claimants = await listClaimants(ctx, ctx.now());
   const confirmed = Map.groupBy(
     claimants.filter((one) => one.state === 'by_domain' || one.state === 'by_team'),
@@ -260,15 +261,15 @@ export async function actorRecipients(
   const mainNames = new Map(contacts.filter((one) => one.main).map((one) => [one.slug, one.name]));
   return actors.map(({ id, slug, values }) => {
     const own = reachable.get(slug);
-    const dues = isReminder ? owed.get(id) : undefined;
-    const billed = dues ? duesAddressees(own ?? [], dues, dead) : [];
+    const dues = owed.get(id);
+    const billed = dues && isReminder ? duesAddressees(own ?? [], dues, dead) : [];
     const general = own ? generalAddressees(own) : (confirmed.get(slug) ?? []);
     const people: readonly { email: string | null }[] = billed.length > 0 ? billed : general;
     return {
       name: String(values['name']),
       addresses: [...new Set(people.flatMap((one) => one.email ?? []))],
       personName: (address) => [...billed, ...(own ?? [])].find((one) => one.email === address)?.name ?? null,
-      owesDues: isReminder,
+      owesDues: dues !== undefined,
       ...(dues && { about: aboutDues(dues), paymentUrl }),
       organisation: String(values['name']),
       actorId: id,
