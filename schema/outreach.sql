@@ -92,8 +92,10 @@ CREATE TABLE outreach.company_turn (
   siren text NOT NULL,
   turn integer NOT NULL,
   name text NOT NULL,
+  team_id uuid,
   CONSTRAINT company_turn_once PRIMARY KEY (mission, siren, turn),
   FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
+  FOREIGN KEY (team_id) REFERENCES people.organisation(id),
   CHECK (name <> ''),
   CHECK (siren ~ '^\d{9}$'),
   CHECK (turn > 0)

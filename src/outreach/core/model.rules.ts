@@ -170,6 +170,8 @@ export interface Mission extends MissionPlan {
     siren: string;
     name: string;
     turn: number;
+    /** The award's holder that added it. */
+    teamId: string | null;
     profile: string | null;
     goes: Actor | null;
   }[];

@@ -36,7 +36,13 @@ export type OutreachTables = {
       stands: Presentation['stands'];
     };
   'outreach.delegate_turn': { mission: string; actor: string; turn: number };
-  'outreach.company_turn': { mission: string; siren: string; turn: number; name: string };
+  'outreach.company_turn': {
+    mission: string;
+    siren: string;
+    turn: number;
+    name: string;
+    team_id: string | null;
+  };
   'outreach.mission_result': Ordered &
     Sourced & {
       mission: string;

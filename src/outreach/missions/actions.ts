@@ -115,14 +115,17 @@ export function presentMission(
 /** Adds an organisation of any territory's register, or a company that is in none, by its name and SIREN. */
 export function joinMission(
   ctx: Ctx,
-  { slug, turns, companies }: Mission,
+  { slug, turns, companies, holderId }: Mission,
   { values: { actor, name, siren }, key }: Submitted<Omit<Delegate, 'key'>>,
   teller: Teller = null,
+  actingId?: string,
 ): Written {
   const last = actor
     ? turns.find((one) => one.actor === actor.slug)
     : companies.find((one) => one.siren === siren);
-  const row = { mission: slug, turn: (last?.turn ?? 0) + 1 };
+  const turn = last?.turn ?? 0;
+  // A company that the page no longer shows has not left, so it takes the next odd turn.
+  const row = { mission: slug, turn: turn + (!actor && turn % 2 === 1 ? 2 : 1) };
   return writeAct(
     ctx,
     key,
@@ -135,7 +138,7 @@ export function joinMission(
             .execute()
         : tx
             .insertInto('outreach.company_turn')
-            .values({ ...row, name, siren: siren ?? '' })
+            .values({ ...row, name, siren: siren ?? '', team_id: holderId === actingId ? holderId : null })
             .execute(),
     ),
   );
@@ -174,7 +177,7 @@ export function leaveMission(
     .map(({ actor, turn }) => ({ mission: slug, actor, turn: turn + 1 }));
   const bySiren = companies
     .filter(({ goes, siren }) => (member.actor ? goes?.slug === member.key : siren === member.siren))
-    .map(({ siren, name, turn }) => ({ mission: slug, siren, name, turn: turn + 1 }));
+    .map(({ siren, name, turn }) => ({ mission: slug, siren, name, turn: turn + 1, team_id: null }));
   return writeAct(
     ctx,
     key,

@@ -57,7 +57,14 @@ export const joinForm: ActScreens = fieldScreens({
     ),
   }),
   mails: (visit, { mission }) => mailedToConcerned(isComing(visit, mission)),
-  act: (visit, { mission }, sent) => joinMission(visit.ctx, mission, sent, tellerOf(visit, sent.values.tell)),
+  act: (visit, { mission }, sent) =>
+    joinMission(
+      visit.ctx,
+      mission,
+      sent,
+      tellerOf(visit, sent.values.tell),
+      visit.viewer.acting?.organisationId,
+    ),
   refusals,
 });
 

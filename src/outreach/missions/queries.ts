@@ -60,7 +60,7 @@ async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
 export async function findDelegate(
   ctx: Ctx,
   { name, siren }: Pick<Delegate, 'name' | 'siren'>,
-  { owner, isProgrammes }: Mission,
+  { owner, holderId, announcerId }: Mission,
   actingId: string | undefined,
 ): Promise<Result<Omit<Delegate, 'key'>, Objection>> {
   const ownerId = owner?.id ?? null;
@@ -76,7 +76,7 @@ export async function findDelegate(
     return refuse({ field: 'actor', code: named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', text: name });
   if (actor) return ok({ name, siren: actor.siren, actor });
   const other = siren && (await searchEveryRegister(ctx, siren)).find((one) => one.siren === siren);
-  if (siren && !other && (await hasProfile(ctx, siren, isProgrammes ? null : ownerId)))
+  if (siren && !other && (await hasProfile(ctx, siren, holderId === actingId ? holderId : announcerId)))
     return refuse({ field: 'siren', code: 'SIREN_NOT_PUBLIC' });
   return other
     ? refuse({ field: 'siren', code: 'SIREN_DIFFERS', text: other.name })
@@ -172,11 +172,14 @@ export async function findMission(
   if (!plan) return null;
   const db = ctx.db.withTables<OutreachTables>();
   const results = latestResults(await readResults(ctx, slug));
-  const profile = profileOfSiren(sql`company_turn.siren`, sql`${plan.owner_id}::uuid`);
+  const profile = profileOfSiren(
+    sql`company_turn.siren`,
+    sql`coalesce(company_turn.team_id, ${plan.owner_id}::uuid)`,
+  );
   const added = await db
     .selectFrom('outreach.company_turn')
     .distinctOn('siren')
-    .select(['siren', 'name', 'turn', profile.as('profile')])
+    .select(['siren', 'name', 'turn', 'team_id as teamId', profile.as('profile')])
     .where('mission', '=', slug)
     .orderBy('siren')
     .orderBy('turn', 'desc')

@@ -3,8 +3,8 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 
 /**
- * SQL for the slug of that profile, a public one first. A territory's mission ignores what other territories hide: they may
- * neither change it nor show through it.
+ * SQL for the slug of that profile, a public one first. A company that a territory or an award's holder added ignores what
+ * other territories hide: they may neither change the mission nor show through it.
  */
 export function profileOfSiren(
   siren: RawBuilder<unknown>,
@@ -20,9 +20,9 @@ export function profileOfSiren(
 /** The table `joined (mission, actor)`: the slugs in each delegation, however they were added. An odd turn joins, an even one leaves. */
 export const joinedProfiles: RawBuilder<unknown> = sql`(
   select mission, actor from outreach.delegate_turn group by mission, actor having max(turn) % 2 = 1
-  union select mission, ${profileOfSiren(sql`t.siren`, sql`m.owner_id`)}
-  from outreach.company_turn as t join outreach.mission as m on m.slug = t.mission
-  group by mission, t.siren, m.owner_id having max(turn) % 2 = 1) as joined`;
+  union select mission, ${profileOfSiren(sql`t.siren`, sql`coalesce(t.team_id, m.owner_id)`)}
+  from (select distinct on (mission, siren) * from outreach.company_turn order by mission, siren, turn desc) as t
+  join outreach.mission as m on m.slug = t.mission where turn % 2 = 1) as joined`;
 
 export async function hasProfile({ db }: Ctx, siren: string, ownerId: string | null): Promise<boolean> {
   const { rows } =

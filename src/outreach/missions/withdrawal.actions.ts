@@ -114,7 +114,9 @@ async function mergeResults(tx: Tx, kept: Mission, other: Mission): Promise<void
 async function mergeMembers(tx: Tx, kept: Mission, { slug, turns, companies }: Mission): Promise<void> {
   const joining = [
     ...turns.flatMap(({ actor, turn }) => (turn % 2 === 1 ? { slug: actor, siren: null, name: actor } : [])),
-    ...companies.flatMap(({ siren, name, turn }) => (turn % 2 === 1 ? { slug: null, siren, name } : [])),
+    ...companies.flatMap(({ siren, name, turn, teamId }) =>
+      turn % 2 === 1 ? { slug: null, siren, name, teamId } : [],
+    ),
   ];
   await changeDelegation(tx, kept.slug, { joining, leaving: [] });
   await sql`update outreach.call set mission = ${kept.slug} where mission = ${slug}`.execute(tx);

@@ -7,6 +7,8 @@ export interface Traveller {
   readonly slug: string | null;
   readonly siren: string | null;
   readonly name: string;
+  /** The award's holder that adds it. */
+  readonly teamId?: string | null;
 }
 
 /** Whoever is already where they should be is left as they are. A profile counts with those merged into it. */
@@ -34,9 +36,9 @@ export async function changeDelegation(
     left join outreach.delegate_turn on mission = ${mission} and actor = slug
     group by slug having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
   const companies = joining.filter((one) => !one.slug && one.siren);
-  await sql`insert into outreach.company_turn (mission, siren, turn, name)
-    select ${mission}::text, given.siren, coalesce(max(turn), 0) + 1, min(given.name)
-    from jsonb_to_recordset(${JSON.stringify(companies)}::jsonb) as given (siren text, name text)
+  await sql`insert into outreach.company_turn (mission, siren, turn, name, team_id)
+    select ${mission}::text, given.siren, coalesce(max(turn), 0) + 1, min(given.name), min(given."teamId")::uuid
+    from jsonb_to_recordset(${JSON.stringify(companies)}::jsonb) as given (siren text, name text, "teamId" text)
     left join outreach.company_turn as known on mission = ${mission} and known.siren = given.siren
     group by given.siren having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
 }

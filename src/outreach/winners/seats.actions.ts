@@ -58,7 +58,8 @@ export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<Jo
     });
   }
   const kept = new Set(rows.map((one) => one.due));
-  const joining = changed.flatMap((one) => (one.due ? traveller(one, one.due) : []));
+  const teamId = trip?.holderId === call.owner.id ? call.owner.id : null;
+  const joining = changed.flatMap((one) => (one.due ? { ...traveller(one, one.due), teamId } : []));
   const leaving = changed.flatMap((one) => (one.seat && !kept.has(one.seat) ? traveller(one, one.seat) : []));
   await changeDelegation(tx, call.mission, { joining, leaving });
   const event = joining.length > 0 ? 'mission.joined' : 'mission.left';
