@@ -362,7 +362,7 @@ async function fundCommittee(as: Site): Promise<SeenPage[]> {
   const { action, fields } = (await manager.get(`${committee}/seance`)).form('Inscrire à l’ordre du jour');
   await manager.post(action, { ...fields, day: inDays(8), place: 'Salle 1' });
   const convocation = await manager.get(linkTo(await manager.get(committee), 'Convoquer le comité'));
-  await manager.submit(convocation, 'Convoquer le conseil');
+  await manager.submit(convocation, 'Convoquer le comité');
   // The minutes are linked only once the sitting is closed, eight days from now.
   const desk = await manager.get(convocation.path.replace(/convocation$/, 'secretariat'));
   const id = desk.root.querySelector('body')?.getAttribute('data-live')?.split('/').at(-1);

@@ -99,7 +99,7 @@ export async function openCommittee(
 ) {
   const secretary = await seated(world, 'mandate/programme-office', 'council_secretariat');
   const base = '/conseil/seances/seance-1';
-  const sent = await secretary.submit(await secretary.get(`${base}/convocation`), 'Convoquer le conseil');
+  const sent = await secretary.submit(await secretary.get(`${base}/convocation`), 'Convoquer le comité');
   assert.equal(sent.status, 200, sent.text.slice(0, 1500));
   world.at(opening);
   const clerk = await seated(world, 'mandate/programme-office', 'council_secretariat');

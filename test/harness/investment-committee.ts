@@ -50,7 +50,7 @@ export async function committeeVotes(
   const manager = await world.enter('mandate/fund-manager');
   await press(manager, `${path}/seance`, 'Inscrire à l’ordre du jour', { day, place: 'Salle 1 (fictive)' });
   const convocation = await manager.get(linkTo(await manager.get(path), 'Convoquer le comité'));
-  await press(manager, convocation.path, 'Convoquer le conseil');
+  await press(manager, convocation.path, 'Convoquer le comité');
   const base = convocation.path.replace('/convocation', '');
   await twist.convened?.(manager, base);
 

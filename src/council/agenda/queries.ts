@@ -28,6 +28,7 @@ export async function readDraft(db: ReadDb, slug: string): Promise<Draft | null>
     .select(['sitting.title_fr', 'sitting.title_en', 'follows.slug as follows_slug'])
     .select(['plan.notice', 'plan.venue', 'plan.place', 'plan.urgency_reason', 'plan.follows'])
     .select(['assembly.id as assembly_id', 'assembly.name', 'assembly.organisation_id', 'assembly.profile'])
+    .select('assembly.open_to')
     .where('sitting.slug', '=', slug)
     .executeTakeFirst();
   if (!row) return null;
@@ -48,6 +49,7 @@ export async function readDraft(db: ReadDb, slug: string): Promise<Draft | null>
       name: row.name,
       organisationId: row.organisation_id,
       profile: row.profile,
+      openTo: row.open_to,
     },
     items: await readDraftItems(db, row.id),
   };

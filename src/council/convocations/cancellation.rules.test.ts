@@ -34,7 +34,13 @@ test('only a sitting that is convened and has not opened is cancelled, with a re
 
 test('the members are told what, when, why, and where it stays readable', () => {
   const draft = {
-    assembly: { id: 'a', name: 'Assemblée', organisationId: 'o', profile: 'common' as const },
+    assembly: {
+      id: 'a',
+      name: 'Assemblée',
+      organisationId: 'o',
+      openTo: 'everybody' as const,
+      profile: 'common' as const,
+    },
     titleFr: 'Conseil de décembre',
     plannedAt: new Date('2026-11-29T17:30:00Z'),
   };

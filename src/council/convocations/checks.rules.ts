@@ -1,4 +1,3 @@
-import { de } from '#kit/base/grammar.ts';
 import { frenchMailWithSummary, type TranslatedMail } from '#kit/base/mail-text.ts';
 import type { PlainDate } from '#kit/dates/calendar.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -9,6 +8,7 @@ import { type Draft, lacksNote } from '../model/draft.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { ItemNow, QuorumFound, SittingNow } from '../model/sitting.rules.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
+import { sittingName } from './content.rules.ts';
 
 export type LackCode =
   | 'NOTICE_TOO_SHORT'
@@ -196,18 +196,28 @@ export function cancellationMessage(
     fr: `Séance annulée : ${draft.assembly.name}, ${whenFr}`,
     en: `Meeting cancelled: ${draft.assembly.name}, ${whenEn}`,
   };
-  const french = [
-    `La séance « ${draft.titleFr} » ${de(draft.assembly.name)}, convoquée pour le ${whenFr}, est annulée.`,
+  const opening = [
+    `La séance ${sittingName(draft)}, convoquée pour le ${whenFr}, est annulée.`,
     '',
     `Motif : ${given.reason}`,
     '',
+  ];
+  const cancelled = `The meeting of ${draft.assembly.name} planned for ${whenEn} is cancelled (the reason is given above, in French).`;
+  // A committee's sitting has no public page.
+  if (draft.assembly.openTo === 'members') {
+    const next = 'Si le comité se réunit à une autre date, vous recevrez une nouvelle convocation.';
+    const summary = `${cancelled}\nIf it is rescheduled, you will receive a new notice.`;
+    return frenchMailWithSummary(subject, [...opening, next].join('\n'), summary, []);
+  }
+  const french = [
+    ...opening,
     'Elle ne se tiendra pas, et les pouvoirs donnés pour elle sont sans effet. Si le conseil est convoqué à une autre date,',
     'vous recevrez une nouvelle convocation, avec un nouveau délai.',
     '',
     `La convocation et son annulation restent publiées ici : ${given.page}`,
   ];
   const summary = [
-    `The meeting of ${draft.assembly.name} planned for ${whenEn} is cancelled (the reason is given above, in French).`,
+    cancelled,
     'It will not be held, and the proxies given for it have no effect. If it is rescheduled, you will receive a new notice.',
   ];
   return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'), [given.page]);

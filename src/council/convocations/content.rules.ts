@@ -18,6 +18,7 @@ export function convocationMessage(
 ): TranslatedMail {
   const whenFr = formatInstant(draft.plannedAt, 'fr');
   const whenEn = formatInstant(draft.plannedAt, 'en');
+  const isCommittee = draft.assembly.openTo === 'members';
   const agenda = draft.items.map((item) => {
     const rule = quorumRequired(draft, item, profiles[draft.assembly.profile].rules);
     const mark = draft.notice === 'second' ? ` (${rule.says.fr}, ${rule.article})` : '';
@@ -25,7 +26,10 @@ export function convocationMessage(
   });
   const urgent =
     draft.notice === 'urgent'
-      ? [`Convocation en urgence (L2121-12 CGCT). Motif : ${draft.urgencyReason ?? ''}`, '']
+      ? [
+          `Convocation en urgence${isCommittee ? '' : ' (L2121-12 CGCT)'}. Motif : ${draft.urgencyReason ?? ''}`,
+          '',
+        ]
       : [];
   const subject = {
     fr: `Convocation : ${draft.assembly.name}, ${whenFr}`,
@@ -34,7 +38,7 @@ export function convocationMessage(
   const french = [
     addresses.link === null
       ? `Suppléant(e), vous recevez la convocation à la séance « ${draft.titleFr} » ${de(draft.assembly.name)} : vous siégez si le titulaire est absent et en a prévenu le président (L5211-6 CGCT).`
-      : `Vous êtes convoqué à la séance « ${draft.titleFr} » ${de(draft.assembly.name)}.`,
+      : `Vous êtes convoqué à la séance ${sittingName(draft)}.`,
     '',
     `Date : ${whenFr}`,
     `${draft.venue === 'video' ? 'En visioconférence' : 'Lieu'} : ${draft.place}`,
@@ -50,15 +54,20 @@ export function convocationMessage(
       : [
           'Notes explicatives, pièces, accusé de lecture et réponse, par votre lien personnel :',
           addresses.link,
-          '',
-          `La séance est aussi publiée ici : ${addresses.page}`,
+          ...(isCommittee ? [] : ['', `La séance est aussi publiée ici : ${addresses.page}`]),
         ]),
   ];
   const summary = inEnglish(draft, whenEn, addresses.link === null ? 'substitute' : 'member');
   return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'), [
     addresses.link,
-    addresses.page,
+    isCommittee ? null : addresses.page,
   ]);
+}
+
+/** What follows « la séance ». A committee's name often starts with the title of its sittings, which is then said once. */
+export function sittingName({ titleFr, assembly }: Pick<Draft, 'titleFr' | 'assembly'>): string {
+  if (assembly.openTo === 'members' && assembly.name.startsWith(titleFr)) return `« ${assembly.name} »`;
+  return `« ${titleFr} » ${de(assembly.name)}`;
 }
 
 /** The copy for the municipal councillors who do not sit on the council of the EPCI (L5211-40-2 CGCT). */
@@ -101,6 +110,8 @@ function inEnglish(draft: Draft, when: string, to: 'member' | 'substitute'): str
 /** A second convocation says what it is; in Alsace-Moselle it must recall that no quorum is asked (L2541-4 CGCT). */
 function secondSaid(draft: Draft): string[] {
   if (draft.notice !== 'second') return [];
+  if (draft.assembly.openTo === 'members')
+    return ['Seconde convocation, faute de quorum à la première séance.', ''];
   const { article } = profiles[draft.assembly.profile].secondRecallsQuorum;
   return [
     `Seconde convocation, faute de quorum à la première séance : sur les points repris, le conseil délibère sans condition de quorum (${article}).`,

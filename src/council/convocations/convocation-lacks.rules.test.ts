@@ -30,7 +30,13 @@ const draft = (given: Partial<Draft> = {}): Draft => ({
   place: 'Salle 1',
   urgencyReason: null,
   follows: null,
-  assembly: { id: 'a', name: 'Assemblée', organisationId: 'o', profile: 'common' },
+  assembly: {
+    id: 'a',
+    name: 'Assemblée',
+    organisationId: 'o',
+    openTo: 'everybody' as const,
+    profile: 'common',
+  },
   items: [item(1), item(2)],
   ...given,
 });

@@ -8,7 +8,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, isLinkSecret } from '#people/public.ts';
-import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
+import { isKeptFrom, placeIn } from '../assemblies/closed-doors.rules.ts';
 import { readMembers } from '../assemblies/queries.ts';
 import { acceptRepeat } from '../core/form.rules.ts';
 import { Panel } from '../core/panel.component.tsx';
@@ -84,7 +84,7 @@ const replyForm = declareForm({
     };
     return {
       path: `${baseOf(key)}/reponse`,
-      intro: w.replyHint,
+      intro: sitting.assembly.openTo === 'members' ? w.committeeReplyHint : w.replyHint,
       saved: { answer: last?.answer, holder: last?.holderNumber?.toString() },
       questions: [
         { kind: 'choice', name: 'answer', label: w.answer, width: 'medium', choices },
@@ -209,7 +209,11 @@ async function draw(from: Visit): Promise<Response> {
     },
     // The address is a secret: it is neither kept by what stands between nor told to the next site.
     headers: { 'cache-control': 'private, no-store' },
-    crumbs: [{ path: addressOf(sitting), label: sitting.title[visit.lang] }],
+    // A committee's sitting is not found by somebody who only holds the link.
+    crumbs:
+      sitting.assembly.openTo === 'members' && placeIn(sitting, visit.viewer) === 'outside'
+        ? []
+        : [{ path: addressOf(sitting), label: sitting.title[visit.lang] }],
     body: (
       <>
         <CancelledNotice visit={visit} sitting={sitting} />

@@ -83,6 +83,7 @@ export const convocationWords = {
     en: 'This code (SHA-256) lets anyone check that the date, place, agenda, notes and attachments have not changed.',
   },
   send: { fr: 'Convoquer le conseil', en: 'Send the meeting notice' },
+  sendToCommittee: { fr: 'Convoquer le comité', en: 'Send the meeting notice' },
   sendHint: {
     fr: 'L’envoi est définitif.',
     en: 'You cannot undo this.',
@@ -204,6 +205,10 @@ export const convocationWords = {
   replyHint: {
     fr: 'Vous pouvez modifier votre réponse jusqu’à l’ouverture de la séance. Répondre « Représenté » ne suffit pas : vous devez aussi donner un pouvoir écrit (L2121-20 CGCT).',
     en: 'You can change your reply until the meeting opens. Replying "Represented" is not enough: you must also give a written proxy (L2121-20 CGCT).',
+  },
+  committeeReplyHint: {
+    fr: 'Vous pouvez modifier votre réponse jusqu’à l’ouverture de la séance.',
+    en: 'You can change your reply until the meeting opens.',
   },
   holder: { fr: 'Représenté par', en: 'Represented by' },
   answer: { fr: 'Votre réponse', en: 'Your reply' },

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -102,6 +102,10 @@ function LawfulWays({ visit, draft, notice }: Props) {
   );
 }
 
+function sendLabel({ assembly }: Draft): Said {
+  return assembly.openTo === 'members' ? convocationWords.sendToCommittee : convocationWords.send;
+}
+
 const sendForm = fieldForm({
   load: async (visit) => {
     const draft = await draftOf(visit);
@@ -112,7 +116,7 @@ const sendForm = fieldForm({
     values: { enclosures: offered.filter((one) => !one.warning) },
     path: addressOf(draft, '/convocation'),
     hidden: { seen: frozenAgenda(draft).sha256 },
-    button: convocationWords.send[lang],
+    button: sendLabel(draft)[lang],
   }),
   act: async ({ ctx, viewer, lang, site: { publicUrl } }, { draft: { slug } }, { values, once }) =>
     withSentences(
@@ -189,7 +193,10 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
           thing={{ draft, offered }}
           mails={{ to: withAddress }}
           intro={ready.lacks.length === 0 && w.sendHint}
-          button={{ label: w.send, blocked: ready.lacks.length > 0 ? w.sendBlocked : undefined }}
+          button={{
+            label: sendLabel(draft)[visit.lang],
+            blocked: ready.lacks.length > 0 ? w.sendBlocked : undefined,
+          }}
           beside={<a href={visit.href(preparationPath(draft.slug))}>{w.backToDraft}</a>}
         />
       </>

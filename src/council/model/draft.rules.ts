@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type ItemNature, needsNote } from '../law/dated-law.rules.ts';
 import { decidesNothing, type ItemKind } from '../law/item-kind.rules.ts';
-import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
+import type { NoticeType, OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { SittingState } from './sitting-state.rules.ts';
 
 // The shape of a sitting being prepared: what the secretariat's pages show and what its acts decide on.
@@ -64,6 +64,7 @@ export interface Draft {
     readonly name: string;
     readonly organisationId: string;
     readonly profile: ProfileName;
+    readonly openTo: OpenTo;
   };
   readonly items: readonly DraftItem[];
 }

@@ -5,6 +5,7 @@ import { linkTo } from '../../../test/harness/bank-steps.ts';
 import { award, path, propose, slug } from '../../../test/harness/committee-file.ts';
 import { personalLinks } from '../../../test/harness/convocation-steps.ts';
 import { committeeVotes, press } from '../../../test/harness/investment-committee.ts';
+import { outbox } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import type { Fields } from '../example/example.ts';
@@ -132,8 +133,14 @@ story('a revoked member’s personal link no longer opens the applications', asy
     day: '2026-12-01',
     place: 'Salle 1',
   });
-  await press(manager, linkTo(await manager.get(path), 'Convoquer le comité'), 'Convoquer le conseil');
+  await press(manager, linkTo(await manager.get(path), 'Convoquer le comité'), 'Convoquer le comité');
   const links = await personalLinks(world.visitor());
+  const notices = (await outbox(world)).filter(({ body }) => body.includes('/convocations/'));
+  assert.equal(notices.length, 4);
+  for (const { body } of notices) assert.doesNotMatch(body, /CGCT|conseil|engagement.*engagement/);
+  const own = await world.visitor().get(links[0] ?? '');
+  assert.doesNotMatch(own.text, /CGCT/);
+  assert.doesNotMatch(own.body, /href="\/conseil\/seances\//);
   const statuses = async (): Promise<number[]> => {
     const all = [];
     for (const link of links) all.push((await world.visitor().get(link)).status);

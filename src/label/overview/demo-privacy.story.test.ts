@@ -42,7 +42,7 @@ story('a demo visitor sees neither the address nor the convocation link of a rea
   const clerk = await seated(world, 'mandate/programme-office', 'council_secretariat');
   const form = await clerk.get('/conseil/seances/seance-1/convocation');
   assertPrivate(form);
-  assertPrivate(await clerk.submit(form, 'Convoquer le conseil'));
+  assertPrivate(await clerk.submit(form, 'Convoquer le comité'));
   assert.match(
     JSON.stringify(
       await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [email]),
