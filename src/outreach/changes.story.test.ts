@@ -99,6 +99,8 @@ onPeople(
     ])
       (await visitor.get(path)).shows(reason.reason).lacks('Brassik');
     (await visitor.get(await mailedLink(world, { to: buyer }))).shows(newsWords.cancelled);
+    const printed = `/territoire/mise-en-relation?mission=salon-de-lisbonne&company=${slug}`;
+    (await visitor.get(printed)).shows(filled(showWords.cancelled, missionPlan.nameFr));
     assert.deepEqual(await told(world, team, `${lisbon}/annulation`, correctionWords.restore, reason), [
       buyer,
       zoe,
@@ -111,7 +113,7 @@ onPeople(
 onPeople(
   'nobody is asked what came of a meeting before its show, even a moved or cancelled one',
   async (world) => {
-    await plannedTrip(world);
+    const { slug } = await plannedTrip(world);
     const territory = {
       id: String((await storedRow(world, 'outreach.mission'))['owner_id']),
       slug: '',
@@ -139,6 +141,10 @@ onPeople(
     await post('annulation', { reason: 'Erreur' });
     assert.deepEqual(await askedOn('2027-06-02'), [[buyer, zoe], 1]);
     (await world.visitor().get(await mailedLink(world, { to: buyer }))).shows(requestWords.whatCame);
+    (await world.visitor().get(lisbon)).shows(delegationWords.meetAfter).lacks(delegationWords.meet);
+    (await world.visitor().get(`/territoire/mise-en-relation?mission=salon-de-lisbonne&company=${slug}`))
+      .shows(filled(showWords.ended, missionPlan.nameFr))
+      .lacks(requestWords.meeting);
   },
 );
 

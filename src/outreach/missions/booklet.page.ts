@@ -19,7 +19,7 @@ import {
 import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
-import type { Mission } from '../core/model.rules.ts';
+import { type Mission, mayStillRun } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import type { Delegation } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
@@ -93,14 +93,14 @@ export async function missionBooklet(
     colour: site.identity.colour,
     coverPicture: await coverOf(visit, mission),
     coverLink: url,
-    meta: [{ label: '', value: w.scan }],
+    meta: [{ label: '', value: mayStillRun(mission, day) ? w.scan : w.scanAfter }],
     blocks: [
       { kind: 'heading', level: 1, text: w.companies(cards.length) },
       { kind: 'stories', items: story ? [story] : [] },
       { kind: 'profiles', items },
       {
         kind: 'contact',
-        title: w.meet,
+        title: mayStillRun(mission, day) ? w.meet : w.meetAfter,
         name: w.ledBy(owner?.name ?? site.identity.name),
         address: [worded(pressWords.drawn, { day }, lang)],
         lines: [{ text: url.replace(/^https?:\/\//, ''), link: url }],

@@ -13,6 +13,7 @@ import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
 import { FunderLine } from './funded.component.tsx';
 import { pressWords } from './messages.ts';
+import { isComing } from './news.component.ts';
 
 export interface Delegation {
   readonly visit: Visit;
@@ -54,7 +55,7 @@ export function DelegationHero({ visit, mission, cards }: Delegation): VNode {
         <p class="row no-print">
           {meeting && (
             <a class="button" href={meeting} rel="nofollow">
-              {w.meet}
+              {isComing(visit, mission) ? w.meet : w.meetAfter}
             </a>
           )}
           {cards.length > 0 && (
@@ -111,7 +112,7 @@ function Card({ visit, mission, card }: Omit<Delegation, 'cards'> & { card: Dele
         {stand && <strong>{w.stand(stand)}</strong>}{' '}
         {meeting && (
           <a class="button no-print" data-kind="secondary" href={meeting} rel="nofollow">
-            {w.meet}
+            {isComing(visit, mission) ? w.meet : w.meetAfter}
             <span class="visually-hidden">, {name}</span>
           </a>
         )}

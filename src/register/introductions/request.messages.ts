@@ -173,6 +173,14 @@ export const requestRefusals = {
 } as const;
 
 export const showWords = {
+  cancelled: {
+    fr: (show: string) => `La mission « ${show} » est annulée : aucun rendez-vous n’y aura lieu.`,
+    en: (show: string) => `The mission “${show}” is cancelled, so no meeting will take place there.`,
+  },
+  ended: {
+    fr: (show: string) => `La mission « ${show} » est terminée.`,
+    en: (show: string) => `The mission “${show}” is over.`,
+  },
   stand: { fr: (stand: string) => `Stand ${stand}`, en: (stand: string) => `Stand ${stand}` },
   notInDelegation: {
     fr: 'Cette organisation ne figure pas dans la délégation.',

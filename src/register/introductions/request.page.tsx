@@ -1,5 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import type { TradeShow } from '#kit/context/trade-show.ts';
+import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -28,7 +30,7 @@ import {
 } from './fields.component.ts';
 import { introductionWords } from './messages.ts';
 import { requestIntroductions, sentOnce } from './request.actions.ts';
-import { requestRefusals, requestWords } from './request.messages.ts';
+import { requestRefusals, requestWords, showWords } from './request.messages.ts';
 import { type FindMissions, limits, type MissionChoice, requestPath } from './rules.ts';
 import { readShows } from './shows.queries.ts';
 
@@ -43,20 +45,23 @@ interface Named {
   readonly unknownCount: number;
   /** The delegation from whose page the visitor came. */
   readonly mission: MissionChoice | undefined;
+  /** The mission that the link names, if it was cancelled. */
+  readonly cancelled?: TradeShow;
 }
 
 /** A booklet may still name a mission that was merged into another. */
 async function askedMission(
   { ctx, url }: Visit,
   findMissions: FindMissions,
-): Promise<MissionChoice | undefined> {
+): Promise<Pick<Named, 'mission' | 'cancelled'>> {
   const asked = { mission: url.searchParams.get('mission') };
-  if (!asked.mission) return undefined;
+  if (!asked.mission) return { mission: undefined };
   const missions = await findMissions(ctx);
   const named = missions.find((one) => one.slug === asked.mission);
-  if (named) return named;
+  if (named) return { mission: named };
   const kept = (await readShows(ctx, [asked]))(asked);
-  return missions.find((one) => one.slug === kept?.slug);
+  if (kept?.isCancelled) return { mission: undefined, cancelled: kept };
+  return { mission: missions.find((one) => one.slug === kept?.slug) };
 }
 
 async function load(visit: Visit, findMissions: FindMissions): Promise<Named> {
@@ -64,11 +69,23 @@ async function load(visit: Visit, findMissions: FindMissions): Promise<Named> {
   const slugs = [...new Set([...visit.url.searchParams.getAll('company'), ...posted])].slice(0, slugsMax);
   const named = await namedCompanies({ db: visit.ctx.db, territory: found(visit.ctx.territory) }, slugs);
   return {
-    mission: await askedMission(visit, findMissions),
+    ...(await askedMission(visit, findMissions)),
     offered: named.filter((one) => one.obstacle === null),
     unavailable: named.filter((one) => one.obstacle !== null),
     unknownCount: slugs.length - named.flatMap((one) => one.asked).length,
   };
+}
+
+/** In the Americas, a show's last afternoon is already the next day here. */
+function isOver({ ctx }: Pick<Visit, 'ctx'>, { endsOn }: MissionChoice): boolean {
+  return addDays(endsOn, 1) < civilDay(ctx.now());
+}
+
+function ShowNotice({ visit, named: { mission, cancelled } }: { visit: Visit; named: Named }): VNode | null {
+  const { lang } = visit;
+  if (cancelled) return <Notice kind="warning" text={showWords.cancelled[lang](cancelled.name[lang])} />;
+  if (!mission || !isOver(visit, mission)) return null;
+  return <Notice kind="info" text={showWords.ended[lang](mission.name[lang])} />;
 }
 
 function LeftOut({ visit, named }: { visit: Visit; named: Named }): VNode | null {
@@ -91,12 +108,13 @@ function outcomeText(visit: Visit): string | null {
 /** The form as a request for a meeting at a show. Of a whole delegation, the visitor ticks whom to meet. */
 function atShow(
   { ctx, lang }: Visit,
-  { slug, name, endsOn }: MissionChoice,
+  mission: MissionChoice,
   offered: readonly NamedCompany[],
 ): Partial<Omit<ActPage, 'values' | 'saved'>> & { values: object } {
+  const { slug, name, endsOn } = mission;
   return {
     kicker: name[lang],
-    title: requestWords.meeting[lang],
+    title: (isOver({ ctx }, mission) ? introductionWords.ask : requestWords.meeting)[lang],
     crumbs: [{ path: `/international/missions/${slug}`, label: name[lang] }],
     path: withCompanies(
       `${requestPath}?mission=${slug}`,
@@ -137,7 +155,12 @@ export const requestForm = (findMissions: FindMissions): ActScreens =>
         crumbs: slugs.length > 1 ? [...directoryCrumbs(lang), shortlist] : directoryCrumbs(lang, offered[0]),
         path: withCompanies(requestPath, slugs),
         headers: { 'x-robots-tag': 'noindex' },
-        before: <LeftOut visit={visit} named={named} />,
+        before: (
+          <>
+            <ShowNotice visit={visit} named={named} />
+            <LeftOut visit={visit} named={named} />
+          </>
+        ),
         closed: !sent && offered.length === 0 ? requestWords.noneNamed[lang] : null,
         sent,
         after: url.searchParams.has('envoi') && site.mail === 'outbox' && (
