@@ -39,12 +39,12 @@ async function tell(
   const stands = new Map(delegatesOf(mission).map((one) => [one.key, standOf(mission, one)]));
   await addMessages(
     tx,
-    recipients.map(({ key, name, email, keeperId, companyId }) => ({
+    recipients.map(({ key, name, email, keeperId, companyId, isFunder }) => ({
       ...translatedMail((lang) => {
         const stand = stands.get(key);
         const heading = [
           tripLine(mission, lang),
-          companies === null && newsWords.company[lang](name),
+          companies === null && newsWords[isFunder ? 'award' : 'company'][lang](name),
           isCancelled ? newsWords.cancelled[lang] : stand && delegationWords.stand[lang](stand),
         ];
         const url = publicUrl + addressIn(lang, missionPath(mission));
@@ -66,7 +66,7 @@ async function tell(
 /** Everybody, unless the mission is over. */
 export async function tellOfState(tx: Tx, teller: Teller, mission: Mission, news: News): Promise<void> {
   if (!teller || !mayStillRun(mission, teller.today)) return;
-  const recipients = await readAudience(readerIn(tx, teller), mission);
+  const recipients = await readAudience(readerIn(tx, teller), mission, teller.viewer);
   await tell(tx, teller, mission, news, { recipients, companies: null });
 }
 
@@ -83,7 +83,7 @@ export async function watchPlan(
 ): Promise<Finish> {
   if (!teller || !before) return nothingToTell;
   const reader = readerIn(tx, teller);
-  const recipients = await readAudience(reader, before);
+  const recipients = await readAudience(reader, before, teller.viewer);
   return async () => {
     const after = await findMission(reader, slug);
     const news = after && planNews(before, after);

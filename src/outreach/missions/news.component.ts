@@ -36,21 +36,25 @@ export interface Reach {
   readonly count: number;
   /** The names of the members that have no address. */
   readonly unreached: readonly string[];
+  readonly hasFunder: boolean;
 }
 
-export const nobody: Reach = { count: 0, unreached: [] };
+export const nobody: Reach = { count: 0, unreached: [], hasFunder: false };
 
-export async function reachOf({ ctx }: Visit, mission: Mission): Promise<Reach> {
+export async function reachOf({ ctx, viewer }: Visit, mission: Mission): Promise<Reach> {
   const reached = new Set((await readRecipients(ctx, mission)).map((one) => one.key));
+  const audience = await readAudience(ctx, mission, viewer);
   return {
-    count: (await readAudience(ctx, mission)).length + (await countMeetingVisitors(ctx, mission.slug)),
+    hasFunder: audience.some((one) => one.isFunder),
+    count: audience.length + (await countMeetingVisitors(ctx, mission.slug)),
     unreached: delegatesOf(mission).flatMap((one) => (reached.has(one.key) ? [] : one.name)),
   };
 }
 
-export function tellAllField(visit: Visit, { count, unreached }: Reach): FormField<boolean> {
+export function tellAllField(visit: Visit, { count, unreached, hasFunder }: Reach): FormField<boolean> {
   const hint = unreached.length > 0 ? newsWords.noAddress[visit.lang](unreached.join(', ')) : undefined;
-  return tellField(visit, newsWords.tellAll, count + unreached.length > 0, hint);
+  const label = hasFunder ? newsWords.tellAllAndFunder : newsWords.tellAll;
+  return tellField(visit, label, count + unreached.length > 0, hint);
 }
 
 export function mailedToAll({ count }: Reach, when: Said = mailConditions.notified): Mailed | null {

@@ -9,6 +9,10 @@ export const newsWords = {
     fr: 'Prévenir les entreprises, les candidats et les visiteurs qui ont demandé un rendez-vous',
     en: 'Tell the companies, the applicants and the visitors who asked for a meeting',
   },
+  tellAllAndFunder: {
+    fr: 'Prévenir le financeur, les entreprises, les candidats et les visiteurs qui ont demandé un rendez-vous',
+    en: 'Tell the funder, the companies, the applicants and the visitors who asked for a meeting',
+  },
   tellCompanies: {
     fr: 'Prévenir les entreprises concernées, et les visiteurs qui leur ont demandé un rendez-vous',
     en: 'Tell the companies concerned, and the visitors who asked to meet them',
@@ -38,6 +42,10 @@ export const newsWords = {
   withdrawnOn: {
     fr: (day: string) => `Cette page a été retirée le ${day}.`,
     en: (day: string) => `This page was withdrawn on ${day}.`,
+  },
+  award: {
+    fr: (name: string) => `Aide qui finance cette mission : ${name}`,
+    en: (name: string) => `Award that funds this mission: ${name}`,
   },
   company: { fr: (name: string) => `Entreprise : ${name}`, en: (name: string) => `Company: ${name}` },
 } as const;

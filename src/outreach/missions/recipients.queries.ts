@@ -1,9 +1,12 @@
 // Who is written to about a mission.
 import { sql } from 'kysely';
+import { managerOn } from '#funding/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { addressesByOrganisation } from '#people/public.ts';
 import { companyAddressees } from '#register/public.ts';
-import { type Delegate, delegatesOf, keysOf, type Mission } from '../core/model.rules.ts';
+import { type Delegate, delegatesOf, fundingAward, keysOf, type Mission } from '../core/model.rules.ts';
 import { listingsOf } from './delegation.queries.ts';
 
 export interface Recipient {
@@ -14,6 +17,8 @@ export interface Recipient {
   readonly keeperId: string;
   /** For a contact of the directory. */
   readonly companyId?: string;
+  /** A manager of the fund. `key` and `name` are then the award's. */
+  readonly isFunder?: true;
 }
 
 interface Applicant extends Recipient {
@@ -103,10 +108,22 @@ async function hiddenRecipients(ctx: Ctx, mission: Mission): Promise<Recipient[]
   );
 }
 
-/** Whom a change of the whole mission concerns, each address once: its members, and the applicants who wait for a seat. */
-export async function readAudience(ctx: Ctx, mission: Mission): Promise<Recipient[]> {
+/** Those who manage the mission's award, unless the change is their own. */
+async function readFunders(ctx: Ctx, mission: Mission, { acting }: Viewer): Promise<Recipient[]> {
+  const award = fundingAward(mission);
+  const keeperId = award && managerOn(award.call.envelope, civilDay(ctx.now()))?.organisationId;
+  if (!award || !keeperId || (acting?.role === 'fund_manager' && acting.organisationId === keeperId))
+    return [];
+  const emails = (await addressesByOrganisation(ctx, [keeperId], ['fund_manager'])).get(keeperId) ?? [];
+  const name = `${award.title}, ${award.beneficiary}`;
+  return emails.map((email) => ({ key: award.id, name, email, keeperId, isFunder: true }));
+}
+
+/** Whom a change of the whole mission concerns, each address once: its funder, its members, and the applicants who wait for a seat. */
+export async function readAudience(ctx: Ctx, mission: Mission, author: Viewer): Promise<Recipient[]> {
   const unlisted = new Set((await unlistedMembers(ctx, mission)).map((one) => one.key));
   const all = [
+    ...(await readFunders(ctx, mission, author)),
     ...(await hiddenRecipients(ctx, mission)),
     ...(await readApplicants(ctx, mission)).filter(({ seat }) => seat === null || unlisted.has(seat)),
     ...(await readRecipients(ctx, mission)),

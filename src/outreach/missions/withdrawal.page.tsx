@@ -67,7 +67,11 @@ export const mergeForm: ActScreens = fieldScreens({
       }),
       { prompt: missionWords.chooseMission },
     ),
-    tell: tellField(visit, newsWords.tellAll, isComing(visit, mission)),
+    tell: tellField(
+      visit,
+      newsWords[others.some((one) => one.holderId) ? 'tellAllAndFunder' : 'tellAll'],
+      isComing(visit, mission),
+    ),
   }),
   page: ({ lang }, { mission, others }) => {
     const w = inLang(missionWords, lang);

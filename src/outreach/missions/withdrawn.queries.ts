@@ -13,7 +13,7 @@ export interface Withdrawal {
   readonly reason: string;
   /** The slug of the mission that took its place. */
   readonly mergedInto: string | null;
-  /** Somebody may hold a link to it: it had a delegate, a published call or a request for a meeting. */
+  /** Somebody may hold a link to it: it had a funder, a delegate, a published call or a request for a meeting. */
   readonly wasUsed: boolean;
 }
 
@@ -23,6 +23,7 @@ export async function findWithdrawal({ db }: Pick<Ctx, 'db'>, slug: string): Pro
     select at, reason, content ->> 'mergedInto' as "mergedInto",
       exists (select from outreach.delegate_turn where mission = record_id)
         or exists (select from outreach.company_turn where mission = record_id)
+        or exists (select from outreach.mission_plan where mission = record_id and award_id is not null)
         or exists (select from outreach.call where mission = record_id and state <> 'draft')
         or exists (select from register.introduction where mission = record_id) as "wasUsed"
     from evidence.latest_correction
