@@ -5,17 +5,29 @@ import { rehearsalSirets } from '#funding/example/example.ts';
 import { form, request } from '../../test/harness/applying-steps.ts';
 import { correct } from '../../test/harness/corrections.ts';
 import { anotherFile, events, fills } from '../../test/harness/funding-steps.ts';
-import { addCompany, bookMeeting, funder, fundPavilion, lisbon } from '../../test/harness/mission-steps.ts';
+import {
+  addCompany,
+  bookMeeting,
+  funder,
+  fundPavilion,
+  lisbon,
+  mailsOf,
+} from '../../test/harness/mission-steps.ts';
+import { sqlOn } from '../../test/harness/other-file.ts';
 import { missionPlan, openPlaceCall } from '../../test/harness/place-steps.ts';
 import { storedRow, storedRows } from '../../test/harness/stored.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';
+import { phaseOf } from './calls/call.rules.ts';
+import { callWords } from './calls/messages.ts';
+import { listCalls } from './calls/queries.ts';
 import { refusals, words } from './core/messages.ts';
 import { missionSurveyWords } from './mission-survey/messages.ts';
 import { callsOfMission } from './missions/calls.queries.ts';
 import { findFundedMissions } from './missions/funded.component.tsx';
 import { missionWords as w } from './missions/messages.ts';
+import { newsWords } from './missions/news.messages.ts';
 import { findMission } from './missions/queries.ts';
 import { missionsHeld } from './public.ts';
 
@@ -86,6 +98,9 @@ onEmpty('a mission that the holder announces follows its award to another holder
   (await office.get('/international')).shows(missionPlan.nameFr);
 
   const call = await openPlaceCall(holder, '/places', { prize: 'mission:salon-de-lisbonne', places: '2' });
+  const phases = async (): Promise<string[]> =>
+    (await listCalls(world.ctx)).map((one) => phaseOf(one, world.ctx.now()));
+  assert.deepEqual(await phases(), ['open']);
 
   const next = await person('Ivan', ['territory_lead', 'iroise']);
   (await fills(next, form, { ...request, siret: rehearsalSirets[2] })).withStatus(200);
@@ -102,6 +117,8 @@ onEmpty('a mission that the holder announces follows its award to another holder
   const second = await person('Marc', ['fund_manager', 'fund']);
   (await fills(second, `${award}/approbation-avenant`, { act: 'Acte 3' }, 'avenant.pdf')).withStatus(200);
   assert.equal((await holder.get(`${lisbon}/ajout`)).status, 404);
+  assert.deepEqual(await phases(), ['closed']);
+  (await world.visitor().get(call)).shows(callWords.missionLost);
   const moving = await findMission(world.ctx, 'salon-de-lisbonne');
   assert.deepEqual(moving && (await callsOfMission(world.ctx, moving)).map((one) => one.path), [call]);
   assert.equal((await holder.post(`${lisbon}/annulation`, { reason: 'Non' })).status, 404);
@@ -110,7 +127,9 @@ onEmpty('a mission that the holder announces follows its award to another holder
   ).shows(funder);
 
   (await fills(manager, `${award}/degagement`, { tranche: 'all', act: 'Acte 4' })).withStatus(200);
-  (await next.get(lisbon)).shows(w.awardCancelled);
+  assert.equal((await next.get(`${lisbon}/ajout`)).status, 404);
+  (await holder.get(lisbon)).shows(w.awardCancelled);
+  assert.deepEqual(await phases(), ['open']);
   (await world.visitor().get(lisbon)).lacks(funder, w.awardCancelled);
 });
 
@@ -188,4 +207,38 @@ story('a holder that is no territory runs its mission, and two awards are not me
   assert.equal((await storedRows(world, 'outreach.company_turn')).length, 1);
   const refused = await office.post(`${lisbon}/fusion`, { other: 'las-vegas-repetition' });
   assert.deepEqual(refused.refusals(refusals), { other: 'OTHER_AWARD' });
+});
+
+onEmpty('a holder cannot learn that another territory hides a SIREN', async (world) => {
+  const { office, holder, awardId, ids } = await fundPavilion(world);
+  await office.post(announce, { ...missionPlan, tie: awardId });
+  const company = { actor: 'Libra', siren: '000000109' };
+  await office.post(`${lisbon}/ajout`, company);
+  const slug = await addCompany(world, holder, 'Discrète', 'zoe@discrete.invalid');
+  await sqlOn(
+    world,
+    `update register.actor set visibility = 'team', siren = $1, siren_source_id = source_id, territory_id = $2 where slug = $3`,
+    [company.siren, ids.get('iroise'), slug],
+  );
+  (await world.visitor().get(lisbon)).lacks('Libra');
+  assert.deepEqual((await office.post(`${lisbon}/ajout`, company)).refusals(refusals), {
+    siren: 'SIREN_NOT_PUBLIC',
+  });
+  (await holder.post(`${lisbon}/ajout`, company)).withStatus(200);
+  (await world.visitor().get(lisbon)).shows('Libra').lacks('Discrète');
+});
+
+onEmpty('the funder is told when the show moves or is cancelled', async (world) => {
+  const { office, holder, awardId } = await fundPavilion(world);
+  await office.post(announce, { ...missionPlan, tie: awardId });
+  for (const [noun, button, answers] of [
+    ['modification', w.change, { endsOn: '2027-03-12' }],
+    ['annulation', correctionWords.withdraw, { reason: 'Grève' }],
+  ] as const) {
+    const page = (await holder.get(`${lisbon}/${noun}`)).shows(newsWords.tellAllAndFunder);
+    const [mail, ...others] = await mailsOf(world, () => holder.send(page.form(button), answers));
+    assert.deepEqual(others, []);
+    assert.match(mail?.body ?? '', /Pavillon Armor/);
+  }
+  (await world.visitor().get(lisbon)).shows('Grève');
 });

@@ -45,6 +45,8 @@ export interface PlaceCall extends CallDetails {
   readonly addedKind?: string | null;
   /** Null for a draft. */
   readonly publishedAt?: Date | null;
+  /** Its territory no longer runs the mission, and so has no seat to give. */
+  readonly hasLostMission?: boolean;
   /** The grid that its jury starts from. */
   readonly startingGrid?: Grid | null;
 }
@@ -61,6 +63,7 @@ type CallPhase = 'draft' | 'to_come' | 'open' | 'closed' | 'decided' | 'cancelle
 export function phaseOf(call: PlaceCall, at: Date): CallPhase {
   if (call.state !== 'published') return call.state;
   if (call.resultsAt) return 'decided';
+  if (call.hasLostMission) return 'closed';
   if (civilDay(at) < call.opensOn) return 'to_come';
   return hasClosed(call, at) ? 'closed' : 'open';
 }

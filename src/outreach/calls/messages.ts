@@ -45,6 +45,10 @@ export const callWords = {
     fr: 'Pour offrir des places dans une mission, annoncez d’abord cette mission.',
     en: 'To offer seats in a mission, announce that mission first.',
   },
+  missionLost: {
+    fr: 'L’organisateur de cet appel ne conduit plus cette mission : les candidatures sont closes.',
+    en: 'This call’s organiser no longer runs the mission, so applications are closed.',
+  },
   seatIn: {
     fr: (name: string) => `Une place dans la mission « ${name} »`,
     en: (name: string) => `A seat in the mission “${name}”`,

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { awardHolderSql } from '#funding/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
@@ -8,10 +9,15 @@ import type { CallWithQuestions, PlaceCall } from './call.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
+const missionTeam = sql`(select coalesce(${sql.raw(awardHolderSql('plan.award_id'))}, m.owner_id)
+  from outreach.mission as m,
+    (select award_id from outreach.mission_plan where mission = c.mission order by seq desc limit 1) as plan
+  where m.slug = c.mission)`;
 const callColumns = sql`c.id, c.slug, c.title, c.text, c.opens_on as "opensOn", c.closes_on as "closesOn",
   c.closes_at as "closesAt", c.allows_founders as "allowsFounders", c.places, c.prize,
   c.mission, c.state, c.cancel_reason as "cancelReason", c.results_at as "resultsAt", c.added_kind as "addedKind",
   c.starting_grid as "startingGrid", (select min(at) from outreach.call_version where call_id = c.id) as "publishedAt",
+  o.kind = 'territory' and c.mission is not null and o.id is distinct from ${missionTeam} as "hasLostMission",
   jsonb_build_object('id', o.id, 'slug', o.slug, 'name', o.name,
     'kind', case o.kind when 'territory' then 'territory' else 'programme' end,
     'main', o.kind <> 'territory' or o.id = (select register.main_territory())) as owner`;

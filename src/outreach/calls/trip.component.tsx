@@ -18,6 +18,7 @@ export async function seatLink(visit: Visit, call: PlaceCall): Promise<VNode | n
       {trip.isWithdrawn && call.state === 'draft' ? seat : <a href={visit.href(missionPath(trip))}>{seat}</a>}{' '}
       · {whereAndWhen(trip, lang)}
       {trip.isCancelled && <strong> · {newsWords.cancelled[lang]}</strong>}
+      {call.hasLostMission && !call.resultsAt && <strong> · {callWords.missionLost[lang]}</strong>}
     </>
   );
 }
