@@ -121,6 +121,26 @@ onPeople(
   },
 );
 
+onPeople(
+  'a manager who receives the signed copy on paper records it, which ends both tasks',
+  async (world) => {
+    const stage = await stageOf(world);
+    const file = await loan(world, 1, 'payable');
+    const [manager, holder] = [
+      await world.enter('mandate/fund-manager'),
+      await world.enter('mandate/beneficiary-1'),
+    ];
+    (await manager.get('/mon-espace')).shows(signatureWords.obtain);
+    const { path } = await manager.follow(await manager.get(file), stepTitles.recordCopy);
+    assert.equal((await holder.get(path)).status, 403);
+    (await fills(manager, path, {}, 'convention.pdf')).withStatus(200);
+    (await holder.get('/mon-espace')).lacks(signatureWords.sendFirst);
+    (await manager.get('/mon-espace')).lacks(signatureWords.obtain);
+    await acceptsCopy(manager, file);
+    assert.equal(signatureOf(await stage.application(idOf(file))), 'checked');
+  },
+);
+
 onPeople('a grant that had to be signed needs its amendments signed too', async (world) => {
   const stage = await stageOf(world);
   const state = async (file: string): Promise<string> => signatureOf(await stage.application(idOf(file)));

@@ -5,6 +5,7 @@ import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { issuedChecksum } from '#people/documents/actions.ts';
+import type { News } from '../applications/notify.actions.ts';
 import {
   type StepAction,
   type StepResult,
@@ -66,7 +67,7 @@ async function fileFault(
 
 /** A step that takes a signed copy. Its files are read before the envelope is locked. */
 export function stepWithCopy(
-  step: 'agree' | 'sendCopy' | 'approveAmendment',
+  step: 'agree' | 'sendCopy' | 'recordCopy' | 'approveAmendment',
   work: (scene: StepScene, fault: Fault | null) => Promise<StepResult>,
   unsigned: UnsignedPdfs = issuedPdfs,
 ): StepAction {
@@ -77,16 +78,31 @@ export function stepWithCopy(
 }
 
 /** Gives a copy that is missing, or replaces one that was rejected or still waits for its review. */
-export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, row }, fault) => {
-  if (fault) return refuse(fault);
-  if (files.length === 0) return refuse({ field: 'files', code: 'COPY_REQUIRED' });
-  const number = application.signedCopies.length + 1;
-  return ok({
-    event: 'signed_copy.sent',
-    rows: { signed_copy: [{ ...row, number }] },
-    slot: copySlot(number),
-    news: { to: ['manager'], subject: 'copySent', says: mailWords.copySent, facts: fileFacts(files) },
+function copyStep(step: 'sendCopy' | 'recordCopy', event: string, news: News): StepAction {
+  return stepWithCopy(step, async ({ application, files, row }, fault) => {
+    if (fault) return refuse(fault);
+    if (files.length === 0) return refuse({ field: 'files', code: 'COPY_REQUIRED' });
+    const number = application.signedCopies.length + 1;
+    return ok({
+      event,
+      rows: { signed_copy: [{ ...row, number }] },
+      slot: copySlot(number),
+      news: { ...news, facts: fileFacts(files) },
+    });
   });
+}
+
+export const sendCopy = copyStep('sendCopy', 'signed_copy.sent', {
+  to: ['manager'],
+  subject: 'copySent',
+  says: mailWords.copySent,
+});
+
+/** For a copy that reached the manager on paper or by e-mail. It is reviewed like any other. */
+export const recordCopy = copyStep('recordCopy', 'signed_copy.recorded', {
+  to: ['applicant'],
+  subject: 'copyRecorded',
+  says: mailWords.copyRecorded,
 });
 
 function review(

@@ -200,6 +200,7 @@ export const stepTitles = {
   agree: { fr: 'Accepter l’attribution', en: 'Accept the award' },
   decline: { fr: 'Renoncer à l’aide', en: 'Decline the award' },
   recordDecline: { fr: 'Enregistrer une renonciation', en: 'Record that the winner declined' },
+  recordCopy: { fr: 'Enregistrer un exemplaire signé reçu', en: 'Record a signed copy you received' },
   sendCopy: { fr: 'Envoyer un nouvel exemplaire signé', en: 'Send a new signed copy' },
   reviewCopy: { fr: 'Vérifier la convention signée', en: 'Check the signed agreement' },
   reopenCopy: { fr: 'Annuler la vérification', en: 'Undo the check' },
@@ -317,6 +318,10 @@ export const stepLeads = {
   agree: {
     fr: 'Relisez les conditions, puis indiquez le compte à créditer.',
     en: 'Read the terms, then enter the bank account that payments should go to.',
+  },
+  recordCopy: {
+    fr: 'Joignez la convention et ses avenants signés, reçus sur papier ou par courriel. Cet exemplaire remplace tout envoi précédent. Vous le vérifierez ensuite.',
+    en: 'Attach the signed agreement and its signed amendments, received on paper or by e-mail. This copy replaces any earlier one. You then check it.',
   },
   sendCopy: {
     fr: 'Joignez la convention et ses avenants signés. Cet exemplaire remplace tout envoi précédent. Le gestionnaire le vérifie avant tout paiement.',

@@ -41,6 +41,7 @@ const sectionSteps: readonly Step[] = [
   ...amendmentSteps.filter((step) => step !== 'amend'),
   ...recoverySteps.filter((step) => step !== 'notifyRecovery'),
   'sendCopy',
+  'recordCopy',
   'reopenCopy',
   'reissue',
   'correctCosts',

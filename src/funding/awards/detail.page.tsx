@@ -191,6 +191,7 @@ async function decisionFiles(reading: Reading, partiesLink: VNode | null): Promi
       <StepLink {...reading} step="reissue" />
       {await signatureSection(reading)}
       <StepLink {...reading} step="sendCopy" />
+      <StepLink {...reading} step="recordCopy" />
       <StepLink {...reading} step="reopenCopy" />
     </>
   );

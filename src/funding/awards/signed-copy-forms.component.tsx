@@ -22,6 +22,16 @@ export function copyContext(reading: StepReading): VNode {
   );
 }
 
+export function copyForm(reading: StepReading): StepPage {
+  const { lang } = reading.visit;
+  return {
+    before: copyContext(reading),
+    questions: [
+      { kind: 'files', name: 'files', label: stepWords.agreement[lang], hint: agreementWords.copyHint[lang] },
+    ],
+  };
+}
+
 export function copyReviewForm(reading: StepReading): StepPage {
   const { lang } = reading.visit;
   const w = inLang(agreementWords, lang);

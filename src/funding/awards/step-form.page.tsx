@@ -53,14 +53,21 @@ const files = {
   allowed: documentTypes,
 } as const;
 
-const uploadingSteps: readonly Step[] = ['agree', 'sendCopy', 'changeAccount', 'report', 'replyToRecovery'];
+const uploadingSteps: readonly Step[] = [
+  'agree',
+  'sendCopy',
+  'recordCopy',
+  'changeAccount',
+  'report',
+  'replyToRecovery',
+];
 const pdfSteps: readonly Step[] = ['propose', 'amend', 'approveAmendment'];
 /** They took no file when they were released. */
 const plainPostSteps: readonly Step[] = ['changeAccount', 'propose', 'amend'];
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const awardingSteps: readonly Step[] = ['propose', 'award'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
-const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
+const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'recordCopy', 'reviewCopy'];
 const revisedSteps: readonly Step[] = ['report', 'review', 'correctCosts'];
 /** Their author expects the other side to get a mail. */
 const mailingSteps: readonly Step[] = [
@@ -100,7 +107,7 @@ async function noticeOf(reading: Reading, step: Step): Promise<ComponentChildren
 }
 
 /** Their forms follow what there is to read: the terms, the report or the signed copy. */
-const stepsAfterReading: readonly Step[] = ['agree', 'review', 'reviewCopy', 'sendCopy'];
+const stepsAfterReading: readonly Step[] = ['agree', 'review', 'reviewCopy', 'sendCopy', 'recordCopy'];
 
 function leadOf(step: Step, application: Application, lang: Lang): string {
   return (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[lang];

@@ -8,7 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { reissueDocuments } from '../agreements/documents.actions.ts';
 import { clauseValues, documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
-import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
+import { recordCopy, reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
 import { yearlyQuestion } from '../agreements/yearly-question.component.ts';
 import { abandonAmendment, approveAmendment, draftAmendment } from '../amendments/actions.ts';
 import { abandonForm, approvalForm, draftForm } from '../amendments/forms.component.tsx';
@@ -59,7 +59,7 @@ import { reopenAward, waiveReport } from './report-waiver.actions.ts';
 import { fileReport } from './reports.actions.ts';
 import { correctCosts, reviewReport } from './review.actions.ts';
 import { costCorrectionForm, reviewForm } from './review-form.component.tsx';
-import { copyContext, copyReviewForm } from './signed-copy-forms.component.tsx';
+import { copyContext, copyForm, copyReviewForm } from './signed-copy-forms.component.tsx';
 import { stepForm } from './step-form.page.tsx';
 import { Terms } from './summary.component.tsx';
 import { termsForm } from './terms-form.component.tsx';
@@ -130,10 +130,8 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   }),
   decline: declineForm('decline'),
   recordDecline: declineForm('recordDecline'),
-  sendCopy: stepForm('sendCopy', sendCopy, (reading, { w, lang }) => ({
-    before: copyContext(reading),
-    questions: [{ kind: 'files', name: 'files', label: w.agreement, hint: agreementWords.copyHint[lang] }],
-  })),
+  sendCopy: stepForm('sendCopy', sendCopy, copyForm),
+  recordCopy: stepForm('recordCopy', recordCopy, copyForm),
   reviewCopy: stepForm('reviewCopy', reviewCopy, copyReviewForm),
   reopenCopy: stepForm('reopenCopy', reopenCopy, (reading, { ask, lang }) => ({
     before: copyContext(reading),

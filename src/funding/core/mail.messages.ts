@@ -65,6 +65,10 @@ export const mailWords = {
     fr: 'Un exemplaire de la convention signée est à vérifier.',
     en: 'Please check the copy of the signed agreement that was sent.',
   },
+  copyRecorded: {
+    fr: 'Le gestionnaire a reçu votre convention signée et l’a jointe à votre dossier. Il lui reste à la vérifier.',
+    en: 'The manager has received your signed agreement and added it to your application. It still has to be checked.',
+  },
   copyAccepted: {
     fr: 'Votre convention signée est acceptée.',
     en: 'Your signed agreement has been accepted.',
@@ -165,6 +169,7 @@ export const mailSubjects = {
   refusalWithdrawn: { fr: 'Refus retiré', en: 'Refusal withdrawn' },
   agreed: { fr: 'Attribution acceptée', en: 'Award accepted' },
   agreementUpdated: { fr: 'Convention mise à jour', en: 'Agreement updated' },
+  copyRecorded: { fr: 'Convention signée reçue', en: 'Signed agreement received' },
   copySent: { fr: 'Convention signée à vérifier', en: 'Signed agreement to check' },
   copyAccepted: { fr: 'Convention signée acceptée', en: 'Signed agreement accepted' },
   copyRejected: { fr: 'Convention signée refusée', en: 'Signed agreement rejected' },

@@ -62,6 +62,7 @@ const sidesOfStep: Readonly<Record<Step, Sides | null>> = {
   decline: 'both',
   recordDecline: 'both',
   sendCopy: 'manager',
+  recordCopy: 'applicant',
   reviewCopy: 'applicant',
   reopenCopy: 'applicant',
   changeAccount: 'both',

@@ -24,6 +24,7 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/inscriptions/:token': null,
   // Open at one moment only, or made with an id of their own: the stories of agreements and decisions open them.
   '/financements/dossiers/:id/exemplaire': null,
+  '/financements/dossiers/:id/exemplaire-recu': null,
   '/financements/dossiers/:id/controle': null,
   '/financements/dossiers/:id/reexamen': null,
   '/financements/dossiers/:id/documents/:piece/pdf': null,

@@ -51,6 +51,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ...because('It signs the terms, or says where to pay, and changes none of them.', [
     'convention',
     'exemplaire',
+    'exemplaire-recu',
     'controle',
     'reexamen',
     'compte',
