@@ -57,6 +57,25 @@ test('edits that would double, misplace or bring back a line are disputed', () =
   }
 });
 
+test('a row that one renames while the other changes its amount is disputed, as each wrote it', () => {
+  for (const rows of [
+    ['Loyer|10|2026', 'Assurance|10|2026', 'Loyer|11|2026'],
+    ['1|Loyer|10', '1|Assurance|10', '1|Loyer|11'],
+  ]) {
+    const [base, renamed, changed] = rows.map((row) => table(row, wages));
+    for (const [mine, theirs] of [
+      [renamed, changed],
+      [changed, renamed],
+    ]) {
+      assert.equal(withBothEdits({ base, mine, theirs }).disputes.length, 1);
+      assert.equal(
+        mergeByChoice({ base, mine, theirs }, () => 'mine'),
+        mine,
+      );
+    }
+  }
+});
+
 test('a dispute holds its own row or paragraph, and a split paragraph whole', () => {
   const texts = {
     base: `Un\n\nDeux mots. Trois mots.\n\nFin\n\n${table(rent, wages)}`,

@@ -75,7 +75,7 @@ export function withBothEdits(texts: Versions<string>): {
   return { text, disputes };
 }
 
-/** Null when both changed the same line or cell: the writer must then be asked. */
+/** Null when both changed the same line or cell, or one renamed a row that the other changed: the writer must then be asked. */
 export function mergeTexts(base: string, mine: string, theirs: string): string | null {
   const { text, disputes } = withBothEdits({ base, mine, theirs });
   return disputes.length > 0 ? null : text;
@@ -156,7 +156,22 @@ function mergedEmbed(sources: Versions<string>): string | null {
   return embedSource({ ...base, ...Object.fromEntries(values.map((one) => [one.name, changedOne(one)])) });
 }
 
-/** The cells that only one of them changed are in both versions of a disputed row. */
+/** One writer renamed the row, so what the other changed in it may be about something else. */
+function isRenamedUnderEdit(columns: readonly Versions<string>[]): boolean {
+  // The name comes second after a row's number, or after a cell that is joined to the one above.
+  const nameRank = /^(\d{1,3}\.?|\^\^)$/.test(columns[0]?.base ?? '') ? 1 : 0;
+  const name = columns[nameRank];
+  if (!name?.base) return false;
+  const hasOwnEdit = (cell: Versions<string>, side: keyof Slot): boolean =>
+    cell.mine !== cell.theirs && cell[side] !== cell.base;
+  const others = columns.filter((cell) => cell !== name);
+  return (
+    (hasOwnEdit(name, 'mine') && others.some((cell) => hasOwnEdit(cell, 'theirs'))) ||
+    (hasOwnEdit(name, 'theirs') && others.some((cell) => hasOwnEdit(cell, 'mine')))
+  );
+}
+
+/** The cells that only one of them changed are in both versions of a disputed row, unless it was renamed. */
 function mergeOfCells(rows: Versions<Piece>): Merge {
   const cells = mapVersions(rows, ({ body }) => rowCells(body));
   const length = Math.max(...Object.values(cells).map((row) => row.length));
@@ -164,7 +179,9 @@ function mergeOfCells(rows: Versions<Piece>): Merge {
   const rowFor = (side: keyof Slot): Piece[] => [
     rowOf(`| ${columns.map((cell) => (isDisputed(cell) ? cell[side] : changedOne(cell))).join(' | ')} |`),
   ];
-  const slot = { base: rowFor('base'), mine: rowFor('mine'), theirs: rowFor('theirs') };
+  const slot = isRenamedUnderEdit(columns)
+    ? mapVersions(rows, (row) => [row])
+    : { base: rowFor('base'), mine: rowFor('mine'), theirs: rowFor('theirs') };
   return (choose, context) => settled(slot, choose, context);
 }
 
