@@ -39,7 +39,7 @@ export function blocksOf(items: readonly Item[]): WordBlock[] {
 }
 
 function block(kind: WordBlock['kind'], origin: Origin, own: Partial<WordBlock>): WordBlock {
-  const { style, bookmarks, tags } = origin;
+  const { style, bookmarks, tags, notices = [] } = origin;
   const notes = origin.notes.map(sourceOf);
   return {
     kind,
@@ -52,6 +52,7 @@ function block(kind: WordBlock['kind'], origin: Origin, own: Partial<WordBlock>)
     style,
     bookmarks,
     tags,
+    notices,
     ...own,
   };
 }

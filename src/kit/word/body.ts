@@ -46,6 +46,7 @@ function readFlow(
 ): Item[] {
   const flow: Flow = { ...shared, fields: fields ?? [] };
   const { reading } = flow;
+  const isBody = parent?.name === 'w:body';
   const items: Item[] = [];
   /** The paragraph whose mark is not shown, and whose text therefore goes on in the next. */
   let waiting: { content: Content; end: () => void } | undefined;
@@ -55,6 +56,7 @@ function readFlow(
   };
   eachContent(parent, reading, outer.tags, (element, tags) => {
     const place = { ...outer, tags };
+    const known = items.length;
     if (element.name === 'w:tbl') {
       endWaiting();
       const readCell = (cell: Xml, inner: Place): Item[] => readFlow(cell, inner, shared, flow.fields);
@@ -66,12 +68,26 @@ function readFlow(
       waiting = { content, end: () => items.push(...toItems()) };
       if (!goesOn) endWaiting();
     } else return false;
+    if (isBody) takeNotices(items, known, reading);
     return true;
   });
   endWaiting();
+  if (isBody) takeNotices(items, items.length, reading);
   // A field whose code never ends has taken the text that follows.
   if (!fields && flow.fields.some(hidesText)) reading.notices.add('unknown');
   return withCaptions(items);
+}
+
+/** The items from `first` on take the recent notices. What left no item is told with the item before it. */
+function takeNotices(items: Item[], first: number, { notices: { recent } }: Reading): void {
+  if (recent.size === 0) return;
+  const last = items.findLastIndex(({ kind }) => kind !== 'gap');
+  if (last < 0) return;
+  for (let rank = Math.min(first, last); rank <= last; rank += 1) {
+    const item = items[rank];
+    if (item) items[rank] = { ...item, notices: [...new Set([...(item.notices ?? []), ...recent])] };
+  }
+  recent.clear();
 }
 
 function readParagraph(

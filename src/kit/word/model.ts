@@ -33,6 +33,8 @@ export interface WordBlock {
   readonly bookmarks: readonly string[];
   /** The tags of the content controls around it, the outermost first. */
   readonly tags: readonly string[];
+  /** Those of the document's notices that are about this block, or about what was left out after it. */
+  readonly notices: readonly WordNotice[];
 }
 
 export interface WordPicture {

@@ -11,11 +11,21 @@ import { child, descendants, integer, type Xml } from './xml.ts';
 /** `elements` counts each visit, since a note can be called many times. */
 const limits = { characters: 600_000, items: 30_000, pictures: 300, elements: 1_000_000 };
 
+/** The notices of the whole document. `recent` has those that no item has taken yet. */
+class Notices extends Set<WordNotice> {
+  readonly recent = new Set<WordNotice>();
+
+  override add(notice: WordNotice): this {
+    this.recent.add(notice);
+    return super.add(notice);
+  }
+}
+
 export interface Reading {
   readonly file: WordPackage;
   readonly styles: Styles;
   readonly numbering: Numbering;
-  readonly notices: Set<WordNotice>;
+  readonly notices: Notices;
   /** The pictures' alternative texts that a person wrote. */
   readonly descriptions: Set<string>;
   readonly left: typeof limits;
@@ -41,6 +51,8 @@ export interface Origin {
   readonly bookmarks: readonly string[];
   readonly tags: readonly string[];
   readonly notes: readonly Node[];
+  /** What was lost or changed in it, or just after it. Only the body's own items have any. */
+  readonly notices?: readonly WordNotice[];
 }
 
 export interface TextItem extends Origin {
@@ -65,7 +77,7 @@ export type Item =
   | (Origin & { readonly kind: 'gap' });
 
 export function startReading(file: WordPackage): Reading {
-  const notices = new Set<WordNotice>();
+  const notices = new Notices();
   const styles = new Styles(relatedParts(file, 'styles')[0]?.root);
   const pages = [file.main, ...relatedParts(file, 'header'), ...relatedParts(file, 'footer')];
   return {
@@ -97,6 +109,7 @@ export function joinOrigins(items: readonly Origin[]): Origin {
     tags: items[0]?.tags ?? [],
     bookmarks: [...new Set(items.flatMap(({ bookmarks }) => bookmarks))],
     notes: items.flatMap(({ notes }) => notes),
+    notices: [...new Set(items.flatMap(({ notices }) => notices ?? []))],
   };
 }
 

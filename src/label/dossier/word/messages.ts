@@ -22,6 +22,12 @@ export const wordImportWords = {
   remove: { fr: 'Abandonner ce fichier', en: 'Discard this file' },
 
   notices: { fr: 'À savoir sur ce fichier', en: 'About this file' },
+  foundIn: {
+    fr: (titles: readonly string[], more: number) =>
+      `Dans le fichier : ${titles.map((title) => `« ${title} »`).join(', ')}${more > 0 ? ` et ${counted(more, 'fr', 'autre partie', 'autres parties')}` : ''}.`,
+    en: (titles: readonly string[], more: number) =>
+      `In the file: ${titles.map((title) => `“${title}”`).join(', ')}${more > 0 ? ` and ${counted(more, 'en', 'other part')}` : ''}.`,
+  },
   otherDossier: {
     fr: 'Ce fichier vient d’un autre dossier : ses blocs de données afficheront les chiffres de celui-ci, et non ceux du fichier.',
     en: 'This file comes from another application, so its data blocks will show this one’s figures instead of those in the file.',

@@ -12,7 +12,7 @@ import { importCrumbs, type OwnImport, sentImport } from './access.page.ts';
 import { placeParts } from './actions.ts';
 import { likelyQuestion, questionsOf } from './headings.rules.ts';
 import { importRefusals, wordImportWords as w } from './messages.ts';
-import { FileNotices, partTitle, sizeText } from './notices.component.tsx';
+import { partTitle, sizeText } from './notices.component.tsx';
 import { type Part, type Place, proposedPlaces } from './parts.rules.ts';
 import { excerpt, shortened } from './readable.rules.ts';
 
@@ -87,7 +87,6 @@ export const partsForm: ActScreens = fieldScreens({
       title: w.parts[lang],
       lead: w.partsLead[lang],
       crumbs: importCrumbs(lang, candidature),
-      before: <FileNotices lang={lang} imported={imported} />,
       closed: imported.state === 'applied' ? w.appliedLead[lang](imported.changes.length) : closed,
       values: Object.fromEntries(imported.places.map((place, rank) => [fieldName(rank), place])),
       button: w.showPreview[lang],

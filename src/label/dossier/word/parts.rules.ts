@@ -12,6 +12,8 @@ export interface Part extends Pick<Section, 'kind' | 'title' | 'question' | 'con
   readonly parent: number | null;
   /** In syntax 2, the answer as it was exported, if this draft ever had it. */
   readonly base?: string;
+  /** Those of the file's notices that are about this part. */
+  readonly notices?: readonly WordNotice[];
 }
 
 export interface ReadFile {
@@ -40,6 +42,9 @@ export function partsOf(
     if (kind === 'written' && (heading?.level || !(heading || continues || title)))
       above.push({ rank, level: heading?.level ?? 9 });
     const base = bases.get(section);
+    const notices = [heading, ...section.content].flatMap((one) =>
+      one && 'notices' in one ? one.notices : [],
+    );
     return {
       kind,
       title: title.slice(0, 300).toWellFormed(),
@@ -49,6 +54,7 @@ export function partsOf(
       text: sectionText(section, pictures),
       ...(continues && { continues }),
       ...(base !== undefined && { base }),
+      ...(notices.length > 0 && { notices: [...new Set(notices)] }),
     };
   });
 }
@@ -78,16 +84,31 @@ export function destinations(parts: readonly Part[], places: readonly Place[]): 
   return found;
 }
 
-/** The answer that these parts make. The heading that names the question is not repeated in it. */
+const headings = /^#{1,6}(?= )/gm;
+
+/** The heading that names the question is not repeated in its answer. */
+function textIn(part: Part, question: string): string {
+  const heading = part.question === question || part.kind === 'exported' ? '' : part.heading;
+  return [heading, part.text].filter(Boolean).join('\n\n');
+}
+
+/** The parts with a heading below the second level of the answer to which they go. */
+export function flattenedParts(parts: readonly Part[], placed: readonly (string | null)[]): Part[] {
+  return [...new Set(placed)].flatMap((question) => {
+    if (question === null) return [];
+    const own = parts.filter((_, rank) => placed[rank] === question);
+    const levelsOf = (part: Part): string[] => textIn(part, question).match(headings) ?? [];
+    const deeper = [...new Set(own.flatMap(levelsOf))].sort().slice(2);
+    return own.filter((part) => levelsOf(part).some((level) => deeper.includes(level)));
+  });
+}
+
+/** The answer that these parts make. */
 export function joinedText(parts: readonly Part[], question: string): string {
   const text = parts
-    .flatMap((part) => [
-      part.question === question || part.kind === 'exported' ? '' : part.heading,
-      part.text,
-    ])
+    .map((part) => textIn(part, question))
     .filter(Boolean)
     .join('\n\n');
-  const headings = /^#{1,6}(?= )/gm;
   const [highest] = text.match(headings)?.sort() ?? [];
   return text.replace(headings, (signs) => (signs === highest ? '##' : '###'));
 }

@@ -9,7 +9,7 @@ import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { Embed } from '#kit/formats/rich-text.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { readMark } from '#kit/pdf/docx-marks.ts';
-import type { WordRefusal } from '#kit/word/messages.ts';
+import type { WordNotice, WordRefusal } from '#kit/word/messages.ts';
 import type { UploadedBlock } from '#kit/word/read-child.ts';
 import { withWordUpload } from '#kit/word/read-upload.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -20,9 +20,10 @@ import { readAnswers } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { readAssets } from '../embeds/queries.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
+import { withWordEdits } from './edits.rules.ts';
 import { questionsOf } from './headings.rules.ts';
 import { keyOfEmbed, keyOfQuestion, readAnswerKey } from './keys.rules.ts';
-import { partsOf, proposedPlaces, type ReadFile } from './parts.rules.ts';
+import { joinedText, type Part, partsOf, proposedPlaces, type ReadFile } from './parts.rules.ts';
 import { storeWordPictures } from './pictures.actions.ts';
 import { findExportedText } from './queries.ts';
 import { type KnownEmbeds, sectionsOf } from './sections.rules.ts';
@@ -71,8 +72,7 @@ export async function uploadWordFile(
     const places = proposedPlaces(parts);
     const isExported = parts.some(({ kind }) => kind === 'exported');
     const isPlaced = isExported && !places.includes('');
-    // The footer of Totem's own file is Totem's.
-    const told = notices.filter((notice) => !isExported || notice !== 'headers');
+    const told = isExported ? notices.filter((notice) => !isAboutOwnLayout(notice, parts)) : notices;
     const content: ReadFile = { parts, notices: told, pictures: added, lostPictures: lost };
     const { at, person_id, mandate_id } = signature(viewer, ctx.now());
     const id = newId(at);
@@ -89,6 +89,20 @@ export async function uploadWordFile(
       },
     });
   });
+}
+
+const tableNotices: readonly WordNotice[] = ['cellColours', 'header', 'cellLines', 'picturesMoved'];
+
+function isEdited(part: Part): boolean {
+  const { kind, base, question } = part;
+  if (base === undefined) return kind !== 'generated';
+  return withWordEdits(base, joinedText([part], question ?? '')) !== base;
+}
+
+/** In Totem's own file, the footer is Totem's, and so are the tables that nobody edited, such as those that draw a chart. */
+function isAboutOwnLayout(notice: WordNotice, parts: readonly Part[]): boolean {
+  if (!tableNotices.includes(notice)) return notice === 'headers';
+  return !parts.some((part) => part.notices?.includes(notice) && isEdited(part));
 }
 
 /** The answers that the file was exported from, by the key of their bookmark. */

@@ -83,11 +83,12 @@ story('a whole Word file is shared by its headings, previewed, imported and undo
   );
   const cropped = withBody(whole, (xml) => xml.replace('<a:srcRect/>', '<a:srcRect r="50000"/>'));
   const parts = await upload(lead, cropped);
-  parts.shows(wordNotices.hidden);
+  parts.lacks(wordNotices.hidden);
   const unplaced = await lead.send(parts.form(w.showPreview));
   assert.deepEqual(Object.keys(unplaced.refusals(importRefusals)), ['part-0', 'part-4', 'part-5']);
   const places = { 'part-4': `q:${third.key}`, 'part-5': `q:${fourth.key}`, rest: 'out' };
   const preview = await lead.send(unplaced.form(w.showPreview), places);
+  preview.shows(`${wordNotices.hidden.fr} ${w.foundIn.fr([`1. ${first.ask.fr}`], 0)}`);
   assert.deepEqual(Object.values(situations(preview)), ['new', 'replaces', 'new', 'new']);
   assert.ok(preview.root.querySelector(`[data-question="${fourth.key}"] .notice`));
   const previewed = preview.root.querySelector('.word-proposal img').getAttribute('src');
@@ -135,7 +136,15 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
   const [first, second, third] = questions.map(({ key }) => key);
   const picture = (await uploadPicture(lead, file, await pictureFile())).id;
   const embeds = ['figures', 'map', 'champions', 'chart-par-type'].map((block) => `![](block:${block})`);
-  const rich = ['Nous visons alpha.', `![Plan](image:${picture})`, ...embeds, 'Fin.'].join('\n\n');
+  const rich = [
+    'Nous visons alpha.',
+    `![Plan](image:${picture})`,
+    ...embeds,
+    '## Titre',
+    '### Détail',
+    '| a | b |\n| c | d |',
+    'Fin.',
+  ].join('\n\n');
   await writeAnswer(lead, file, first, rich);
   await writeAnswer(lead, file, second, 'Un bravo.\n\nMilieu.\n\nDeux.');
   await writeAnswer(lead, file, third, 'Budget de charlie.');
@@ -147,8 +156,7 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
   for (const same of [docx, await lead.download(`/en${file}/dossier.docx`)])
     (await upload(lead, same))
       .shows(w.unchanged)
-      .lacks(generatedChanged)
-      .lacks(wordNotices.descriptions, wordNotices.headers);
+      .lacks(generatedChanged, ...Object.values(wordNotices), w.notices);
 
   const corrected = withBody(docx, (xml) =>
     xml.replace(/(?<= )(alpha|bravo|charlie)\./g, 'juste.').replace('>Sommaire<', '>Table<'),
@@ -179,7 +187,7 @@ story('Totem’s own DOCX comes back with its corrections only, beside a colleag
 
   await fileRehearsal(world);
   const filed = await lead.download(`${file}/depots/1/dossier.docx`);
-  (await upload(lead, filed)).shows(w.unchanged).lacks(generatedChanged);
+  (await upload(lead, filed)).shows(w.unchanged).lacks(...Object.values(wordNotices), w.notices);
 });
 
 story('a bad Word file, somebody else’s preview and a closed dossier change nothing', async (world) => {
