@@ -105,6 +105,10 @@ test('the fingerprint of what was read ignores the date and the number, and sees
   assert.equal(draftFingerprint(draft), frozenFingerprint(content));
   const other = { ...draft, answers: [{ question: 'projet', text: 'Un autre', blankReason: null }] };
   assert.notEqual(draftFingerprint(other), draftFingerprint(draft));
+  const summary = { fr: 'Un port ouvert.', en: '' };
+  const read = draftFingerprint({ ...draft, summary });
+  assert.equal(read, frozenFingerprint({ ...content, summary }));
+  assert.notEqual(read, draftFingerprint({ ...draft, summary: { ...summary, en: 'An open port.' } }));
 });
 
 test('what was filed before a body was composed keeps its text, its hash and its fingerprint to the byte (JRY-04)', () => {

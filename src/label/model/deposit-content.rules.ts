@@ -263,13 +263,22 @@ function since({
 
 /** The fingerprint of what a person has read before filing: filing something else is refused as stale. */
 export function draftFingerprint(draft: DraftToFreeze): string {
-  return frozenFingerprint(frozenPart(draft));
+  return frozenFingerprint({ ...frozenPart(draft), ...(draft.summary && { summary: draft.summary }) });
 }
 
 /** The same for a version already filed: equal when filing again would change nothing. */
-export function frozenFingerprint(frozen: Frozen): string {
-  const { answers, figures, pieces, waivers, letters, commitments } = frozen;
-  const part = { answers, figures, pieces, waivers, letters, commitments, ...since(frozen) };
+export function frozenFingerprint(frozen: Frozen & Pick<DepositContent, 'summary'>): string {
+  const { answers, figures, pieces, waivers, letters, commitments, summary } = frozen;
+  const part = {
+    answers,
+    figures,
+    pieces,
+    waivers,
+    letters,
+    commitments,
+    ...since(frozen),
+    ...(summary && { summary }),
+  };
   return sha256(canonicalJson(part as unknown as Json));
 }
 
