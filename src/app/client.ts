@@ -36,6 +36,7 @@ import { startSearchAsYouType } from '#register/search/suggestions.island.ts';
 import { startShortlist } from '#register/shortlist-links/shortlist.island.ts';
 import { startGrid } from '#register/table/start.island.ts';
 import { startColourPickers } from '#site/settings/colour.island.ts';
+import { startZoneProposal } from '#site/settings/time-zone.island.ts';
 
 startLivePage();
 offerEnglish();
@@ -76,3 +77,4 @@ startSearchShortcut();
 startUncoveringFocus();
 startShortlist();
 startSlideKeys();
+startZoneProposal();

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { PlaceAbroad } from './places/abroad.rules.ts';
 import type { NamedTerritory } from './places/territory-codes.rules.ts';
 
 export { invitePeople, tellManagers } from './companies/access.writes.ts';
@@ -34,6 +35,17 @@ export async function storePerimeter(
     values (${territoryId}::uuid, ${codes}::text[], ${ctx.now()}::timestamptz)
     on conflict (territory_id) do update set codes = excluded.codes, set_at = excluded.set_at`.execute(tx);
   return { event: 'perimeter.set', subject: `register/perimeter/${territoryId}`, data: { codes } };
+}
+
+/** Null for a territory in France. */
+export async function storeTerritoryAbroad(
+  tx: Tx,
+  territoryId: string,
+  place: PlaceAbroad | null,
+): Promise<void> {
+  await sql`insert into register.map_setting (territory_id, online, city, country)
+    values (${territoryId}::uuid, false, ${place?.city ?? null}, ${place?.country ?? null})
+    on conflict (territory_id) do update set city = excluded.city, country = excluded.country`.execute(tx);
 }
 
 /** For two missions that become one. */

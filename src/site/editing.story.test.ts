@@ -71,7 +71,6 @@ onPeople(
     });
     assert.deepEqual(refused.refusals(siteRefusals), {
       titleEn: 'HTML_IN_TEXT',
-      textFr: 'FRENCH_MISSING',
       'items-1-actors': 'ACTOR_UNKNOWN',
       'sources-2-publisher': 'REQUIRED',
       'sources-2-url': 'URL_INVALID',

@@ -4,6 +4,9 @@ export type Lang = (typeof languages)[number];
 /** One thing said in both languages. A string cannot exist in one only: the type refuses it. */
 export type Said<T = string> = { readonly fr: T; readonly en: T };
 
+/** A typed text. With `lang`, it was written in English alone, which `fr` repeats. */
+export type WrittenText = Said & { readonly lang?: 'en' };
+
 type Words = Readonly<Record<string, Said<unknown>>>;
 export type InLang<W extends Words> = { readonly [K in keyof W]: W[K] extends Said<infer T> ? T : never };
 

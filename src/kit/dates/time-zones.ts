@@ -48,3 +48,8 @@ export function parseTimeZone(text: string): string | null {
     return null;
   }
 }
+
+/** That of the browser which runs this. */
+export function localTimeZone(): string {
+  return new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}

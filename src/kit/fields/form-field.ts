@@ -129,6 +129,14 @@ export class FormField<Value> {
     });
   }
 
+  /** Left blank, it takes the text of the field posted as `other`, if that has one. */
+  ifBlankRead(other: string): FormField<Value> {
+    const { parts } = this;
+    const read = (name: string, reading: Reading): Value | Promise<Value> =>
+      parts.read(isBlank(parts, name, reading) && !isBlank(parts, other, reading) ? other : name, reading);
+    return new FormField({ ...parts, read });
+  }
+
   /** For a field added after a release: a post that lacks it gives `fallback`, although the page asks for it. */
   ifAbsent<const Absent>(fallback: Absent): FormField<Value | Absent> {
     const { parts } = this;

@@ -25,12 +25,16 @@ function altTexts(prefix: string): Said<FormField<string>> {
   };
 }
 
-/** Posted as `<prefix>altFr` and `<prefix>altEn`. English left blank falls back to French. */
+/** Posted as `<prefix>altFr` and `<prefix>altEn`. A language left blank falls back to the other. */
 export function altField(prefix = ''): FormField<Said> {
-  return ask.group(altTexts(prefix)).map<Said>(
-    ({ fr, en }) => ({ fr, en: en || fr }),
-    ({ fr, en }) => ({ fr, en: en === fr ? '' : en }),
-  );
+  const { fr: french, en: english } = altTexts(prefix);
+  return ask
+    .group({ fr: french.ifBlank(''), en: english })
+    .check(({ fr, en }) => fr + en === '' && { field: 'fr', code: 'REQUIRED' })
+    .map<Said>(
+      ({ fr, en }) => ({ fr: fr || en, en: en || fr }),
+      ({ fr, en }) => ({ fr, en: en === fr ? '' : en }),
+    );
 }
 
 export const creditField: FormField<string> = ask.text(imageWords.credit, { max: 200 });
@@ -44,9 +48,10 @@ export function newPhotoField(): FormField<SentPhoto | null> {
       fr: fr.ifBlank(''),
       ...ask.section(imageWords.more, { credit: creditField.optional(), en }, { folded: true }),
     })
-    .check((photo) => photo.files && photo.fr === '' && { field: 'fr', code: 'REQUIRED' })
+    .check((photo) => photo.files && photo.fr + photo.en === '' && { field: 'fr', code: 'REQUIRED' })
     .check((photo) => !photo.files && photo.fr !== '' && { field: 'files', code: 'PHOTO_MISSING' })
     .map(
-      ({ files, credit, ...alt }) => files && { files, credit, alt: { fr: alt.fr, en: alt.en || alt.fr } },
+      ({ files, credit, ...alt }) =>
+        files && { files, credit, alt: { fr: alt.fr || alt.en, en: alt.en || alt.fr } },
     );
 }

@@ -1,6 +1,6 @@
 // The fields of a form in which one types, ticks or attaches something.
 import type { ComponentChildren } from 'preact';
-import type { Lang, Said } from '../base/i18n.ts';
+import type { Lang, WrittenText } from '../base/i18n.ts';
 import { type Cents, typedAmount } from '../base/money.ts';
 import { typedNumber } from '../base/numbers.ts';
 import { parseShare } from '../base/parse-number.ts';
@@ -120,22 +120,31 @@ function share(label: Label, look: Look = {}): FormField<number> {
 
 export interface SaidOptions extends TextOptions {
   readonly markdown?: boolean;
+  /** English alone is enough too. It then stands for the French, and the value has `lang: 'en'`. */
+  readonly isEither?: boolean;
   /** Checked on the text of each language. */
   readonly rule?: Rule<string>;
 }
 
 /** A text in both languages, posted as `<name>Fr` and `<name>En`. English left blank falls back to French. */
-function said(label: Label, options: SaidOptions = {}): FormField<Said> {
+function said(label: Label, options: SaidOptions = {}): FormField<WrittenText> {
   const { markdown, max: maxlength, rule = () => null } = options;
   const { parts } = typed(markdown ? 'markdown' : 'text', label, options).check(rule);
-  return new FormField<Said>({
+  return new FormField<WrittenText>({
     questions: (name, lang) =>
       withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, maxlength }, options, lang),
     read: async (name, reading) => {
+      if (options.isEither && !reading.form.text(`${name}Fr`) && reading.form.text(`${name}En`)) {
+        const en = await parts.read(`${name}En`, reading);
+        return { fr: en, en, lang: 'en' };
+      }
       const fr = await parts.read(`${name}Fr`, reading);
       return { fr, en: reading.form.text(`${name}En`) ? await parts.read(`${name}En`, reading) : fr };
     },
-    texts: (name, { fr, en }) => ({ [`${name}Fr`]: fr, [`${name}En`]: en === fr ? '' : en }),
+    texts: (name, { fr, en, lang }) => ({
+      [`${name}Fr`]: lang ? '' : fr,
+      [`${name}En`]: en === fr && !lang ? '' : en,
+    }),
     faultField: (name) => `${name}Fr`,
   });
 }

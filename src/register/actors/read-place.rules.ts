@@ -99,12 +99,27 @@ export function readPlace(cells: AddressCells, options: PlaceOptions = {}): Read
   return place.abroad ? place : { ...place, remarks: [...remarks, ...place.remarks] };
 }
 
+/** For a territory abroad, the city that a form or a cell names: as an import reads it, or else in the territory's country. */
+export function typedCityAbroad(
+  commune: string,
+  postcode: string,
+  perimeter: readonly string[],
+): PlaceAbroad | null {
+  const country = homeCountry(perimeter);
+  // « Laval (53130) » and « Laval (53) » are how Totem writes a commune.
+  if (country === undefined || commune.length > 300 || /\((?:\d|2[AB])\d*\)$/.test(commune)) return null;
+  const place = readPlace({ commune, postcode }, { perimeter });
+  const { abroad } = place.commune || place.abroad ? place : readPlace({ commune, country }, { perimeter });
+  return abroad?.city ? abroad : null;
+}
+
 /** The commune of a form or a cell. Its author can add the postcode, so the largest of namesakes is not assumed. */
 export function typedCommune(
   commune: string,
   postcode: string,
   perimeter: readonly string[],
 ): ReadCommune['commune'] {
+  if (typedCityAbroad(commune, postcode, perimeter)) return null;
   const named = readCommune({ commune, postcode, communeCode: '', department: '' }, perimeter).commune;
   if (named) return named;
   const place = readPlace({ commune, postcode }, { perimeter });

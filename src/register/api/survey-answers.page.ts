@@ -9,7 +9,13 @@ import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { isNeedKey, needFields } from '../need-data/cells.rules.ts';
 import { type Answer, readAnswers, readCampaigns } from '../survey/queries.ts';
-import { type Campaign, profileKeys, surveyFields, tableKeys, valueText } from '../survey/questions.rules.ts';
+import {
+  type Campaign,
+  profileFields,
+  surveyFields,
+  tableKeys,
+  valueText,
+} from '../survey/questions.rules.ts';
 import { actorFilter, isTeamOf } from './actor-reference.page.ts';
 import { stateWords, surveyAnswerWords } from './daily.messages.ts';
 import { factWords } from './messages.ts';
@@ -57,7 +63,7 @@ async function rowsOf(
   year?: number,
 ): Promise<Row[]> {
   const ctx = { db, territory };
-  const profile = (await actorFields(ctx)).filter((one) => profileKeys.includes(one.key));
+  const profile = profileFields(await actorFields(ctx));
   const rows: Row[] = [];
   for (const campaign of (await readCampaigns(ctx)).filter((one) => passes(year, one.year))) {
     const fields = [...surveyFields(campaign), ...profile, ...needFields];

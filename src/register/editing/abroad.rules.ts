@@ -1,5 +1,5 @@
 import { parseCountry } from '#kit/base/countries.ts';
-import { readPlace, typedCommune } from '../actors/read-place.rules.ts';
+import { readPlace, typedCityAbroad, typedCommune } from '../actors/read-place.rules.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
 import { isAbroad } from '../core/country.rules.ts';
 import { homeCountry } from '../places/abroad.rules.ts';
@@ -23,6 +23,9 @@ export function movedAbroad(
   if (country !== '' && (code === null || !isAbroad(code))) return {};
   const isNewCountry = code !== null && code !== shown.get('country')?.[0];
   if (!isNewCountry && !homeCountry(perimeter) && typedCommune(commune, postcode, perimeter)) return {};
-  const { abroad } = readPlace({ commune, postcode, country }, { perimeter });
+  const isAtHome = country === '' && homeCountry(perimeter) !== undefined;
+  const abroad = isAtHome
+    ? typedCityAbroad(commune, postcode, perimeter)
+    : readPlace({ commune, postcode, country }, { perimeter }).abroad;
   return abroad?.city ? { commune: [], city: [abroad.city], country: [abroad.country] } : {};
 }

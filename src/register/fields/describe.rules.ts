@@ -11,6 +11,7 @@ import {
   type Parser,
   valueList,
 } from '#kit/fields/field.ts';
+import { typedCityAbroad } from '../actors/read-place.rules.ts';
 import { countingChoices, countingKey, countingLabel } from '../core/counting.rules.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
@@ -21,6 +22,7 @@ import { inclusionText } from '../model/inclusion.rules.ts';
 import type { FormerSector } from '../model/sector-names.rules.ts';
 import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { isStartupDomain, readDomain } from '../model/taxonomy.rules.ts';
+import { homeCountry } from '../places/abroad.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import type { Field, OwnChoice, OwnColumn } from './field.rules.ts';
 import { actorChoiceParser, communeContent, fieldFault, shippedParsers, townParser } from './parse.rules.ts';
@@ -77,7 +79,9 @@ export function sectorField(own: readonly FieldChoice[], former: readonly Former
 
 /** The town, for a territory with this perimeter. */
 export function townField(perimeter: readonly string[]): Field {
-  return shippedField('commune', [], townParser(perimeter));
+  const field = shippedField('commune', [], townParser(perimeter));
+  if (homeCountry(perimeter) === undefined) return field;
+  return { ...field, cityAbroad: (text) => typedCityAbroad(text, '', perimeter) };
 }
 
 /** By default it follows from the choice's code, so that removing another choice does not change it. */

@@ -3,6 +3,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Field as BaseField, CellValue } from '#kit/fields/field.ts';
 import type { FormerSector } from '../model/sector-names.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
+import type { PlaceAbroad } from '../places/abroad.rules.ts';
 
 /** An actor with the value of each field, private ones included: show only what a `Field` reads from it. */
 export interface StoredActor {
@@ -19,6 +20,8 @@ export interface StoredActor {
 export interface Field extends BaseField {
   /** On the field of sectors. */
   readonly formerSectors?: readonly FormerSector[];
+  /** On the town of a territory abroad: the city that a typed text names, unless it is a French commune. */
+  readonly cityAbroad?: (text: string) => PlaceAbroad | null;
   readonly type: FieldType;
   readonly own: boolean;
   readonly editable: boolean;

@@ -1,6 +1,6 @@
 import { parseCountry } from '#kit/base/countries.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import type { FieldChoice, FieldFault, Parser } from '#kit/fields/field.ts';
 import { choiceParser } from '#kit/fields/parse.ts';
@@ -8,7 +8,7 @@ import { parser } from '#kit/fields/parse-basic.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
-import { typedCommune } from '../actors/read-place.rules.ts';
+import { typedCityAbroad, typedCommune } from '../actors/read-place.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import type { CommuneContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
@@ -38,6 +38,10 @@ const faultMessages = {
   COMMUNE_UNKNOWN: {
     fr: 'Commune inconnue, ou nom porté par plusieurs communes. Ajoutez le code postal : 34200 Sète.',
     en: 'Unknown town, or several towns have this name. Add the postcode: 34200 Sète.',
+  },
+  CITY_ABROAD: {
+    fr: 'Cette ville est hors de France. Saisissez-la dans « Ville (hors de France) », avec son pays.',
+    en: 'This city is outside France. Enter it under “City (outside France)”, with its country.',
   },
   COUNTRY_UNKNOWN: {
     fr: 'Pays inconnu. Saisissez son nom ou son code : Allemagne, DE.',
@@ -109,7 +113,9 @@ function readTown(text: string, perimeter: readonly string[]): string | null {
 }
 
 export function townParser(perimeter: readonly string[]): Parser {
-  return parser((text) => readTown(text, perimeter), fieldFault('COMMUNE_UNKNOWN'));
+  const inFrance = parser((text) => readTown(text, perimeter), fieldFault('COMMUNE_UNKNOWN'));
+  return (text, notation) =>
+    typedCityAbroad(text, '', perimeter) ? refuse(fieldFault('CITY_ABROAD')) : inFrance(text, notation);
 }
 
 const name = parser((text) => (isNoName(text) ? null : text), fieldFault('NAME_INVALID'));

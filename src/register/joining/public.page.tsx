@@ -1,7 +1,6 @@
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
-import type { CellValue } from '#kit/fields/field.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { privacyNote } from '#kit/fields/privacy-note.tsx';
@@ -14,12 +13,14 @@ import { joiningPath, type Rate } from '../companies/settings.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
+import { askedFields, cityValues } from '../fields/town-question.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { joiningYear } from '../memberships/offer.rules.ts';
 import { submitCompany } from '../submissions/actions.ts';
 import { sentText } from '../submissions/form.page.tsx';
 import { submissionRefusals } from '../submissions/messages.ts';
 import { submissionFields } from '../submissions/queries.ts';
+import type { Values } from '../survey/questions.rules.ts';
 import { joiningWords as w } from './messages.ts';
 import { rateField } from './rate.component.ts';
 
@@ -32,7 +33,7 @@ interface Joining {
 const askedKeys = ['name', 'kind', 'siren', 'commune', 'website'];
 
 /** Read as the directory reads this field. */
-function profileField({ ctx, lang }: Visit, field: Field): FormField<CellValue> {
+function profileField({ ctx, lang }: Visit, field: Field): FormField<Values | null> {
   const { key, label, choices, required } = field;
   const asked =
     choices.length > 0
@@ -40,7 +41,9 @@ function profileField({ ctx, lang }: Visit, field: Field): FormField<CellValue> 
       : ask.text(key === 'name' ? w.company : label, {
           autocomplete: key === 'name' ? 'organization' : 'off',
         });
-  const read = asked.resolve<CellValue>(async (text) => {
+  const read = asked.resolve<Values>(async (text) => {
+    const city = cityValues(field, text);
+    if (city) return ok(city);
     const parsed = field.parseAnswer(text, { lang });
     const faults = parsed.ok
       ? [
@@ -49,7 +52,7 @@ function profileField({ ctx, lang }: Visit, field: Field): FormField<CellValue> 
           ).values(),
         ]
       : parsed.refusals;
-    if (parsed.ok && faults.length === 0) return parsed;
+    if (parsed.ok && faults.length === 0) return ok({ [key]: parsed.value });
     return refuse(...faults.map(({ code, message }) => ({ code, sentence: message[lang] })));
   });
   return (required ? read : read.optional()).named(key);
@@ -61,7 +64,7 @@ export const joiningForm: ActScreens = fieldScreens({
     const reader = { db: ctx.db, territory: found(ctx.territory) };
     const settings = await readCompanySettings(reader);
     const { rates } = found(settings.joining === 'everybody' ? settings : null);
-    const fields = (await submissionFields(reader)).filter(({ key }) => askedKeys.includes(key));
+    const fields = askedFields(await submissionFields(reader)).filter(({ key }) => askedKeys.includes(key));
     return { year: joiningYear(settings, civilDay(ctx.now())), rates, fields };
   },
   fields: (visit: Visit, { rates, fields }: Joining) => ({
@@ -89,7 +92,9 @@ export const joiningForm: ActScreens = fieldScreens({
     };
   },
   act: async ({ ctx, lang }, { year, fields }, { values: { profile, rate, author, email }, key }) => {
-    const values = Object.fromEntries(fields.map((field, rank) => [field.key, profile[rank] ?? null]));
+    const values = Object.fromEntries(
+      fields.flatMap(({ key }, rank) => Object.entries(profile[rank] ?? { [key]: null })),
+    );
     const request = { name: author, email: email.toLowerCase(), values, membership: { year, rate } };
     const done = await submitCompany(ctx, request, lang, key);
     return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);

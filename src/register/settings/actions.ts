@@ -1,19 +1,17 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { parseCountry } from '#kit/base/countries.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { cleanCell } from '#kit/fields/cells.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { isAbroad } from '../core/country.rules.ts';
 import type { Description } from '../core/description.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { type PerimeterRefusal, parsePerimeter } from '../places/perimeter.rules.ts';
-import { storePerimeter } from '../writes.ts';
+import { storePerimeter, storeTerritoryAbroad } from '../writes.ts';
+import { readTerritoryAbroad } from './abroad.rules.ts';
 
 /** Replaces the description of the register of `ctx.territory`. */
 export function describeRegister(ctx: Ctx, given: Description): Promise<Result<null, never>> {
@@ -45,21 +43,14 @@ export async function setPerimeter(
   if (!may(viewer, registerPermissions, 'register.configure', id)) throw new Stop('NOT_FOUND');
   const places = parsePerimeter(text);
   if (!places.ok) return places;
-  const city = cleanCell(abroad?.city ?? '').text.replaceAll('\n', ' ') || null;
-  const country = abroad?.country ? parseCountry(abroad.country) : null;
-  if (city && city.length > 100) return refuse({ field: 'city', code: 'CITY_TOO_LONG' });
-  if ((city || abroad?.country) && (country === null || !isAbroad(country)))
-    return refuse({ field: 'country', code: 'COUNTRY_UNKNOWN' });
+  const place = readTerritoryAbroad(abroad ?? { city: '', country: '' });
+  if (!place.ok) return place;
   return runAction<JournalEvent, never>(ctx, {
     allowed: those(registerPermissions, 'register.configure'),
     once: null,
     events: (event) => event,
     work: async (tx) => {
-      if (abroad)
-        await sql`insert into register.map_setting (territory_id, online, city, country) values (${id}::uuid, false, ${city}, ${country})
-          on conflict (territory_id) do update set city = excluded.city, country = excluded.country`.execute(
-          tx,
-        );
+      if (abroad) await storeTerritoryAbroad(tx, id, place.value);
       return ok(await storePerimeter(tx, ctx, id, places.value));
     },
   });

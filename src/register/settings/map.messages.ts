@@ -117,11 +117,3 @@ export const addressRefusals = {
     en: 'The response from {text} could not be read. The locations already found have been saved. Submit the list again later.',
   },
 } as const;
-
-export const abroadRefusals = {
-  COUNTRY_UNKNOWN: {
-    fr: 'Saisissez un pays étranger par son nom ou son code : Canada, CA. En France, laissez la ville et le pays vides.',
-    en: 'Enter a country other than France by its name or code: Canada, CA. In France, leave the city and country blank.',
-  },
-  CITY_TOO_LONG: { fr: 'Saisissez 100 caractères au plus.', en: 'Enter 100 characters or fewer.' },
-} as const;

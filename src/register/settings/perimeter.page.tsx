@@ -22,9 +22,9 @@ import { inclusionReasons } from '../model/inclusion.rules.ts';
 import { territoryAbroad } from '../places/abroad.queries.ts';
 import { territoryPerimeter } from '../places/perimeter.queries.ts';
 import { perimeterHint, perimeterRefusals, perimeterText } from '../places/perimeter.rules.ts';
+import { abroadRefusals, abroadWords } from './abroad.rules.ts';
 import { setPerimeter } from './actions.ts';
 import { type Perimeter, type PerimeterPart, perimeter, perimeterParts } from './inclusion.queries.ts';
-import { abroadRefusals } from './map.messages.ts';
 
 const path = '/territoire/perimetre';
 
@@ -65,6 +65,7 @@ export const showPerimeter: Screen = async (visit) => {
                 <li key={code}>{name}</li>
               ))}
             </ul>
+            {abroad && <p>{abroadWords.wholeCountry[lang](countryName(abroad.country, lang))}</p>}
           </section>
         )}
         <PartTable visit={visit} found={found} part={part} />
@@ -157,7 +158,13 @@ export const perimeterForm: ActScreens = actScreens({
         optional: true,
       },
       { kind: 'text', name: 'city', label: actorFieldNames.city[lang], maxlength: 100, optional: true },
-      { kind: 'text', name: 'country', label: actorFieldNames.country[lang], optional: true },
+      {
+        kind: 'text',
+        name: 'country',
+        label: actorFieldNames.country[lang],
+        hint: abroadWords.countryHint[lang],
+        optional: true,
+      },
     ],
     saved: {
       perimeter: perimeterText(places),

@@ -15,7 +15,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
 import { formValues, readTyped, type Typed, type TypedFault } from '../survey/answer.rules.ts';
 import { surveyRefusals } from '../survey/messages.ts';
-import { authorSection, profileQuestion, sirenFaults } from '../survey/questionnaire.page.tsx';
+import { authorSection, profileQuestions, sirenFaults } from '../survey/questionnaire.page.tsx';
 import { actingOf } from '../table/change.actions.ts';
 import { correctSubmission, submitCompany } from './actions.ts';
 import { submissionRefusals, submissionWords } from './messages.ts';
@@ -56,9 +56,10 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
           kind: 'section',
           name: 'profile',
           label: w.profile,
-          questions: fields
-            .filter(({ key }) => lang === 'en' || key !== 'summary_en')
-            .map((field) => profileQuestion(field, lang)),
+          questions: profileQuestions(
+            fields.filter(({ key }) => lang === 'en' || key !== 'summary_en'),
+            lang,
+          ),
         },
         authorSection(lang),
         { kind: 'note', name: 'privacy', label: '', content: privacyNote(visit, w.privacy) },
@@ -115,7 +116,7 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
       crumbs: [{ path: queuePath, label: w.title }],
       questions: [
         ...(choices.length > 0 ? [attach] : []),
-        ...fields.map((field) => profileQuestion(field, lang)),
+        ...profileQuestions(fields, lang),
         { kind: 'text', name: 'author', label: w.author, autocomplete: 'off' },
         { kind: 'email', name: 'email', label: contactWords.email[lang], autocomplete: 'off' },
       ],

@@ -6,6 +6,7 @@ import type { Rate } from '../companies/settings.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
+import { abroadFields } from '../fields/town-question.rules.ts';
 import type { Values } from '../survey/questions.rules.ts';
 
 /** What the form « Devenir adhérent » asks for. */
@@ -68,7 +69,7 @@ export async function submissionFields(ctx: Reader): Promise<Field[]> {
     'summary_en',
     'domains',
   ];
-  return keys.flatMap((key) => fields.filter((one) => one.key === key));
+  return [...keys.flatMap((key) => fields.filter((one) => one.key === key)), ...abroadFields(fields)];
 }
 
 /** A first word that more profiles than this share, such as « Laboratoire », tells nothing. */

@@ -11,6 +11,7 @@ import { stateChoices } from '#kit/lists/states.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { signatureOf } from '#people/parts.tsx';
 import { contactWords } from '../contacts/messages.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { answerMeanings, answerStates, answerWords, invitationWords } from '../survey/messages.ts';
 import { actingOf } from '../table/change.actions.ts';
@@ -26,17 +27,20 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
   const w = inLang(submissionWords, lang);
   const rows = await readSubmissions(ctx);
   const fields = (await submissionFields(ctx)).filter((one) => one.key !== 'name');
-  const columns = fields.map(
+  const allColumns = fields.map(
     (field): DataColumn<Submission> => ({
       id: field.key,
       head: field.label[lang],
       type: 'text',
-      exportOnly: field.key !== 'commune',
+      exportOnly: field.key !== 'commune' && field.key !== 'city',
       value: (row) => field.show(row.profile[field.key] ?? null, lang) || null,
       exportName: field.exportName,
       exported: (row) => exportedText(field, row.profile[field.key] ?? null, lang) || null,
     }),
   );
+  // Programs read the export by position, so the city and the country go last.
+  const abroad = allColumns.filter(({ id }) => abroadKeys.includes(id));
+  const columns = allColumns.filter((one) => !abroad.includes(one));
   return {
     path: queuePath,
     title: w.title,
@@ -65,6 +69,7 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
         choices: stateChoices(inLang(answerStates, lang), answerMeanings, ['waiting', 'accepted', 'refused']),
         value: (row) => row.state,
       },
+      ...abroad,
     ],
     empty: { title: w.empty, text: w.emptyHint },
   };

@@ -5,7 +5,9 @@ import { formValue, readAnswer } from '#kit/fields/form.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { askedFields, cityText, cityValues } from '../fields/town-question.rules.ts';
 import { needKindOf } from '../need-data/cells.rules.ts';
 import { addressFaults } from '../updates/claims.rules.ts';
 import type { Values } from './questions.rules.ts';
@@ -18,8 +20,13 @@ export interface Typed {
   readonly values: Values;
 }
 
+function shownText(field: Field, values: Values, lang: Lang): string {
+  const text = formValue(field, values[field.key] ?? null, lang);
+  return field.cityAbroad ? text || cityText(values, lang) : text;
+}
+
 export function formValues(fields: readonly Field[], values: Values, lang: Lang): Record<string, string> {
-  return Object.fromEntries(fields.map((one) => [one.key, formValue(one, values[one.key] ?? null, lang)]));
+  return Object.fromEntries(askedFields(fields).map((one) => [one.key, shownText(one, values, lang)]));
 }
 
 /** Reads these fields. A text left as it was `shown` keeps its value. */
@@ -31,9 +38,16 @@ export function readValues(
 ): Result<Values, TypedFault> {
   const faults: TypedFault[] = [];
   const values: Record<string, CellValue> = {};
-  for (const field of fields) {
+  for (const field of askedFields(fields)) {
     const before = shown[field.key] ?? null;
-    const isUntouched = field.choices.length === 0 && form.text(field.key) === formValue(field, before, lang);
+    const isUntouched = field.choices.length === 0 && form.text(field.key) === shownText(field, shown, lang);
+    if (field.cityAbroad)
+      for (const key of abroadKeys) values[key] = isUntouched ? (shown[key] ?? null) : null;
+    const city = isUntouched ? null : cityValues(field, form.text(field.key));
+    if (city) {
+      Object.assign(values, city);
+      continue;
+    }
     const read = isUntouched ? ok(before) : readAnswer(field, form, lang);
     if (!read.ok)
       faults.push(

@@ -37,7 +37,7 @@ import {
   type Campaign,
   figureFields,
   isAmount,
-  profileKeys,
+  profileFields,
   questionFields,
   surveyFields,
   tableKeys,
@@ -69,7 +69,7 @@ export async function answerList(
   const { ctx, lang, href } = visit;
   const w = inLang(answerWords, lang);
   const path = campaignPath(campaign, 'reponses');
-  const profile = (await actorFields(ctx)).filter((one) => profileKeys.includes(one.key));
+  const profile = profileFields(await actorFields(ctx));
   const asked = surveyFields(campaign);
   const labels = (fields: readonly Field[], values: object): string[] =>
     fields.filter(({ key }) => key in values).map((one) => one.label[lang]);

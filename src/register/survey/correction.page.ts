@@ -14,7 +14,7 @@ import { correctAnswer } from './correction.actions.ts';
 import { readHoldings } from './held.queries.ts';
 import { answerWords, surveyRefusals } from './messages.ts';
 import { type Answer, awaitsDecision, readAnswers } from './queries.ts';
-import { profileQuestion, sirenFaults, surveyQuestion } from './questionnaire.page.tsx';
+import { profileQuestions, sirenFaults, surveyQuestion } from './questionnaire.page.tsx';
 import { type Campaign, surveyFields, tableKeys, type Values } from './questions.rules.ts';
 
 interface Correction {
@@ -70,7 +70,7 @@ function correctionPage({ lang }: Visit, { campaign, answer, profile, shown, mar
         kind: 'section',
         name: 'profile',
         label: w.changed,
-        questions: profile.map((field) => profileQuestion(field, lang)),
+        questions: profileQuestions(profile, lang),
       },
     ],
     saved: {

@@ -17,7 +17,14 @@ import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import { needCells } from '../need-data/cells.rules.ts';
 import { openNeeds, readNeeds } from '../need-data/queries.ts';
 import type { Answer } from './queries.ts';
-import { type Campaign, convert, profileKeys, questionFields, type Values } from './questions.rules.ts';
+import {
+  type Campaign,
+  convert,
+  profileFields,
+  profileKeys,
+  questionFields,
+  type Values,
+} from './questions.rules.ts';
 
 export interface Held {
   readonly values: Values;
@@ -51,7 +58,7 @@ export async function readHoldings(
   audience: Audience,
 ): Promise<Holdings> {
   const fields = await actorFields(ctx);
-  const profile = profileKeys.flatMap((key) => fields.filter((one) => one.key === key));
+  const profile = profileFields(profileKeys.flatMap((key) => fields.filter((one) => one.key === key)));
   const columns = new Map(
     campaign.questions.flatMap(({ key, column }) =>
       fields

@@ -23,6 +23,7 @@ import { contactRefusals } from '../contacts/messages.ts';
 import { AccessOffer } from '../core/access-offer.component.tsx';
 import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
+import { askedFields } from '../fields/town-question.rules.ts';
 import type { FigureChoices } from '../figure-data/choices.rules.ts';
 import { linkAnswerRefusals } from '../link-proposals/messages.ts';
 import { readCompanyLinks } from '../link-proposals/queries.ts';
@@ -137,8 +138,12 @@ async function load(visit: Visit): Promise<Questionnaire> {
   };
 }
 
+export function profileQuestions(fields: readonly Field[], lang: Lang): Question[] {
+  return askedFields(fields).map((field) => profileQuestion(field, lang));
+}
+
 /** The long list of sectors is folded, so that the page stays short on a phone. */
-export function profileQuestion(field: Field, lang: Lang): Question {
+function profileQuestion(field: Field, lang: Lang): Question {
   const hint = field.key === 'active_from' ? questionnaireWords.activeFromHint[lang] : '';
   const question = fieldQuestion(field, lang, hint);
   if (field.key !== 'domains') return question;
@@ -212,7 +217,7 @@ function questionsOf(
       name: 'profile',
       label: w.profile,
       hint: w.profileHint,
-      questions: [...profile.map((field) => profileQuestion(field, lang)), surveyLinksQuestion(lang), logo],
+      questions: [...profileQuestions(profile, lang), surveyLinksQuestion(lang), logo],
     },
     {
       kind: 'section',

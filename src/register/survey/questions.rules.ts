@@ -6,8 +6,10 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { abroadFields } from '../fields/town-question.rules.ts';
 import type { FigureChoices } from '../figure-data/choices.rules.ts';
 import { exactHeadcountField } from '../table/headcount.rules.ts';
 import { answerable, itemField, valueKey } from './own-questions.rules.ts';
@@ -103,7 +105,14 @@ export const profileKeys: readonly string[] = [
   'summary_fr',
   'summary_en',
   'domains',
+  ...abroadKeys,
 ];
+
+/** Those of `profileKeys`, in the order given. Only a territory abroad has the city and the country, which come last. */
+export function profileFields(all: readonly Field[]): Field[] {
+  const usual = all.filter(({ key }) => profileKeys.includes(key) && !abroadKeys.includes(key));
+  return [...usual, ...abroadFields(all)];
+}
 
 /** A value of one field as a value of another, whose type or choices may differ. Null when it does not fit. */
 export function convert(value: CellValue, from: Field, to: Field): CellValue {

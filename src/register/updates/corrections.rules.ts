@@ -4,7 +4,7 @@ import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { typedCommune } from '../actors/read-place.rules.ts';
+import { typedCityAbroad, typedCommune } from '../actors/read-place.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import {
@@ -58,17 +58,44 @@ export interface CorrectionFault {
 const lengthMax = 300;
 export const reasonMax = 2000;
 
+interface Answers {
+  readonly given: (field: string) => string;
+  readonly removed: (field: string) => readonly string[];
+}
+
+/** In a territory abroad, a city that was typed as the town goes to the city and the country, and replaces the commune. */
+function withCityAbroad(
+  { given, removed }: Answers,
+  shown: ShownFacts,
+  perimeter: readonly string[],
+): Answers {
+  const [town, held] = [cleanCell(given('commune')).text, shown.get('commune') ?? []];
+  const isHeld = held.some((one) => typeof one !== 'string' && one.name === town);
+  const place = isHeld ? null : typedCityAbroad(town, cleanCell(given('postcode')).text, perimeter);
+  if (!place) return { given, removed };
+  const moved = new Map([
+    ['commune', ''],
+    ['city', given('city') || (place.city ?? '')],
+    ['country', given('country') || place.country],
+  ]);
+  return {
+    given: (field) => moved.get(field) ?? given(field),
+    removed: (field) => (field === 'commune' ? held.map(removalOf) : moved.has(field) ? [] : removed(field)),
+  };
+}
+
 /**
  * What an actor asks to be changed, from the texts of its form: blank leaves a fact as it is, and so does what says what is shown;
  * `removed` are the boxes ticked of a field, each the text of what is to be taken off (`removalOf`). Every fault at once, each at its
  * field; what nobody sees in a text is taken off it.
  */
 export function readCorrection(
-  given: (field: string) => string,
+  typed: (field: string) => string,
   shown: ShownFacts,
-  removed: (field: string) => readonly string[] = () => [],
+  ticked: (field: string) => readonly string[] = () => [],
   perimeter: readonly string[] = [],
 ): { readonly changes: readonly AskedChange[]; readonly faults: readonly CorrectionFault[] } {
+  const { given, removed } = withCityAbroad({ given: typed, removed: ticked }, shown, perimeter);
   const changes: AskedChange[] = [];
   const faults: CorrectionFault[] = [];
   for (const field of correctableFields) {

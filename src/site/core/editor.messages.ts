@@ -5,8 +5,8 @@ export const editorWords = {
     en: 'Each change is published as soon as it is saved, unless you keep it as a draft.',
   },
   formLead: {
-    fr: 'Sans version anglaise, le site en anglais affiche le texte français.',
-    en: 'Without an English version, the English site shows the French text.',
+    fr: 'Une seule langue suffit : son texte s’affiche alors dans les deux versions du site.',
+    en: 'One language is enough: its text then appears on both versions of the site.',
   },
   view: { fr: 'Voir la page', en: 'View the page' },
   editHeading: { fr: 'Modifier le titre et l’introduction', en: 'Edit the title and introduction' },

@@ -23,12 +23,7 @@ export function plainText(label: Said, options: Look & { readonly max?: number }
 }
 
 export function plainSaid(label: Said, options: SaidOptions = {}): FormField<Said> {
-  return ask.said(label, { max: 200, ...options, rule: markupFault });
-}
-
-/** For a text that may be left blank, but not given in English alone. */
-export function translated(label: Said, options?: SaidOptions): FormField<Said> {
-  return plainSaid(label, options).codes({ REQUIRED: 'FRENCH_MISSING' });
+  return ask.said(label, { max: 200, ...options, isEither: true, rule: markupFault });
 }
 
 /** « www.region.example » is in HTTPS, as in an import. Anything else is left as typed. */

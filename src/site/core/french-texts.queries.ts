@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type FrenchTexts, indexFrenchTexts } from '#kit/http/french-texts.ts';
+import { languageOf } from '#register/public.ts';
 
 interface TextTable {
   readonly table: string;
@@ -12,6 +13,8 @@ interface TextTable {
   readonly json?: string;
   /** Columns that are written in French only. */
   readonly french?: string;
+  /** A longer column, which shows the language of the row's short ones. */
+  readonly sample?: string;
   /** Leaves out drafts and private rows. The table is `t`. */
   readonly where?: string;
 }
@@ -41,7 +44,7 @@ export const textGroups: readonly TextGroup[] = [
       { table: 'site.legal_setting', json: 'content' },
       { table: 'site.page_version', json: 'content', where: latestPage },
       { table: 'site.post', json: 'source' },
-      { table: 'site.post_version', pairs: 'title', where: publishedPost },
+      { table: 'site.post_version', pairs: 'title', sample: 'body_fr', where: publishedPost },
     ],
   },
   {
@@ -65,7 +68,12 @@ export const textGroups: readonly TextGroup[] = [
   {
     dependsOn: ['events', 'champions', 'outreach', 'reports'],
     tables: [
-      { table: 'events.event', french: 'title description price', where: "state <> 'draft'" },
+      {
+        table: 'events.event',
+        french: 'title description price',
+        sample: 'description',
+        where: "state <> 'draft'",
+      },
       {
         table: 'events.questionnaire',
         json: 'questionnaire',
@@ -145,15 +153,19 @@ export const textGroups: readonly TextGroup[] = [
   },
 ];
 
-function selects({ table, pairs, json, french, where = 'true' }: TextTable): RawBuilder<unknown>[] {
+function selects({ table, pairs, json, french, sample, where = 'true' }: TextTable): RawBuilder<unknown>[] {
   const rows = sql`(select * from ${sql.table(table)} as t where ${sql.raw(where)}) as t`;
   const each = (columns: string | undefined): string[] => columns?.split(' ') ?? [];
+  const longer = sample ? sql`left(${sql.id(sample)}, 300)` : sql`null::text`;
   return [
-    ...each(pairs).map((name) => sql`select ${sql.id(`${name}_fr`)}, ${sql.id(`${name}_en`)} from ${rows}`),
-    ...each(french).map((name) => sql`select ${sql.id(name)}, null::text from ${rows}`),
+    ...each(pairs).map(
+      (name) => sql`select ${sql.id(`${name}_fr`)}, ${sql.id(`${name}_en`)}, ${longer} from ${rows}`,
+    ),
+    ...each(french).map((name) => sql`select ${sql.id(name)}, null::text, ${longer} from ${rows}`),
     ...each(json).map(
-      (name) => sql`select said ->> 'fr', said ->> 'en'
-        from ${rows}, jsonb_path_query(${sql.id('t', name)}, 'strict $.** ? (@.fr.type() == "string")') as said`,
+      (name) => sql`select said ->> 'fr', said ->> 'en', null::text
+        from ${rows}, jsonb_path_query(${sql.id('t', name)}, 'strict $.** ? (@.fr.type() == "string")') as said
+        where said ->> 'lang' is distinct from 'en'`,
     ),
   ];
 }
@@ -163,10 +175,11 @@ const readers = textGroups.map(({ dependsOn, paths, lowerCase, tables }) => ({
   read: cached({
     dependsOn,
     load: async ({ db }: Pick<Ctx, 'db'>): Promise<FrenchTexts> => {
-      const { rows } = await sql<{ fr: string }>`
-        select distinct fr from (${sql.join(tables.flatMap(selects), sql` union all `)}) as texts (fr, en)
+      const { rows } = await sql<{ fr: string; sample: string | null }>`
+        select distinct fr, sample from (${sql.join(tables.flatMap(selects), sql` union all `)}) as texts (fr, en, sample)
         where fr <> '' and coalesce(en, '') in ('', fr)`.execute(db);
-      return indexFrenchTexts(rows.flatMap(({ fr }) => (lowerCase ? [fr, fr.toLowerCase()] : fr)));
+      const french = rows.filter(({ fr, sample }) => languageOf(`${fr} ${sample ?? ''}`) !== 'en');
+      return indexFrenchTexts(french.flatMap(({ fr }) => (lowerCase ? [fr, fr.toLowerCase()] : fr)));
     },
   }),
 }));

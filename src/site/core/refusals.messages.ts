@@ -19,10 +19,6 @@ export const siteRefusals = {
     fr: 'Saisissez une date, par exemple 31/12/2026, 12/2026 ou 2026.',
     en: 'Enter a date, for example 31/12/2026, 12/2026 or 2026.',
   },
-  FRENCH_MISSING: {
-    fr: 'Saisissez aussi le texte français, ou effacez le texte anglais.',
-    en: 'Enter the French text too, or clear the English text.',
-  },
   ACTOR_UNKNOWN: {
     fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la page.',
     en: 'Not found in the directory: {text}. Paste the link to the page.',

@@ -1,12 +1,15 @@
 import type { ComponentChildren, VNode } from 'preact';
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said, WrittenText } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { isLinkAddress, markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { languageOf } from '#register/public.ts';
 
-/** Marks French shown on an English page, for screen readers. */
-export function langOf(said: Said | undefined, { lang }: Visit): 'fr' | undefined {
-  return said && lang === 'en' && said.en === said.fr ? 'fr' : undefined;
+/** Marks a text that is shown on a page of the other language, for screen readers. */
+export function langOf(said: WrittenText | undefined, { lang }: Visit): Lang | undefined {
+  if (!said || said.en !== said.fr) return undefined;
+  const written = said.lang ?? languageOf(said.fr) ?? 'fr';
+  return written === lang ? undefined : written;
 }
 
 /** A typed address; one of this site follows the reader's language. */

@@ -4,7 +4,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
-import { plainText, translated } from '../core/fields.component.ts';
+import { plainSaid, plainText } from '../core/fields.component.ts';
 import { type Audit, auditExpiry, fullRate, type Statement } from '../core/legal.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { auditRefusals, statementWords, auditWords as w } from './accessibility.messages.ts';
@@ -24,12 +24,12 @@ const statementFields: FormField<Statement> = ask.group<Statement>({
   ...ask.section(
     statementWords.content,
     {
-      knownFaults: translated(w.knownFaults, longText).optional(),
-      derogations: translated(statementWords.derogations, {
+      knownFaults: plainSaid(w.knownFaults, longText).optional(),
+      derogations: plainSaid(statementWords.derogations, {
         ...longText,
         hint: w.derogationsHint,
       }).optional(),
-      exemptions: translated(statementWords.exemptions, longText).optional(),
+      exemptions: plainSaid(statementWords.exemptions, longText).optional(),
     },
     { folded: true },
   ),

@@ -8,7 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { plainText, translated } from '../core/fields.component.ts';
+import { plainSaid, plainText } from '../core/fields.component.ts';
 import type { Contacts } from '../core/legal.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { saveLegalSetting } from './actions.ts';
@@ -40,8 +40,8 @@ const contactFields: FormField<Contacts> = ask.group<Contacts>({
   ),
   ...ask.section(w.providers, {
     host: plainText(w.host, { hint: w.hostHint, max: 300 }).optional(),
-    processors: translated(w.processors, { hint: w.processorsHint, max: 1000 }).optional(),
-    transfers: translated(w.transfers, { hint: w.transfersHint, max: 1000 }).optional(),
+    processors: plainSaid(w.processors, { hint: w.processorsHint, max: 1000 }).optional(),
+    transfers: plainSaid(w.transfers, { hint: w.transfersHint, max: 1000 }).optional(),
   }),
 });
 

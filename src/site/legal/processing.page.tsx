@@ -5,7 +5,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { translated } from '../core/fields.component.ts';
+import { plainSaid } from '../core/fields.component.ts';
 import type { LegalSettings, PurposeChoice } from '../core/legal.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { saveLegalSetting } from './actions.ts';
@@ -26,8 +26,8 @@ function choiceFields({ ctx, lang }: Visit, legal: LegalSettings): FormField<Cho
     const hint = w.proposal[lang](proposedBasisName(purpose, legal, lang));
     const fields = ask.group<PurposeChoice>({
       basis: ask.choice(w.basis, basisNames, { hint }).named(`${purpose}Basis`).optional(),
-      recipients: translated(w.otherRecipients, { max: 500 }).named(`${purpose}Recipients`).optional(),
-      period: translated(w.ownPeriod, { hint: w.ownPeriodHint, max: 500 })
+      recipients: plainSaid(w.otherRecipients, { max: 500 }).named(`${purpose}Recipients`).optional(),
+      period: plainSaid(w.ownPeriod, { hint: w.ownPeriodHint, max: 500 })
         .named(`${purpose}Period`)
         .optional()
         // Nobody can delete the journal's entries.

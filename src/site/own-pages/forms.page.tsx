@@ -20,7 +20,7 @@ import { PostFigure } from '../posts/content.component.tsx';
 import { removePostImage } from '../posts/images.actions.ts';
 import { imageUploadScreens } from '../posts/images.page.tsx';
 import { postImageRefusals, siteWords } from '../posts/messages.ts';
-import { savedTexts, textFields } from '../posts/posts.page.tsx';
+import { editedTexts, textFields } from '../posts/posts.page.tsx';
 import { listPosts, type Post } from '../posts/queries.ts';
 import { correctPage, createPage, deletePage, publishPage, unpublishPage } from './actions.ts';
 import { addressFrom } from './address.rules.ts';
@@ -113,7 +113,7 @@ const editScreens: ActScreens = fieldScreens({
       lead: page.withdrawn ? w.addLead : w.editPublishedLead,
       button: (page.withdrawn ? formWords.saveDraft : siteWords.save)[visit.lang],
       hidden: { ...frame.hidden, version: String(page.number) },
-      saved: { ...savedTexts(page), address: page.slug, placement: page.placement },
+      saved: { ...editedTexts(page), address: page.slug, placement: page.placement },
     };
   },
   act: async ({ ctx, viewer }, page, { values: { version, ...typed }, once }) => {

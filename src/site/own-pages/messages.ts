@@ -10,8 +10,8 @@ export const ownPageWords = {
   add: { fr: 'Ajouter une page', en: 'Add a page' },
   addFirst: { fr: 'Rédiger la première page', en: 'Write the first page' },
   addLead: {
-    fr: 'La page reste un brouillon jusqu’à sa publication. Sans version anglaise, le site en anglais affiche le texte français.',
-    en: 'The page stays a draft until you publish it. Without an English version, the English site shows the French text.',
+    fr: 'La page reste un brouillon jusqu’à sa publication. Une seule langue suffit.',
+    en: 'The page stays a draft until you publish it. One language is enough.',
   },
   none: { fr: 'Aucune page ajoutée', en: 'No pages added' },
   noneHint: {

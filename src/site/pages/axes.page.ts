@@ -5,14 +5,14 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { type AxesWording, type AxisWording, defaultAxes, type ProgrammeAxis } from '../core/axes.rules.ts';
-import { translated } from '../core/fields.component.ts';
+import { plainSaid } from '../core/fields.component.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { axesWords as w } from './axes.messages.ts';
 import { formPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
 
 /** A blank text goes back to the default. One that is rewritten in French only loses the default English. */
 function wordingField(label: Said, initial: Said, max: number): FormField<Said> {
-  return translated(label, { max })
+  return plainSaid(label, { max })
     .map<Said>(
       (said) => (said.en === initial.en && said.fr !== initial.fr ? { ...said, en: said.fr } : said),
       (said) => said,

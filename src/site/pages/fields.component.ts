@@ -11,14 +11,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { actorNames, domains, kinds, layers } from '#register/public.ts';
 import { editorWords as w } from '../core/editor.messages.ts';
-import {
-  addressField,
-  dateField,
-  plainSaid,
-  plainText,
-  translated,
-  urlField,
-} from '../core/fields.component.ts';
+import { addressField, dateField, plainSaid, plainText, urlField } from '../core/fields.component.ts';
 import {
   actorsNamed,
   illustrations,
@@ -45,8 +38,8 @@ const filterNames: Readonly<Record<string, Said>> = Object.fromEntries(
 
 /** Whoever rewrites a default text in French only must not leave the default English beside it. */
 function textField(label: Said, options: SaidOptions): FormField<Said> {
-  return translated(label, options).map<Said>(
-    (said) => (isLeftoverTranslation(said) ? { ...said, en: said.fr } : said),
+  return plainSaid(label, options).map<Said>(
+    (said) => (said.fr !== said.en && isLeftoverTranslation(said) ? { ...said, en: said.fr } : said),
     (said) => said,
   );
 }
@@ -66,9 +59,9 @@ const sourceFields: FormField<SectionSource> = ask.group<SectionSource>({
 
 export function headingFields({ illustration }: PageHeading): FormField<Omit<PageHeading, 'images'>> {
   return ask.group<Omit<PageHeading, 'images'>>({
-    title: translated(w.title, { hint: w.titleHint }).or(undefined),
+    title: plainSaid(w.title, { hint: w.titleHint }).or(undefined),
     lead: textField(w.introduction, { lines: 4, max: 1000 }).or(undefined),
-    kicker: translated(w.kicker).or(undefined),
+    kicker: plainSaid(w.kicker).or(undefined),
     // The mountains are the example's: only a page that has them is asked.
     illustration: ask
       .choice<(typeof illustrations)[number]>(w.illustration, w, { among: illustrations })
@@ -113,7 +106,7 @@ function itemFields(
   };
   return ask.group<SectionItem>({
     title: plainSaid(w.title),
-    text: translated(w.text, { lines: 2, max: 1000 }).or(undefined),
+    text: plainSaid(w.text, { lines: 2, max: 1000 }).or(undefined),
     ...ask.section(w.itemMore, extras, { kind: 'group', folded: true }),
   });
 }
@@ -132,7 +125,7 @@ export function sectionFields(
   const slug = ask.choice(w.shownIndicator, indicators, { prompt: formWords.choose });
   return ask
     .group<SectionContent>({
-      title: kind === 'text' || isHighlight(kind) ? translated(w.title).or(undefined) : plainSaid(w.title),
+      title: kind === 'text' || isHighlight(kind) ? plainSaid(w.title).or(undefined) : plainSaid(w.title),
       text: isText ? text.ifBlank(undefined) : text.or(undefined),
       actors: actors.askedIf(isText),
       items: ask

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { RivalFigures } from '#evidence/parts.tsx';
 import { allFigures, figuresOf, listEvents } from '#evidence/public.ts';
+import { countryName } from '#kit/base/countries.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { roleNames } from '#kit/context/viewer.ts';
@@ -9,7 +10,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { listCalls } from '#label/public.ts';
 import { functionNames, listFunctions, listOrganisations, listPublicRoles } from '#people/public.ts';
-import { listedTerms, territoryPerimeter } from '#register/public.ts';
+import { abroadWords, listedTerms, territoryAbroad, territoryPerimeter } from '#register/public.ts';
 import { type HighlightKind, pages, type Section, type SectionKind } from '../core/page.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
 import { siteSections, siteState } from '../core/site.queries.ts';
@@ -71,8 +72,11 @@ const actors: Body = async (visit) => {
   );
 };
 
-const perimeter: Body = async ({ ctx }) => {
+const perimeter: Body = async ({ ctx, lang }) => {
   const places = ctx.territory ? await territoryPerimeter(ctx, ctx.territory.id) : [];
+  const abroad = ctx.territory && (await territoryAbroad(ctx, ctx.territory.id));
+  if (abroad && places.length === 0)
+    return <p>{abroadWords.wholeCountry[lang](countryName(abroad.country, lang))}</p>;
   return (
     places.length > 0 && (
       <ul>

@@ -51,6 +51,10 @@ export const siteWords = {
   },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
   english: { fr: 'Version anglaise', en: 'English version' },
+  englishHint: {
+    fr: 'Elle suffit : vous pouvez laisser le français vide.',
+    en: 'It is enough on its own: you may leave the French blank.',
+  },
   dateAndSource: { fr: 'Date et source', en: 'Date and source' },
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },

@@ -154,7 +154,7 @@ function articleData({ site, lang, href }: Visit, post: Post): object {
     url: absolute(`/actualites/${post.slug}`),
     headline: post.title[lang],
     description: summaryOf(post.body[lang]),
-    inLanguage: post.body.en === post.body.fr ? 'fr' : lang,
+    inLanguage: post.body.en === post.body.fr ? (post.title.lang ?? 'fr') : lang,
     datePublished: post.publishedAt,
     dateModified: updatedAt(post),
     image: post.images.length > 0 ? post.images.map((one) => absolute(imagePath(post, one))) : undefined,
@@ -226,17 +226,19 @@ const sourceFields = ask.group({
 
 type Texts = Pick<PostDraft, 'titleFr' | 'bodyFr' | 'titleEn' | 'bodyEn'>;
 
-/** The title and the text in both languages, of a news item or of a page. */
+/** The title and the text in either language or both, of a news item or of a page. */
 export const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
-  titleFr: ask.text(siteWords.titleFr, { max: 200 }),
-  bodyFr: ask.markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity }),
+  titleFr: ask.text(siteWords.titleFr, { max: 200 }).ifBlankRead('titleEn'),
+  bodyFr: ask
+    .markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity })
+    .ifBlankRead('bodyEn'),
   ...ask.section(
     siteWords.english,
     {
       titleEn: ask.text(siteWords.titleEn, { max: 200 }).or(''),
       bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
     },
-    { folded: true },
+    { folded: true, hint: siteWords.englishHint },
   ),
 };
 
@@ -256,6 +258,12 @@ export function savedTexts({ title, body }: Post): Texts {
   // English that only repeats the French stays blank, so it keeps following it.
   const english = ({ fr, en }: Said): string => (en === fr ? '' : en);
   return { titleFr: title.fr, titleEn: english(title), bodyFr: body.fr, bodyEn: english(body) };
+}
+
+/** What its form shows: an English text is in the English fields. */
+export function editedTexts(post: Post): Texts {
+  const { title, body } = post;
+  return title.lang ? { titleFr: '', bodyFr: '', titleEn: title.en, bodyEn: body.en } : savedTexts(post);
 }
 
 /** Programs may send their own idempotency key, in any alphabet. */
@@ -322,7 +330,7 @@ export const editPostScreens: ActScreens = fieldScreens({
     button: siteWords.save[visit.lang],
     crumbs: crumbsTo(visit, post),
     hidden: { version: String(post.number) },
-    saved: { ...savedTexts(post), happenedOn: post.happenedOn, source: post.source },
+    saved: { ...editedTexts(post), happenedOn: post.happenedOn, source: post.source },
   }),
   act: ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) =>
     correctPost(ctx, viewer, post.id, version, { ...typed, once: ownKey ?? once }),

@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
-import type { Said } from '#kit/base/i18n.ts';
+import type { Said, WrittenText } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { timeZone } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { languageOf } from '#register/public.ts';
 import { ownPagePath, type Placement } from '../core/menu.rules.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PostKind, PostSource, SiteTables } from '../core/tables.ts';
@@ -30,7 +31,7 @@ export interface Post {
   /** When the version shown was written: later than the publication when the post was corrected. */
   readonly versionAt: Date;
   readonly number: number;
-  readonly title: Said;
+  readonly title: WrittenText;
   /** Markdown. */
   readonly body: Said;
   /** The body as its author typed it, for where it is not rendered. */
@@ -60,6 +61,11 @@ interface PostFilter {
   readonly limit?: number;
   readonly offset?: number;
   readonly state?: 'withdrawn' | 'any';
+}
+
+/** A title is often too short to show its language, so it is read with the text. */
+function isEnglishOnly({ title_fr, title_en, body_fr, body_en }: SiteTables['site.post_version']): boolean {
+  return title_fr === title_en && body_fr === body_en && languageOf(`${title_fr} ${body_fr}`) === 'en';
 }
 
 /** The posts of the site being read, each in its last version: news newest first, pages in the team's order. */
@@ -108,7 +114,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     publishedAt: row.published_at,
     versionAt: row.at,
     number: row.number,
-    title: { fr: row.title_fr, en: row.title_en },
+    title: { fr: row.title_fr, en: row.title_en, ...(isEnglishOnly(row) && { lang: 'en' as const }) },
     body: { fr: asMarkdown(row.body_fr, row.plain?.['fr']), en: asMarkdown(row.body_en, row.plain?.['en']) },
     typedBody: { fr: withoutLiteralMarks(row.body_fr), en: withoutLiteralMarks(row.body_en) },
     source: row.source,

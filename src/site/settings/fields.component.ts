@@ -9,7 +9,7 @@ import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { pictureAccept } from '#kit/files/photo-upload.ts';
-import { plainText, translated } from '../core/fields.component.ts';
+import { plainSaid, plainText } from '../core/fields.component.ts';
 import { type Identity, logoFault } from '../core/identity.rules.ts';
 import {
   type Activity,
@@ -24,12 +24,12 @@ import { areaWords, settingsWords as w } from './messages.ts';
 
 export const siteNameField: FormField<string> = plainText(w.name, { max: 80 });
 
-export const signatureField: FormField<Said | undefined> = translated(w.signature, {
+export const signatureField: FormField<Said | undefined> = plainSaid(w.signature, {
   hint: w.signatureHint,
   max: 120,
 }).or(undefined);
 
-export const homeLabelField: FormField<Said | undefined> = translated(w.homeLabel, { max: 30 }).or(undefined);
+export const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel, { max: 30 }).or(undefined);
 
 export function identityFields(lang: Lang): FormField<Omit<Identity, 'logo'>> {
   return ask.group<Omit<Identity, 'logo'>>({

@@ -47,6 +47,7 @@ export const settingsWords = {
   operatorName: { fr: 'Opérateur des financements', en: 'Funding operator' },
   fundManagerName: { fr: 'Gestionnaire de fonds', en: 'Fund manager' },
   perimeter: { fr: 'Périmètre du territoire', en: 'Area covered by the territory' },
+  abroad: { fr: 'Votre communauté est hors de France', en: 'Your community is outside France' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
   timeZoneHint: {
     fr: 'Utilisé sur tout le site pour les heures de séance et les échéances.',

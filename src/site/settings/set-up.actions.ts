@@ -9,8 +9,8 @@ import type { Fault } from '#kit/http/form.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { hasAdministrator, mainOrganisation } from '#people/public.ts';
 import { enterOrganisation, enterPerson, newLink, openSession, useLink } from '#people/writes.ts';
-import type { NamedTerritory } from '#register/public.ts';
-import { storePerimeter } from '#register/writes.ts';
+import type { NamedTerritory, PlaceAbroad } from '#register/public.ts';
+import { storePerimeter, storeTerritoryAbroad } from '#register/writes.ts';
 import type { Identity } from '../core/identity.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { dayIn } from '../core/settings.rules.ts';
@@ -46,6 +46,7 @@ export interface SetUp extends SettingsChange {
   readonly lang?: Lang;
   readonly identity: Identity;
   readonly perimeter: readonly NamedTerritory[];
+  readonly abroad?: PlaceAbroad | null;
 }
 
 const tooLate: Fault<'ALREADY_SET_UP'> = { field: null, code: 'ALREADY_SET_UP' };
@@ -86,7 +87,8 @@ export async function setUp(
         { event: 'session.opened', subject: `people/person/${personId}`, data: { by: 'set-up' } },
       ];
       const territory = await mainOrganisation({ db: readOnly(tx) }, 'territory');
-      if (territory && given.perimeter.length > 0)
+      if (territory && given.abroad) await storeTerritoryAbroad(tx, territory.id, given.abroad);
+      if (territory && (given.perimeter.length > 0 || given.abroad))
         events.push(await storePerimeter(tx, ctx, territory.id, given.perimeter));
       return ok({
         events,

@@ -1,5 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { defaultTimeZone } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -9,7 +9,13 @@ import { frameWords } from '#kit/http/messages.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { openingCookie } from '#people/public.ts';
-import { type NamedTerritory, parsePerimeter, perimeterHint } from '#register/public.ts';
+import {
+  abroadRefusals,
+  abroadWords,
+  parsePerimeter,
+  perimeterHint,
+  readTerritoryAbroad,
+} from '#register/public.ts';
 import { markupFault } from '../core/fields.component.ts';
 import { logoLimits } from '../core/identity.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
@@ -25,7 +31,7 @@ import {
 } from './fields.component.ts';
 import { areasAsked, newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
-import { setUp } from './set-up.actions.ts';
+import { type SetUp, setUp } from './set-up.actions.ts';
 import { setUpLinkFault } from './set-up.queries.ts';
 import { storeLogo } from './settings.actions.ts';
 
@@ -36,18 +42,33 @@ const personFields = ask.group({
     .codes({ ADDRESS_INVALID: 'EMAIL_INVALID' }),
 });
 
-const perimeterField: FormField<readonly NamedTerritory[]> = ask
+const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask
   .group({
     territory: ask.hidden(),
     perimeter: ask
       .long(settingsWords.perimeter, { hint: perimeterHint, max: 20_000 })
       .check(markupFault)
       .or(''),
+    ...ask.section(
+      settingsWords.abroad,
+      {
+        city: ask.text(abroadWords.city, { autocomplete: 'off' }).or(''),
+        country: ask.text(abroadWords.country, { hint: abroadWords.countryHint, autocomplete: 'off' }).or(''),
+      },
+      { kind: 'group', folded: true },
+    ),
   })
-  .resolve(({ territory, perimeter }) => {
-    if (perimeter !== '' && territory === '') return refuse({ field: 'perimeter', code: 'PERIMETER_UNUSED' });
+  .resolve<Pick<SetUp, 'perimeter' | 'abroad'>>(({ territory, perimeter, city, country }) => {
+    if (perimeter + city + country !== '' && territory === '')
+      return refuse({ field: 'perimeter', code: 'PERIMETER_UNUSED' });
+    const abroad = readTerritoryAbroad({ city, country });
+    if (!abroad.ok) return abroad;
     const places = parsePerimeter(perimeter);
-    if (places.ok) return places;
+    if (places.ok) return ok({ perimeter: places.value, abroad: abroad.value });
+    // « Phnom Penh, Cambodge », typed as the area. A French place of that name is never passed over.
+    const isFrench = places.refusals.some((one) => one.code === 'PLACE_AMBIGUOUS') || /[\n;]/.test(perimeter);
+    const typed = isFrench || abroad.value ? null : readTerritoryAbroad({ city: perimeter, country: '' });
+    if (typed?.ok) return ok({ perimeter: [], abroad: typed.value });
     // A field shows one fault: further unknown places go to the summary.
     return refuse(
       ...places.refusals.map((one, rank) => ({ ...one, field: rank === 0 ? 'perimeter' : null })),
@@ -64,7 +85,7 @@ const form = fieldScreens({
       person: personFields,
       name: siteNameField,
       runs,
-      perimeter: perimeterField.shownWhen('territory', ['yes']),
+      area: areaField.shownWhen('territory', ['yes']),
       ...ask.section(w.moreOptions, rare, { folded: 'always' }),
       homeLabel: homeLabelField.askedIf(false),
       colour: colourField(lang),
@@ -75,7 +96,7 @@ const form = fieldScreens({
       ? new FormField({ ...fields.parts, read: (_, reading) => refuseField(reading, null, fault) })
       : fields;
   },
-  page: ({ lang }) => {
+  page: ({ lang, request }) => {
     const w = inLang(settingsWords, lang);
     return {
       title: w.setUp,
@@ -83,23 +104,24 @@ const form = fieldScreens({
       button: w.create,
       crumbs: [{ path: '/', label: w.home }],
       hidden: areasAsked,
+      ...(request.method === 'GET' && { data: { 'proposes-zone': 'yes' } }),
       values: { timeZone: defaultTimeZone, unticked: [] },
     };
   },
   act: async ({ ctx, lang }, { token }, { values }) => {
-    const { person, perimeter, name, signature, colour, homeLabel, file, names, ...typed } = values;
+    const { person, area, name, signature, colour, homeLabel, file, names, ...typed } = values;
     const identity = { name, signature, colour, homeLabel };
     const settings = { ...typed, unticked: typed.unticked ?? undefined };
     return setUp(ctx, token, {
       ...settings,
       lang,
       person,
-      perimeter,
+      ...area,
       identity: { ...identity, logo: file ? await storeLogo(ctx, file) : undefined },
       organisations: newOrganisations(names, settings, identity.name, []),
     });
   },
-  refusals: siteRefusals,
+  refusals: { ...siteRefusals, ...abroadRefusals },
   files: logoLimits,
   next: () => '/mon-espace',
   headers: (visit, { session }) => ({ 'set-cookie': openingCookie(session, visit.site.publicUrl) }),
