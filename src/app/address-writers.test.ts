@@ -14,6 +14,9 @@ const exempt: Readonly<Record<string, string>> = {
   placeContacts: 'it copies a stored contact to a separated profile',
   updateContact: '`saveDetails` calls it for new details; a departure changes only who the main contact is',
   addContacts: 'it lists people who have just been given an account',
+  upsertSubscribers:
+    '`storeSubscribers` calls it for the team; otherwise the owner has confirmed the address, or it follows them',
+  changeOwnAddress: 'the owner has confirmed the address, and it calls `recordSamePerson`',
   clearInherited: 'it only clears a phone number and a job title',
 };
 
@@ -43,7 +46,8 @@ test('every writer of a list of people calls recordAddresses', () => {
   const lists = declaredTables(dataDeclarations).filter((one) => typeof one.addressFrom === 'object');
   const unguarded = lists.flatMap(({ table }) => {
     const writers = functions.filter(({ text }) => text.includes(table) && writesPerson(text, table));
-    assert.ok(writers.some(isGuarded), `nothing that writes ${table} calls recordAddresses`);
+    const callers = functions.filter(({ text }) => writers.some(({ name }) => text.includes(` ${name}(`)));
+    assert.ok([...writers, ...callers].some(isGuarded), `nothing that writes ${table} calls recordAddresses`);
     return writers.filter((one) => !isGuarded(one)).map((one) => one.name);
   });
   assert.deepEqual(unguarded.sort(), Object.keys(exempt).sort());

@@ -20,17 +20,19 @@ import { type BulkOrigin, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
-export { answerAddressQuestion } from './addresses/changes.writes.ts';
+export { answerAddressQuestion, recordSamePerson } from './addresses/changes.writes.ts';
 export { recordAddresses, type WrittenPerson } from './addresses/writes.ts';
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { aboutLink, newLink } from './links/rules.ts';
 export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
 export { type AddressChange, changeAddresses } from './mail-status/address-change.writes.ts';
 export {
+  liftRefusals,
   removeMailRefusals,
   storeImportedRefusals,
   storeMailRefusals,
   undoImportedRefusals,
+  unsubscribeAddress,
 } from './mail-status/writes.ts';
 export { type CompanyGrant, endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';

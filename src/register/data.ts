@@ -30,6 +30,7 @@ import { savedViewsData } from './saved-views/data.ts';
 import { settingsData } from './settings/data.ts';
 import { sourcesData } from './sources/data.ts';
 import { submissionsData } from './submissions/data.ts';
+import { subscribersData } from './subscribers/data.ts';
 import { surveyData } from './survey/data.ts';
 import { updatesData } from './updates/data.ts';
 
@@ -55,6 +56,7 @@ export const registerData: readonly DataDeclaration[] = [
   settingsData,
   openData,
   followingData,
+  subscribersData,
   savedViewsData,
   pageViewsData,
   ownPageData,

@@ -27,4 +27,5 @@ export {
   withShortlist,
 } from './shortlist-links/links.component.tsx';
 export { SourceLine, SourceLink } from './sources/citation.component.tsx';
+export { newsBox } from './subscribers/fields.component.ts';
 export { profileFaultText } from './updates/refusal.component.ts';

@@ -333,6 +333,8 @@ export { abroadRefusals, abroadWords, readTerritoryAbroad } from './settings/abr
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
+export { territoriesTakingSubscribers } from './subscribers/queries.ts';
+export { consentWording, subscribePath, subscribersSubject, subscribeTopic } from './subscribers/rules.ts';
 export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
 export { openSurveysOf } from './survey/company.queries.ts';
 export { readCampaigns } from './survey/queries.ts';

@@ -43,6 +43,7 @@ import { searchRoutes } from './search/routes.ts';
 import { settingsRoutes } from './settings/routes.ts';
 import { shortlistRoutes } from './shortlist/routes.ts';
 import { submissionRoutes } from './submissions/routes.ts';
+import { subscriberRoutes } from './subscribers/routes.ts';
 import { surveyRoutes } from './survey/routes.ts';
 import { changeNotice } from './table/history.page.tsx';
 import { tableRoutes } from './table/routes.ts';
@@ -83,6 +84,7 @@ export function registerRoutes(
     ...introductionRoutes,
     ...shortlistRoutes(findCohorts),
     ...followingRoutes,
+    ...subscriberRoutes,
     ...inboxRoutes(online),
     ...profileRoutes({ sections: profileSections, historySources }),
     ...panelRoutes(historySources, contactsAndOthers(registrants)),

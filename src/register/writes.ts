@@ -22,6 +22,11 @@ export {
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
 export { endAddresses } from './contacts/access.writes.ts';
 export { proposeOwnCorrection } from './own-page/correction.writes.ts';
+export {
+  noteSubscriberActive,
+  storeOwnSubscription,
+  storeSubscriptionRequest,
+} from './subscribers/writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(

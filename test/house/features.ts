@@ -97,6 +97,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'reconciliation',
     'shortlist-links',
     'following',
+    'subscribers',
     'directory',
     'saved-views',
     'table',

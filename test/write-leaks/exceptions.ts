@@ -60,6 +60,8 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/acteurs/:slug/mise-en-relation': 'anybody may ask for an introduction',
   '/territoire/mise-en-relation': 'anybody may ask for an introduction',
   '/territoire/mise-en-relation/:token': 'the secret link is the right',
+  '/territoire/rejoindre': 'anybody may ask to join the community',
+  '/territoire/rejoindre/:token': 'the secret link is the right',
   '/territoire/suivre-une-recherche': 'anybody may ask to follow a search',
   '/territoire/suivre-une-recherche/:token': 'the secret link is the right',
   '/acteurs/:slug/revendication': 'anybody may ask to correct an entry',

@@ -14,6 +14,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { contactRetentionYears } from '#people/public.ts';
+import { newsBox } from '#register/parts.tsx';
 import { findEvent } from '../core/queries.ts';
 import { givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { findInvitation } from '../invitations/queries.ts';
@@ -51,9 +52,10 @@ function hasRegistered({ answer }: Invitee): boolean {
 const invitationForm: DeclaredForm<Invited> = fieldForm({
   load: invited,
   revise: ({ answering }) => answering.filling.revision,
-  fields: (_, { answering }) => ({
+  fields: (visit, { answering }) => ({
     person: newPersonField(linkHolderFields, ask.record(linkHolderFields)),
     answered: answersField(answering),
+    news: newsBox(visit),
   }),
   form: ({ lang, path }, { event, invitee }) => ({
     path,
@@ -61,7 +63,7 @@ const invitationForm: DeclaredForm<Invited> = fieldForm({
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
   mails: toSelf,
-  act: async (visit, { event, invitee }, { values: { person, answered }, once }) => {
+  act: async (visit, { event, invitee }, { values: { person, answered, news }, once }) => {
     // Somebody else may hold a forwarded link, and must not think that they were added.
     if (hasRegistered(invitee)) {
       const holder = await findByAddress(visit.ctx, event.id, invitee.email);
@@ -69,7 +71,7 @@ const invitationForm: DeclaredForm<Invited> = fieldForm({
         holder?.name === person.name ? ('ALREADY_DONE' as const) : ('ALREADY_REGISTERED' as const),
       );
     }
-    const request = { eventId: event.id, answered, isInvited: true };
+    const request = { eventId: event.id, answered, isInvited: true, wantsNews: news };
     return register(visit, request, { ...person, email: invitee.email, lang: visit.lang }, once);
   },
   refusals: registrationRefusals,

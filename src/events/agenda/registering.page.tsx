@@ -11,6 +11,7 @@ import { toSelf } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { addressesOf, contactRetentionYears, hasUnconfirmedAddress } from '#people/public.ts';
+import { newsBox } from '#register/parts.tsx';
 import { type OwnDetails, ownDetails } from '#register/public.ts';
 import { givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { type Answering, answersField, openAnswering } from '../questions/answering.component.ts';
@@ -59,11 +60,12 @@ function isForSomebodyElse({ url }: Visit, { own, email }: Registering): boolean
 export const publicForm: DeclaredForm<Registering> = fieldForm({
   load: registering,
   revise: ({ answering }) => answering.filling.revision,
-  fields: ({ lang }, { event, answering }) => {
-    const hint = agendaWords[event.membersOnly ? 'memberAddress' : 'oneAddressEach'][lang];
+  fields: (visit, { event, answering }) => {
+    const hint = agendaWords[event.membersOnly ? 'memberAddress' : 'oneAddressEach'][visit.lang];
     return {
       person: newPersonField(visitorFields, ask.record(visitorFields, { email: { hint } })),
       answered: answersField(answering),
+      news: newsBox(visit),
     };
   },
   form: (visit, thing) => {
@@ -78,8 +80,8 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
   mails: toSelf,
   // With its content in the key, a form that is sent again with a colleague's name is not taken for a second click.
   // Hashed whole, the stored key cannot confirm a guess of what was typed.
-  act: (visit, { event, email }, { values: { person, answered }, key }) => {
-    const request = { eventId: event.id, answered, ownsAddress: person.email === email };
+  act: (visit, { event, email }, { values: { person, answered, news }, key }) => {
+    const request = { eventId: event.id, answered, ownsAddress: person.email === email, wantsNews: news };
     return register(visit, request, { ...person, lang: visit.lang }, sha256(key));
   },
   refusals: registrationRefusals,

@@ -23,6 +23,8 @@ import {
   revokeLinksWhere,
   undoImportedRefusals,
 } from '#people/writes.ts';
+import { consentWording } from '#register/public.ts';
+import { noteSubscriberActive, storeSubscriptionRequest } from '#register/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
@@ -92,6 +94,8 @@ interface RegistrationRequest {
   readonly isInvited?: boolean;
   /** Its author is signed in with this address, so the page may say why it is refused. */
   readonly ownsAddress?: boolean;
+  /** The box for the territory's news was ticked. Leaving it empty withdraws nothing. */
+  readonly wantsNews?: boolean;
 }
 
 interface Target {
@@ -100,14 +104,28 @@ interface Target {
   readonly answered?: Answered | null;
 }
 
+type Registrant = Pick<RegistrationValues, 'name' | 'organisation' | 'lang'> & { readonly email: string };
+
+/** The subscription is confirmed from the registration's own mail. */
+async function requestNews(
+  { ctx, site, tx }: Locked,
+  person: Registrant,
+  isAsked = false,
+): Promise<Locked['newsLink']> {
+  if (!isAsked) return undefined;
+  const wording = consentWording(site.identity.name, person.lang);
+  const { path } = await storeSubscriptionRequest(tx, ctx, { ...person, source: 'event', wording });
+  return { email: person.email, path };
+}
+
 /**
  * A visitor's registration. With a mail server the outcome goes by mail only, so the page tells nobody who is coming or who
  * is a member. Without one, this answers the link's path.
  */
 export function register(
   sender: Sender,
-  { eventId, answered, isInvited, ownsAddress }: RegistrationRequest,
-  person: Pick<RegistrationValues, 'name' | 'organisation' | 'lang'> & { readonly email: string },
+  { eventId, answered, isInvited, ownsAddress, wantsNews }: RegistrationRequest,
+  person: Registrant,
   once: string,
 ): Done<string | null, MailboxBusy> {
   const { ctx, site } = sender;
@@ -125,7 +143,12 @@ export function register(
       const answersByMail = site.mail === 'smtp';
       const same = held.find((row) => isActive(row) && row.email === person.email);
       if (same && answersByMail) {
-        await tell(locked, [same], same.state === 'waiting' ? 'alreadyWaiting' : 'alreadyRegistered');
+        const newsLink = await requestNews(locked, person, wantsNews);
+        await tell(
+          { ...locked, newsLink },
+          [same],
+          same.state === 'waiting' ? 'alreadyWaiting' : 'alreadyRegistered',
+        );
         return ok(null);
       }
       const reader = { db: tx, territory: ctx.territory };
@@ -146,7 +169,8 @@ export function register(
       const id = newId(ctx.now());
       await store({ ...locked, isOwnRequest: true }, [{ ...person, id, state: 'waiting', attended: false }]);
       await storeAnswers(tx, id, answered);
-      await confirm({ ...locked, newId: id }, id);
+      await noteSubscriberActive(tx, ctx, person.email);
+      await confirm({ ...locked, newId: id, newsLink: await requestNews(locked, person, wantsNews) }, id);
       return ok(answersByMail ? null : await addLink(locked, id));
     },
   );

@@ -191,3 +191,8 @@ export const registrationRefusals = {
   },
   SELECTION_CHANGED: listWords.selectionChanged,
 } as const;
+
+export const newsSentence = {
+  fr: 'Vous avez aussi demandé nos actualités. Pour les recevoir, confirmez avec ce lien :',
+  en: 'You also asked for our news. To get it, confirm with this link:',
+} as const;

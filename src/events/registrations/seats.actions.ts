@@ -11,7 +11,14 @@ import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { calendarAttachment, ownCalendarEntry } from './calendar.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { eventMail, mailedEntries, urlOf } from './mail.rules.ts';
-import { calendarSentence, linkSentence, mailWords, ticketSentence, viewOnlySentence } from './messages.ts';
+import {
+  calendarSentence,
+  linkSentence,
+  mailWords,
+  newsSentence,
+  ticketSentence,
+  viewOnlySentence,
+} from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import {
   hasTicket,
@@ -35,6 +42,8 @@ export interface Locked extends Sender {
   readonly event: TerritoryEvent;
   /** The registration that this action has just added. */
   readonly newId?: string;
+  /** Added to the mail to this address, whose owner ticked the box for the news. */
+  readonly newsLink?: { readonly email: string; readonly path: string } | undefined;
 }
 
 /** Adds rows, or sets the state and attendance of stored ones. With `changeId`, it can be undone. */
@@ -90,6 +99,8 @@ export async function tell(
     const lines = [sentence[lang], urlOf(locked, links[index] ?? '', lang)];
     if (hasTicket(event, row)) lines.push(ticketSentence[lang]);
     lines.push('', calendarSentence[lang]);
+    if (locked.newsLink?.email === row.email)
+      lines.push('', newsSentence[lang], urlOf(locked, locked.newsLink.path, lang));
     const details = { note, closing: lines.join('\n'), hasSeat: row.state === 'registered' };
     return {
       ...eventMail(locked, { email: row.email ?? '', lang }, mailWords[kind][lang], details),

@@ -102,7 +102,7 @@ interface Address {
 
 /** A territory's list of people, with the columns `id`, `name` and `email`. Its writers call `recordAddresses`. */
 export interface PeopleList {
-  readonly kind: 'contact' | 'member' | 'registrant';
+  readonly kind: 'contact' | 'member' | 'registrant' | 'subscriber';
   /** A column, or SQL on the table: the id of the row's territory. */
   readonly territory: string;
   readonly where?: string;

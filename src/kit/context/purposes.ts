@@ -18,6 +18,7 @@ export const purposes = [
   'labels',
   'funding',
   'council',
+  'community',
 ] as const;
 export type Purpose = (typeof purposes)[number];
 

@@ -42,6 +42,7 @@ export const frameWords = {
   contact: { fr: 'Contact', en: 'Contact' },
   legal: { fr: 'Mentions légales', en: 'Legal notice' },
   privacy: { fr: 'Données personnelles', en: 'Privacy' },
+  joinCommunity: { fr: 'Rejoindre la communauté', en: 'Join the community' },
   yourRights: { fr: 'Vos droits', en: 'Your rights' },
   sources: { fr: 'Sources', en: 'Sources' },
   saved: { fr: 'Vos modifications sont enregistrées.', en: 'Your changes have been saved.' },

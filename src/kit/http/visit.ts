@@ -91,6 +91,8 @@ export interface SiteFrame {
   readonly accessibility?: 'none' | 'partial' | 'full';
   /** The path of this site's search page. */
   readonly searchPath?: string;
+  /** The path of the form with which a person joins the community, while it is open. */
+  readonly subscribePath?: string | undefined;
   /** The path of this site's link preview images. */
   readonly previewPath?: string;
   readonly toolsOf?: (visit: Visit) => Promise<readonly MandateTools[]>;

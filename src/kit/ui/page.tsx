@@ -400,6 +400,11 @@ function Footer({ visit }: { visit: Visit }) {
               <a href={visit.href('/attestations')}>{w.credentials}</a>
             </li>
           )}
+          {visit.site.subscribePath && (
+            <li>
+              <a href={visit.href(visit.site.subscribePath)}>{w.joinCommunity}</a>
+            </li>
+          )}
           <li>
             <a href={visit.href('/contact')}>{w.contact}</a>
           </li>

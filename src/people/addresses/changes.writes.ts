@@ -35,6 +35,36 @@ export async function applyPlans(tx: Tx, plans: readonly Plan[], revocation: Rev
   await changeAddresses(tx, asked, revocation);
 }
 
+interface SamePerson {
+  /** One of the person's records, which the caller has given the new address. */
+  readonly recordId: string;
+  readonly territoryId: string;
+  readonly from: string;
+  readonly to: string;
+  /** The usual one first. */
+  readonly names: readonly string[];
+  /** Whether mail and registrations follow, as well as refusals. */
+  readonly movesRecords: boolean;
+}
+
+/** For a new address that the person or the team gave as theirs, so that nothing is left to ask. */
+export async function recordSamePerson(tx: Tx, move: SamePerson, revocation: Revocation): Promise<void> {
+  const { recordId, territoryId, from, to, names, movesRecords } = move;
+  const follows = movesRecords ? 'everything' : 'refusals';
+  await changeAddresses(tx, [{ from, to, territoryId, names, follows }], revocation);
+  const name = names[0] ?? null;
+  const change = {
+    recordId,
+    territoryId,
+    formerName: name,
+    formerEmail: from,
+    name,
+    email: to,
+    movesRecords,
+  };
+  await insertChanges(tx, [{ ...change, state: 'confirmed' }], revocation.at);
+}
+
 async function reverseMoves(tx: Tx, changes: readonly Change[], revocation: Revocation): Promise<void> {
   const moves = changes.flatMap((one) => moveOf(one)).map((one) => ({ ...one, from: one.to, to: one.from }));
   await changeAddresses(tx, moves, revocation);

@@ -84,9 +84,8 @@ async function followChanges(
       (byAddress.get(email) ?? []).filter((one) => one.id !== after.id);
     const hasHistory = (email: string, movesRecords: boolean): boolean => {
       const { hasRefusal = false, hasMail = false } = histories?.get(email) ?? {};
-      return (
-        hasRefusal || (movesRecords && (hasMail || holders(email).some((one) => one.kind === 'registrant')))
-      );
+      const hasRecords = holders(email).some(({ kind }) => kind === 'registrant' || kind === 'subscriber');
+      return hasRefusal || (movesRecords && (hasMail || hasRecords));
     };
     // Correcting one registration leaves the person's other ones where they are.
     const mayMoveRecords = isByTeam && after.kind !== 'registrant';

@@ -63,6 +63,26 @@ export async function removeMailRefusals(
   return Number(numAffectedRows);
 }
 
+/** The owner of this address has just confirmed that they want the organisation's mailings. */
+export async function liftRefusals(tx: Tx, organisationId: string, email: string): Promise<void> {
+  const address = hashedAddress(email);
+  await sql`delete from people.unsubscription where mailbox_hash = ${address.mailboxHash}`.execute(tx);
+  await sql`update people.address_change set own_unsubscription = false
+    where state = 'asked' and mailbox_hash = ${address.mailboxHash}`.execute(tx);
+  await removeMailRefusals(tx, organisationId, [address]);
+}
+
+/** For the owner of this address. It also cancels their bulk mail that has not left. */
+export async function unsubscribeAddress(tx: Tx, email: string, at: Date): Promise<void> {
+  const { mailboxHash } = hashedAddress(email);
+  await sql`insert into people.unsubscription (mailbox_hash, at) values (${mailboxHash}, ${at})
+    on conflict do nothing`.execute(tx);
+  await sql`update people.address_change set own_unsubscription = true
+    where state = 'asked' and mailbox_hash = ${mailboxHash}`.execute(tx);
+  const theirs = sql`select message_id from people.unsubscribe_link where mailbox_hash = ${mailboxHash}`;
+  await dropMessages(tx, sql`body <> '' and id in (${theirs})`, 'refused');
+}
+
 export async function storeImportedRefusals(
   tx: Tx,
   { territory, now }: Pick<Ctx, 'territory' | 'now'>,

@@ -63,6 +63,7 @@ export const directoryPages: PublicPages = {
     '/territoire/perimetre',
     '/territoire/taxonomie',
     '/territoire/adherer',
+    '/territoire/rejoindre',
     '/territoire/ajouter-mon-entreprise',
   ],
   notIndexed: [

@@ -20,6 +20,7 @@ import { submitCompany } from '../submissions/actions.ts';
 import { sentText } from '../submissions/form.page.tsx';
 import { submissionRefusals } from '../submissions/messages.ts';
 import { submissionFields } from '../submissions/queries.ts';
+import { subscribeWords } from '../subscribers/messages.ts';
 import type { Values } from '../survey/questions.rules.ts';
 import { joiningWords as w } from './messages.ts';
 import { rateField } from './rate.component.ts';
@@ -83,9 +84,16 @@ export const joiningForm: ActScreens = fieldScreens({
       crumbs: directoryCrumbs(lang),
       sent: isSent ? sentText(visit) : null,
       before: !isSent && (
-        <p>
-          <a href={visit.href(companyHomePath)}>{w.signIn[lang]}</a>
-        </p>
+        <>
+          <p>
+            <a href={visit.href(companyHomePath)}>{w.signIn[lang]}</a>
+          </p>
+          {visit.site.subscribePath && (
+            <p>
+              <a href={visit.href(visit.site.subscribePath)}>{subscribeWords.asPerson[lang]}</a>
+            </p>
+          )}
+        </>
       ),
       values: { rate: rates.length === 1 ? rates[0] : null },
       button: w.send[lang],

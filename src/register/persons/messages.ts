@@ -18,6 +18,7 @@ export const personWords = {
   contact: { fr: 'Contact', en: 'Contact' },
   member: { fr: 'Adhérent', en: 'Member' },
   registrant: { fr: 'Inscrit à un événement', en: 'Event registrant' },
+  subscriber: { fr: 'Abonné', en: 'Subscriber' },
   organisation: { fr: 'Organisation', en: 'Organisation' },
   organisations: { fr: 'Organisations', en: 'Organisations' },
   jobTitle: { fr: 'Fonction', en: 'Job title' },

@@ -1,4 +1,4 @@
-// The territory's people, read from its contacts, memberships and registrations. No table holds them.
+// The territory's people, read from its contacts, memberships, registrations and subscribers.
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
@@ -34,6 +34,7 @@ function personRows(ctx: PersonReader, registrants: Registrants): RawBuilder<unk
     left join register.actor as kept on kept.id = a.survivor_id where ${owned(ctx, 'a')} and c.deleted_at is null
     union all select id, 'member', email, name, organisation, coalesce(email, holder::text) from register.membership
     where ${owned(ctx)} and deleted_at is null and coalesce(email, name) is not null and ${hasArea(ctx, 'members')}
+    union all select id, 'subscriber', email, name, organisation, email from register.subscriber where ${owned(ctx)} and state = 'listed'
     union all select id, 'registrant', email, name, organisation, coalesce(email, id::text)
     from (${registrants.rows(territoryOf(ctx))}) as registrant where ${hasArea(ctx, 'events')}) as person`;
 }

@@ -1,7 +1,7 @@
-/** A contact, a membership or a registration. Those of one address are one person's. */
+/** A contact, a membership, a registration or a subscriber. Those of one address are one person's. */
 export interface PersonRow {
   readonly id: string;
-  readonly kind: 'contact' | 'member' | 'registrant';
+  readonly kind: 'contact' | 'member' | 'registrant' | 'subscriber';
   readonly email: string | null;
   readonly name: string | null;
   readonly organisation: string | null;

@@ -53,6 +53,8 @@ import { summariesPath } from '../settings/summaries-path.rules.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
 import { translationsPath, translationWords } from '../settings/translations.messages.ts';
 import { untranslatedNames } from '../settings/translations.queries.ts';
+import { subscribeSettingsWords } from '../subscribers/messages.ts';
+import { subscribeSettingsPath } from '../subscribers/rules.ts';
 import { campaignWords } from '../survey/messages.ts';
 import { countToTranslate } from '../translations/queries.ts';
 import { countStale } from '../updates/review.queries.ts';
@@ -97,6 +99,7 @@ const tools: readonly Tool[] = [
   }),
   { ...setting(duesSettingsPath, companySettingsWords.dues, companySettingsWords.duesLead), area: 'members' },
   setting(companySettingsPath, companySettingsWords.title, companySettingsWords.lead),
+  setting(subscribeSettingsPath, subscribeSettingsWords.title, subscribeSettingsWords.lead),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux organisations, privées ou publiques.',
     en: 'Add your own columns to organisations, private or public.',

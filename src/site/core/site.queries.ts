@@ -13,6 +13,7 @@ import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
 import { callsTopic, publicCallOwners } from '#outreach/public.ts';
 import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts';
+import { subscribePath, subscribeTopic, territoriesTakingSubscribers } from '#register/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
 import { accessibilityLevel, type LegalSettings } from './legal.rules.ts';
@@ -48,6 +49,8 @@ export interface SiteState extends SiteSettings {
   readonly stoppedCouncilId: string | undefined;
   /** The territories that have a public event. */
   readonly agendas: ReadonlySet<string>;
+  /** Those that a person can join. */
+  readonly takingSubscribers: ReadonlySet<string>;
   /** Those that have a published annual report. */
   readonly reports: ReadonlySet<string>;
   /** Those whose site has a call that gives a place; an instance without a territory is under ''. */
@@ -69,6 +72,7 @@ export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Pr
     live.version(agendaTopic),
     live.version(reportsTopic),
     live.version(callsTopic),
+    live.version(subscribeTopic),
   );
   const cache = cacheOf(live);
   const read = (): Promise<SiteState> => cache.get('', String(version), () => readState(ctx));
@@ -121,6 +125,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
     areasOff,
     stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
+    takingSubscribers: await territoriesTakingSubscribers(ctx),
     reports,
     linkedPages,
     calls: new Set(callOwners.flatMap((id) => id ?? ['', main?.id ?? ''])),
@@ -219,7 +224,9 @@ export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
   const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang);
   linksOfState(state).set(key, links);
   const accessibility = accessibilityLevel(state.legal, visit.ctx.now());
-  return { ...visit.site, ...links, isCopy: state.isCopy, accessibility };
+  const isJoinable = visit.site.mail !== 'none' && state.takingSubscribers.has(territory?.id ?? '');
+  const joining = { subscribePath: isJoinable ? sitePath(state, territory, subscribePath) : undefined };
+  return { ...visit.site, ...links, ...joining, isCopy: state.isCopy, accessibility };
 }
 
 function pageEntries(state: SiteState, territory: Scope | undefined, placement: Placement): MenuEntry[] {

@@ -143,6 +143,25 @@ export const purposeWords: Readonly<Record<Purpose, PurposeWords>> = {
     },
     recipients: { fr: 'Le service de messagerie.', en: 'The mail provider.' },
   },
+  community: {
+    title: { fr: 'Actualités de la communauté', en: 'Community news' },
+    aim: {
+      fr: 'Envoyer les actualités et les invitations aux personnes qui les ont demandées.',
+      en: 'Send news and invitations to the people who asked for them.',
+    },
+    people: {
+      fr: 'Abonnés et personnes ajoutées par l’équipe.',
+      en: 'Subscribers and people added by the team.',
+    },
+    data: {
+      fr: 'Courriel, nom, organisation, étiquettes, langue, date et texte de l’accord. Fournis par la personne, ou saisis et importés par l’équipe. Une demande non confirmée est effacée après 7 jours.',
+      en: 'Email, name, organisation, tags, language, and the date and wording of the consent. From the person, or entered and imported by the team. An unconfirmed request is deleted after 7 days.',
+    },
+    recipients: {
+      fr: 'L’équipe du territoire et le service de messagerie.',
+      en: 'The territory’s team and the mail provider.',
+    },
+  },
   members: {
     title: { fr: 'Gestion des adhésions', en: 'Managing memberships' },
     aim: {

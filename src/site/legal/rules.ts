@@ -13,6 +13,7 @@ export const legalPaths = {
 const ownBases: Readonly<Partial<Record<Purpose, LegalBasis>>> = {
   introductions: 'consent',
   alerts: 'consent',
+  community: 'consent',
   members: 'contract',
 };
 

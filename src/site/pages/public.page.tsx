@@ -4,6 +4,7 @@ import { listOpenCalls } from '#intake/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
@@ -47,7 +48,7 @@ export function Hero(
       <div class="hero-inner">
         <Titles {...props} heading={{ ...heading, kicker: heading.kicker ?? signature }} within="hero" />
         {props.search}
-        <Buttons {...props} />
+        <Buttons {...props} joinPath={visit.site.subscribePath} />
       </div>
       {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
     </section>
@@ -84,8 +85,13 @@ function Titles({ visit, heading: { kicker, title, lead }, within }: Placed): VN
   );
 }
 
-function Buttons({ visit, heading: { links }, editor }: Props): VNode | null {
-  if (!links && !editor) return null;
+function Buttons({
+  visit,
+  heading: { links },
+  editor,
+  joinPath,
+}: Props & { readonly joinPath?: string | undefined }): VNode | null {
+  if (!links && !editor && !joinPath) return null;
   return (
     <div class="page-actions">
       {links
@@ -101,6 +107,11 @@ function Buttons({ visit, heading: { links }, editor }: Props): VNode | null {
             {label[visit.lang]}
           </a>
         ))}
+      {joinPath && !links?.some(({ address }) => joinPath.endsWith(address)) && (
+        <a class="button" data-kind={links?.length ? 'secondary' : undefined} href={visit.href(joinPath)}>
+          {frameWords.joinCommunity[visit.lang]}
+        </a>
+      )}
       {editor && (
         <a class="button" data-kind="secondary" href={visit.href(editor)}>
           {pageWords.edit[visit.lang]}

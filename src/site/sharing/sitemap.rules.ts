@@ -49,6 +49,7 @@ const notCrawled = [
   '/journal',
   '/financements/verification',
   '/territoire/suivre-une-recherche',
+  '/territoire/rejoindre/',
   '/*?company=',
 ];
 

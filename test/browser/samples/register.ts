@@ -51,6 +51,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/ma-liste': '/territoire/ma-liste?company=lumivane-fictive&company=minalogic',
   '/territoire/ma-liste.pdf': null,
   '/territoire/suivre-une-recherche/:token': null,
+  '/territoire/rejoindre/:token': null,
   '/acteurs.atom': null,
   '/territoire/mises-en-relation/selection/suivi':
     '/territoire/mises-en-relation/selection/suivi?selection=tout',

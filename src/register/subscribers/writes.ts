@@ -1,0 +1,172 @@
+// Every write to `register.subscriber`. They run in the caller's transaction.
+import { type RawBuilder, sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { AddressMove } from '#kit/context/declaration-shape.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
+import { found } from '#kit/http/stop.ts';
+import { isAnotherPerson } from '#kit/imports/person-names.ts';
+import { liftRefusals, newLink, recordAddresses, storeLinks } from '#people/writes.ts';
+import { subscriberLinkKind } from './link-kind.rules.ts';
+import {
+  mergedSubscriber,
+  newSubscriber,
+  type OwnSubscription,
+  type Subscriber,
+  subscribePath,
+  withTags,
+} from './rules.ts';
+import { subscriberColumns } from './tables.ts';
+
+type Writer = Pick<Ctx, 'territory' | 'now' | 'data'>;
+
+/** Makes the writes wait for each other, so that limits hold and no change of tags is lost. */
+export async function lockSubscribers(tx: Tx): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtext('register.subscriber'))`.execute(tx);
+}
+
+type Stored = Subscriber & { readonly territoryId: string };
+
+export async function listedWhere(tx: Tx, which: RawBuilder<unknown>): Promise<Stored[]> {
+  const { rows } = await sql<Stored>`select ${sql.raw(subscriberColumns)}, territory_id as "territoryId"
+    from register.subscriber where state = 'listed' and (${which}) order by id`.execute(tx);
+  return rows;
+}
+
+async function upsertSubscribers(
+  tx: Tx,
+  territoryId: string,
+  rows: readonly Subscriber[],
+  at: Date,
+): Promise<void> {
+  if (rows.length === 0) return;
+  await sql`insert into register.subscriber (id, territory_id, state, email, name, first_name, organisation, tags, lang,
+      consent_source, consent_text, consented_on, created_at, active_at, imported)
+    select id, ${territoryId}::uuid, 'listed', email, name, "firstName", organisation, tags, lang,
+      consent ->> 'source', consent ->> 'text', (consent ->> 'on')::date, ${at}::timestamptz, ${at}::timestamptz, imported
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given
+      (id uuid, email text, name text, "firstName" text, organisation text, tags text[], lang text, consent jsonb, imported jsonb)
+    on conflict (id) do update set email = excluded.email, name = excluded.name, first_name = excluded.first_name,
+      organisation = excluded.organisation, tags = excluded.tags, lang = excluded.lang, consent_source = excluded.consent_source,
+      consent_text = excluded.consent_text, consented_on = excluded.consented_on, imported = excluded.imported`.execute(
+    tx,
+  );
+}
+
+/** For the team: adds these people, or replaces those who have their ids. It changes no address and lifts no refusal. */
+export async function storeSubscribers(tx: Tx, ctx: Writer, rows: readonly Subscriber[]): Promise<void> {
+  const at = ctx.now();
+  const { rows: held } = await sql<{ id: string }>`select id from register.subscriber where ${among(
+    'id',
+    rows.map((row) => row.id),
+  )}`.execute(tx);
+  const heldIds = new Set(held.map((row) => row.id));
+  await upsertSubscribers(tx, found(ctx.territory).id, rows, at);
+  const added = rows.flatMap(({ id }) => (heldIds.has(id) ? [] : { id, before: null }));
+  await recordAddresses(tx, added, { at, data: ctx.data });
+}
+
+export async function deleteSubscribers(tx: Tx, ids: readonly string[]): Promise<void> {
+  await sql`delete from register.subscriber where ${among('id', ids)}`.execute(tx);
+}
+
+/** The person did something themselves, so the retention period starts again. */
+export async function noteSubscriberActive(tx: Tx, ctx: Writer, email: string): Promise<void> {
+  await sql`update register.subscriber set active_at = ${ctx.now()}
+    where territory_id = ${found(ctx.territory).id} and email = ${email} and state = 'listed'`.execute(tx);
+}
+
+/**
+ * Subscribes somebody who has just proved that the address is theirs, and answers their id. Nothing else lifts a refusal that
+ * the person made.
+ */
+export async function storeOwnSubscription(tx: Tx, ctx: Writer, given: OwnSubscription): Promise<string> {
+  const [territoryId, at, email] = [found(ctx.territory).id, ctx.now(), given.email.toLowerCase()];
+  await lockSubscribers(tx);
+  const [held = newSubscriber(newId(at), email)] = await listedWhere(
+    tx,
+    sql`territory_id = ${territoryId} and email = ${email}`,
+  );
+  const keepsFirstName = !isAnotherPerson(held.name, given.name ?? null);
+  const row: Subscriber = {
+    ...held,
+    name: given.name ?? held.name,
+    firstName: given.firstName ?? (keepsFirstName ? held.firstName : null),
+    organisation: given.organisation ?? held.organisation,
+    tags: withTags(held.tags, given.tags ?? []),
+    lang: given.lang,
+    consent: { source: given.source, text: given.wording, on: civilDay(at) },
+    imported: null,
+  };
+  await upsertSubscribers(tx, territoryId, [row], at);
+  await noteSubscriberActive(tx, ctx, email);
+  await liftRefusals(tx, territoryId, email);
+  return row.id;
+}
+
+export interface RequestLink {
+  /** Without the territory's prefix. */
+  readonly path: string;
+  readonly expiresAt: Date;
+}
+
+/** A subscription or a change of address, which waits until its link is confirmed. The caller mails the link. */
+export async function storeSubscriptionRequest(
+  tx: Tx,
+  ctx: Writer,
+  given: OwnSubscription | { readonly email: string; readonly replaces: string },
+): Promise<RequestLink> {
+  const at = ctx.now();
+  const link = newLink(subscriberLinkKind, at);
+  const asked =
+    'replaces' in given
+      ? { replaces: given.replaces }
+      : {
+          name: given.name ?? null,
+          first_name: given.firstName ?? null,
+          organisation: given.organisation ?? null,
+          tags: given.tags ?? [],
+          lang: given.lang,
+          consent_source: given.source,
+          consent_text: given.wording,
+        };
+  const row = {
+    id: newId(at),
+    territory_id: found(ctx.territory).id,
+    state: 'requested',
+    email: given.email,
+  };
+  await storeLinks(tx, [{ link, ...row, ...asked, created_at: at, active_at: at }]);
+  return { path: `${subscribePath}/${link.secret}`, expiresAt: link.expiresAt };
+}
+
+/** A row follows its person to a new address, and is merged with the one that is there. One under another name stays. */
+export async function moveSubscribers(tx: Tx, moves: readonly AddressMove[], at: Date): Promise<void> {
+  if (moves.length === 0) return;
+  const emails = moves.flatMap(({ from, to }) => [from, to]);
+  const rows = await listedWhere(tx, sql`email in (select unnest(${emails}::text[]))`);
+  const byAddress = Map.groupBy(rows, (row) => row.email);
+  for (const { from, to, territoryId, names = [] } of moves) {
+    const isTheirs = (row: Stored): boolean =>
+      row.territoryId === (territoryId ?? row.territoryId) &&
+      (names.length === 0 || names.some((name) => !isAnotherPerson(name, row.name)));
+    for (const row of (byAddress.get(from) ?? []).filter(isTheirs)) await moveSubscriber(tx, row, to, at);
+  }
+}
+
+/** The link that was mailed to the former address stops working. */
+export async function moveSubscriber(tx: Tx, { id, email }: Subscriber, to: string, at: Date): Promise<void> {
+  const [row] = await listedWhere(tx, sql`id = ${id} and email = ${email}`);
+  if (!row || email === to) return;
+  const [there] = await listedWhere(tx, sql`territory_id = ${row.territoryId} and email = ${to}`);
+  const { rows: gone } = await sql<{ activeAt: Date }>`
+    delete from register.subscriber where id = ${there?.id ?? null} returning active_at as "activeAt"`.execute(
+    tx,
+  );
+  await upsertSubscribers(tx, row.territoryId, [{ ...mergedSubscriber(row, there ?? row), email: to }], at);
+  await sql`update register.subscriber
+    set token_hash = null, expires_at = null, active_at = greatest(active_at, ${gone[0]?.activeAt ?? null}::timestamptz)
+    where id = ${id}`.execute(tx);
+}
