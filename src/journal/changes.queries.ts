@@ -40,6 +40,22 @@ export async function hasOnlyEventsAfter(
   return rows.length === 0;
 }
 
+/** How many rows came after that one, not counting those under these subjects that sealed nothing in this schema. */
+export async function countEntriesAfter(
+  { db }: Pick<Ctx, 'db'>,
+  seq: bigint,
+  except: { readonly subjects: readonly string[]; readonly unlessSealing: string },
+): Promise<number> {
+  const prefixes = except.subjects.map((one) => `${one}/`);
+  const { rows } = await sql<{ count: number }>`
+    select count(*)::integer as count from journal.entry as e
+    where e.seq > ${seq} and (not (e.subject || '/') ^@ any(${prefixes}::text[])
+      or exists (select from journal.seal as s where s.batch = e.batch and s.name ^@ ${`${except.unlessSealing}.`}))`.execute(
+    db,
+  );
+  return rows[0]?.count ?? 0;
+}
+
 /** About 100,000 rows. */
 const sealBytesMax = 10_000_000;
 

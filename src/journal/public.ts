@@ -9,6 +9,7 @@ export {
 } from './chain.queries.ts';
 export { entryHash, type Json, madePrivate, withholdsAuthor } from './chain.rules.ts';
 export {
+  countEntriesAfter,
   hasOnlyEventsAfter,
   headHash,
   isInTransaction,

@@ -90,7 +90,10 @@ export async function storeFigures(
     await sql`insert into register.actor_figure (id, actor_id, indicator_id, measure, kind, period, number, amount_cents, words,
         unknown_reason, note, source_id, mark, read_on, replaces, import_id, line, mandate_id, entered_at)
       -- A correction stays with the profile and the indicator that what it replaces was entered for, merged since or not.
-      select one.id, coalesce((select r.actor_id from register.actor_figure as r where r.id = one.replaces), one.actor_id), coalesce((select r.indicator_id from register.actor_figure as r where r.id = one.replaces), one.indicator_id),
+      select one.id, coalesce((select r.actor_id from register.actor_figure as r
+          where one.replaces is not null and r.id = one.replaces), one.actor_id),
+        coalesce((select r.indicator_id from register.actor_figure as r
+          where one.replaces is not null and r.id = one.replaces), one.indicator_id),
         one.measure, one.kind, one.period, one.number::numeric,
         one.amount_cents::bigint, one.words, one.unknown_reason, one.note, ${origin.sourceId}::uuid, ${origin.mark},
         ${origin.readOn}::date, one.replaces, ${origin.importId}::uuid, one.line, ${origin.mandateId}::uuid,

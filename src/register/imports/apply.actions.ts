@@ -1,4 +1,3 @@
-import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Sequence } from '#kit/base/sequence.ts';
@@ -17,6 +16,7 @@ import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { openWriter } from '../table/change.actions.ts';
 import type { Ticked } from './batches/identify.queries.ts';
 import { takePlan } from './batches/kept-plan.actions.ts';
+import { analyzeActors, analyzeFilledTables } from './batches/statistics.actions.ts';
 import { readStoredRows } from './batches/stored-rows.actions.ts';
 import { writePlan } from './batches/write-plan.actions.ts';
 import { storeKeptApart } from './identity/kept-apart.actions.ts';
@@ -28,10 +28,6 @@ import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
 
 export type ApplyRefusal = Repeated | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_MOVED' | 'NOTHING_TO_IMPORT';
-
-// The embedded database never gathers statistics by itself. Without them it expects one actor per territory, and picks
-// quadratic joins. They are refreshed after each import once the instance has this many actors.
-const analysedFrom = 500;
 
 export interface Confirmation extends Ticked {
   readonly id: string;
@@ -88,17 +84,13 @@ export async function applyImport(
       await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
       await discardFile(tx, held, at);
       if (plan.counts.created > 0) await analyzeActors(tx);
+      await analyzeFilledTables(tx, plan.counts.created + plan.counts.updated);
       await linkNamedMembers(tx, ctx);
       return ok(plan.counts);
     },
   });
   await removeDiscardedUploads(ctx, at);
   return done;
-}
-
-export async function analyzeActors(tx: Tx): Promise<void> {
-  const { rows } = await sql`select from register.actor offset ${analysedFrom - 1} limit 1`.execute(tx);
-  if (rows.length > 0) await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
 }
 
 function hasTicks({ accepted, same, apart, replaced, which }: Confirmation): boolean {

@@ -26,6 +26,7 @@ import { storeSource } from '../sources/actions.ts';
 import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
 import { openWriter } from '../table/change.actions.ts';
 import { settleImport } from './apply.actions.ts';
+import { analyzeFilledTables } from './batches/statistics.actions.ts';
 import { clearPreview, storeChoices } from './choices.actions.ts';
 import { markLocalSites } from './facts/local-sites.actions.ts';
 import { createCompanies, withPlaces, withProfiles } from './facts/new-companies.actions.ts';
@@ -194,6 +195,7 @@ export async function applyFactsImport(
       await supersede(tx, 'fact', dropped, origin);
       await markLocalSites(writer, layout, 'local_site');
       await storeList(tx, id, 'left_out', plan.leftOut);
+      await analyzeFilledTables(tx, plan.facts.length);
       return ok(null);
     },
     constraints: { company_fact_withdrawn_once: { field: null, code: 'CHANGED_SINCE' } },

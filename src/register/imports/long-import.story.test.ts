@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
-import { verifyAll } from '#journal/public.ts';
+import { sql } from 'kysely';
+import { journalPosition, verifyAll } from '#journal/public.ts';
+import { record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { keptFromRows } from './batches/kept-plan.actions.ts';
+import { keepPlan, keptFromRows, takePlan } from './batches/kept-plan.actions.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 
 const names = Array.from(
@@ -47,8 +50,31 @@ onPeople(
     assert.equal(await listed(), before + names.length);
     const rows = await storedRows(world, 'register.import_row', { import_id: id });
     assert.equal(new Set(rows.map((row) => row['actor_id'])).size, names.length);
+    const sizes = sql`select from pg_class where oid = 'register.field_value'::regclass and reltuples >= ${names.length}`;
+    assert.equal(
+      (await sizes.execute(world.ctx.db)).rows.length,
+      1,
+      'the next pages are planned on the new sizes',
+    );
     await lead.send(done.form(importStepsWords.undo), {});
     assert.equal(await listed(), before + 1);
     assert.equal((await verifyAll(world.ctx)).records.intact, true);
+  },
+);
+
+onPeople(
+  'a kept plan outlives what other modules do, and no write of people or the register',
+  async (world) => {
+    const plan = { rows: names };
+    const takenAfter = async (...subjects: string[]) => {
+      const { seq: since } = await journalPosition(world.ctx);
+      for (const subject of subjects)
+        await record(world.ctx, { event: 'thing.done', subject }, async () => ok(null));
+      keepPlan(world.ctx, { importId: 'import', mandateId: 'mandate', since, plan });
+      return takePlan(world.ctx, 'import', 'mandate');
+    };
+    assert.equal(await takenAfter('network/member/1', 'register/import/1', 'council/sitting/1'), plan);
+    assert.equal(await takenAfter('register/import/1', 'register/actor/1'), null);
+    assert.equal(await takenAfter('register/import/1', 'people/person/1'), null);
   },
 );

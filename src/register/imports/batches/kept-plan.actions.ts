@@ -1,11 +1,17 @@
 // The plan of the last long preview is kept, with its rows in a temporary file, so that confirming it does not compute it again.
-import { journalPosition } from '#journal/public.ts';
+import { countEntriesAfter } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ImportPlan } from '../plan.queries.ts';
 
 /** A shorter list is planned again in less time than a page takes. */
 export const keptFromRows = 500;
 const keptMs = 10 * 60_000;
+
+/** A plan reads nothing of these modules. Some of their actions also write in the register. */
+const unrelated = {
+  subjects: ['champions', 'council', 'funding', 'jury', 'network', 'outreach'],
+  unlessSealing: 'register',
+} as const;
 
 export interface KeptPlan {
   readonly importId: string;
@@ -32,7 +38,7 @@ export function forgetPlan({ live }: Pick<Ctx, 'live'>, importId: string): void 
   kept.delete(live);
 }
 
-/** The plan of this preview, if the journal has had no row since but the preview's own. It is given once. */
+/** The plan of this preview, if the journal has had no row since but the preview's own and unrelated ones. It is given once. */
 export async function takePlan(
   ctx: Pick<Ctx, 'live' | 'db'>,
   importId: string,
@@ -41,5 +47,5 @@ export async function takePlan(
   const one = kept.get(ctx.live);
   forgetPlan(ctx, importId);
   if (one?.importId !== importId || one.mandateId !== mandateId) return null;
-  return (await journalPosition(ctx)).seq === one.since + 1n ? one.plan : null;
+  return (await countEntriesAfter(ctx, one.since, unrelated)) === 1 ? one.plan : null;
 }

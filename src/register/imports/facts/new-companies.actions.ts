@@ -14,7 +14,7 @@ import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { NotLocalCode } from '../../model/import-row.rules.ts';
 import { perimeterCodes } from '../../places/perimeter.queries.ts';
 import type { Writer } from '../../table/change.actions.ts';
-import { analyzeActors } from '../apply.actions.ts';
+import { analyzeActors } from '../batches/statistics.actions.ts';
 import { writePlan } from '../batches/write-plan.actions.ts';
 import { actorsTargetOf } from '../choices.actions.ts';
 import { earlierChoices } from '../choices.queries.ts';
