@@ -2,7 +2,10 @@
 import { heapLimit, watchMemory } from '#cli/memory-watch.ts';
 import { runInProcess } from '#cli/run-in-process.ts';
 
-watchMemory(heapLimit([process.env['NODE_OPTIONS'], ...process.execArgv].join(' ')));
+watchMemory(
+  heapLimit([process.env['NODE_OPTIONS'], ...process.execArgv].join(' ')),
+  !process.env['DATABASE_URL'],
+);
 
 // Whoever reads may have enough (`| head`): that is no failure of the command.
 process.stdout.on('error', () => process.exit(0));

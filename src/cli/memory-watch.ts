@@ -6,12 +6,11 @@ import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { beforeEachProcess, runOneProcessAtATime } from '#kit/base/job-process.ts';
-import { type RoomMaker, setRoomMaker } from '#kit/base/memory-room.ts';
-import { dropUnusedValues } from '#kit/cache/cache.ts';
+import { dropUnusedValues, type RoomMaker, setRoomMaker, setSmallHost } from '#kit/base/memory-room.ts';
 
 const mebibyte = 2 ** 20;
 
-/** Below this, child processes run one at a time. */
+/** Below this, child processes run one at a time, and the embedded database keeps less in memory. */
 const smallMemoryBytes = 800 * mebibyte;
 
 /** From each share of the limit, how long a cached value may stay unused. */
@@ -50,6 +49,11 @@ export function memoryLimit(
 export function idleLimit(heap: number, buffers: number, limit: number): number | null {
   const used = Math.max(heap, (heap + buffers) / withBuffersFactor);
   return idleLimits.find(({ share }) => used >= share * limit)?.ms ?? null;
+}
+
+/** The embedded database is outside the heap: the process may fill its container while the heap has room. */
+function residentIdleLimit(resident: number, memory: number): number | null {
+  return resident >= 0.85 * memory ? 5_000 : null;
 }
 
 /** Gives free pages back to the system, which V8 otherwise does only when idle. It stops the thread for up to a few seconds. */
@@ -107,11 +111,12 @@ const ownHeap: Heap = {
   },
 };
 
-export function watchMemory(heap: number): void {
+export function watchMemory(heap: number, hasEmbedded: boolean): void {
   const memory = memoryLimit(heap);
   // A heap that was set too large for its container must not be filled.
   const limit = Math.min(heap, memory / 2);
   setRoomMaker(roomMaker(Math.min(heap, (memory / 2) * withBuffersFactor), ownHeap));
+  setSmallHost(memory < smallMemoryBytes);
   runOneProcessAtATime(memory < smallMemoryBytes);
   beforeEachProcess((megabytes) => shrinkTo(memory - megabytes * mebibyte));
   new PerformanceObserver((list) => {
@@ -121,6 +126,8 @@ export function watchMemory(heap: number): void {
     if (!kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) return;
     const { used_heap_size, external_memory } = getHeapStatistics();
     const ms = idleLimit(used_heap_size, external_memory, limit);
-    if (ms !== null) dropUnusedValues(ms);
+    const residentMs = hasEmbedded ? residentIdleLimit(process.memoryUsage.rss(), memory) : null;
+    if (ms !== null || residentMs !== null)
+      dropUnusedValues(Math.min(ms ?? Infinity, residentMs ?? Infinity));
   }).observe({ entryTypes: ['gc'] });
 }

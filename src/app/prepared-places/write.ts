@@ -6,6 +6,7 @@ import {
   type PlaceTable,
   partOfKey,
 } from '#kit/base/prepared-places.ts';
+import { abroadTables } from './cities-abroad.ts';
 import { communeTables } from './communes.ts';
 import { grouped } from './grouped.ts';
 import { outlineTables } from './outlines.ts';
@@ -15,6 +16,7 @@ const tables: Record<PlaceTable, ReadonlyMap<string, unknown>> = {
   ...outlineTables(),
   ...communeTables(),
   ...townTables(),
+  ...abroadTables(),
 };
 
 const contents: PlacesContents = {};

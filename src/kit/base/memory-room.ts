@@ -15,10 +15,43 @@ export function setRoomMaker(maker: RoomMaker | null): void {
   makeRoom = maker;
 }
 
+let hasLittleMemory = false;
+
+export function setSmallHost(isSmall: boolean): void {
+  hasLittleMemory = isSmall;
+}
+
+/** Whether there is no room for a second embedded database beside the first. */
+export function isSmallHost(): boolean {
+  return hasLittleMemory;
+}
+
 /** Fewer rows are never refused, so that signing in, saving a form and the refusal's own page keep working. */
 const manyRows = 500;
 
 /** Throws `MemoryShort` unless there is room to compute from so many rows. */
 export function requireRoom(rows: number, bytesEach = 150): void {
   if (rows >= manyRows && makeRoom?.(rows * bytesEach) === false) throw new MemoryShort();
+}
+
+/** Holds values that can be computed or read again, and gives them up when memory is short. */
+export interface DroppingStore {
+  /** Forgets the values that were last asked for at or before this time, by `performance.now()`. */
+  dropUnused(since: number): void;
+}
+
+/** Held weakly, so that a store that nothing uses is freed. */
+const stores = new Set<WeakRef<DroppingStore>>();
+const forget = new FinalizationRegistry((reference: WeakRef<DroppingStore>) => stores.delete(reference));
+
+export function dropWhenMemoryIsShort(store: DroppingStore): void {
+  const reference = new WeakRef(store);
+  stores.add(reference);
+  forget.register(store, reference);
+}
+
+/** Drops from every listed store the values that were not asked for in the last `ms` milliseconds. */
+export function dropUnusedValues(ms: number): void {
+  const since = performance.now() - ms;
+  for (const store of stores) store.deref()?.dropUnused(since);
 }

@@ -1,5 +1,6 @@
 // Reads the places that src/app/prepared-places/ computes at build time, each part when it is first needed.
 import { openSync, readSync } from 'node:fs';
+import { type DroppingStore, dropWhenMemoryIsShort } from './memory-room.ts';
 import { placesFile } from './places-file.ts';
 
 const departmentOf = (commune: string): string => commune.slice(0, /^9[78]/.test(commune) ? 3 : 2);
@@ -22,6 +23,8 @@ export const partOfKey = {
   townBounds: onePart,
   outlines: itself,
   world: onePart,
+  citiesAbroad: firstTwo,
+  countryCentres: onePart,
 } as const;
 
 export type PlaceTable = keyof typeof partOfKey;
@@ -55,13 +58,22 @@ function readJson<Value>(descriptor: number, position: number, length: number): 
   return JSON.parse(bytes.toString('utf8', 0, readSync(descriptor, bytes, 0, length, position))) as Value;
 }
 
-/** A key always gives the same object. `keys` and `values` read the whole table. */
-export class PreparedMap<Value> {
+interface UsedPart<Value> {
+  readonly entries: ReadonlyMap<string, Value>;
+  usedAt: number;
+}
+
+/** A key always gives the same object, for as long as anything holds it. `keys` and `values` read the whole table. */
+export class PreparedMap<Value> implements DroppingStore {
   readonly #table: PlaceTable;
-  readonly #parts = new Map<string, ReadonlyMap<string, Value>>();
+  readonly #parts = new Map<string, UsedPart<Value>>();
+  readonly #dropped = new Map<string, WeakRef<ReadonlyMap<string, Value>>>();
+  /** Keeps a dropped part in memory while one of its objects is. */
+  readonly #partOfValue = new WeakMap<object, ReadonlyMap<string, Value>>();
 
   constructor(table: PlaceTable) {
     this.#table = table;
+    dropWhenMemoryIsShort(this);
   }
 
   get(key: string): Value | undefined {
@@ -82,14 +94,31 @@ export class PreparedMap<Value> {
 
   part(name: string): ReadonlyMap<string, Value> {
     const known = this.#parts.get(name);
-    if (known) return known;
+    if (known) {
+      known.usedAt = performance.now();
+      return known.entries;
+    }
+    const entries = this.#dropped.get(name)?.deref() ?? this.#read(name);
+    if (entries.size > 0) this.#parts.set(name, { entries, usedAt: performance.now() });
+    return entries;
+  }
+
+  dropUnused(since: number): void {
+    for (const [name, { entries, usedAt }] of this.#parts) {
+      if (usedAt > since) continue;
+      for (const value of entries.values())
+        if (typeof value === 'object' && value !== null) this.#partOfValue.set(value, entries);
+      this.#dropped.set(name, new WeakRef(entries));
+      this.#parts.delete(name);
+    }
+  }
+
+  #read(name: string): ReadonlyMap<string, Value> {
     const listed = this.#contents().find((one) => one[0] === name);
     if (!listed) return new Map();
     const { descriptor, partsStart } = file();
     const [, offset, length] = listed;
-    const part = new Map(readJson<[string, Value][]>(descriptor, partsStart + offset, length));
-    this.#parts.set(name, part);
-    return part;
+    return new Map(readJson<[string, Value][]>(descriptor, partsStart + offset, length));
   }
 
   #contents(): PlacesContents[string] {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { createCache, createPinnedCache, dropUnusedValues } from './cache.ts';
+import { dropUnusedValues } from '../base/memory-room.ts';
+import { createCache, createPinnedCache } from './cache.ts';
 import { keepAlive } from './in-use.ts';
 import { exchangeRows, replaceRows } from './sorted-rows.ts';
 

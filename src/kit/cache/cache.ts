@@ -1,3 +1,4 @@
+import { type DroppingStore, dropWhenMemoryIsShort } from '../base/memory-room.ts';
 import { referenceIfHeld } from './in-use.ts';
 
 /** A value that is out of date, with the version at which it was read. */
@@ -32,22 +33,6 @@ interface Entry<Value> {
   reference?: WeakRef<Value & object> | undefined;
 }
 
-interface DroppingCache<Value> extends Cache<Value> {
-  dropUnused(since: number): void;
-}
-
-type CacheReference = WeakRef<Pick<DroppingCache<unknown>, 'dropUnused'>>;
-
-/** Held weakly, so that a cache that nothing uses is freed. */
-const allCaches = new Set<CacheReference>();
-const forget = new FinalizationRegistry((reference: CacheReference) => allCaches.delete(reference));
-
-/** Drops from every cache, but the pinned ones, the values that were not asked for in the last `ms` milliseconds. */
-export function dropUnusedValues(ms: number): void {
-  const since = performance.now() - ms;
-  for (const cache of allCaches) cache.deref()?.dropUnused(since);
-}
-
 let awaitedLoads = 0;
 
 /** Whether a reader waits for a load that another one began. A load that gives way to requests must then go on. */
@@ -78,9 +63,7 @@ function updated<Value>(
  */
 export function createCache<Value>(limit: number, sizeOf?: (value: Value) => number): Cache<Value> {
   const cache = createPinnedCache(limit, sizeOf);
-  const reference = new WeakRef(cache);
-  allCaches.add(reference);
-  forget.register(cache, reference);
+  dropWhenMemoryIsShort(cache);
   return cache;
 }
 
@@ -88,7 +71,7 @@ export function createCache<Value>(limit: number, sizeOf?: (value: Value) => num
 export function createPinnedCache<Value>(
   limit: number,
   sizeOf?: (value: Value) => number,
-): DroppingCache<Value> {
+): Cache<Value> & DroppingStore {
   const entries = new Map<string, Entry<Value>>();
   const dropped = new Map<string, Pick<Entry<Value>, 'version' | 'size' | 'reference'>>();
   let total = 0;

@@ -2,7 +2,7 @@ import { forEachInSteps, type Steps } from '#kit/base/steps.ts';
 import type { PlaceAbroad } from '../places/abroad.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
 import { placeKey } from '../places/place-key.rules.ts';
-import { loadWorldCities, pointAbroad } from '../places/world-cities.rules.ts';
+import { pointAbroad } from '../places/world-cities.rules.ts';
 
 export interface CityCount extends PlaceAbroad {
   readonly count: number;
@@ -13,7 +13,6 @@ export interface CityCount extends PlaceAbroad {
 
 /** Counts actors by city, the fullest first. « Londres » and "London" are one city. */
 export function* countByCity(actors: readonly PlaceAbroad[]): Steps<CityCount[]> {
-  if (actors.length > 0) yield* loadWorldCities();
   const cities = new Map<string, CityCount>();
   const spellings = [...Map.groupBy(actors, ({ city, country }) => `${country} ${city}`).values()];
   yield* forEachInSteps(

@@ -5,7 +5,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { isInTransaction, latestEntry } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { requireRoom } from '#kit/base/memory-room.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
+import { pinnedRecentResults } from '#kit/base/recent-results.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
 import { type Cache, createCache } from '#kit/cache/cache.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
@@ -62,7 +62,7 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
 ): (ctx: Reader, ...args: Args) => Promise<Value> {
   // A few arguments for each territory, such as yesterday and today.
   const cachesOf = memoize((_db: ReadDb) =>
-    recentResults<Cache<Value>>(territoriesCached * (read.hasTeamCopy ? 2 : 1)),
+    pinnedRecentResults<Cache<Value>>(territoriesCached * (read.hasTeamCopy ? 2 : 1)),
   );
   const reloads = (table: string): boolean =>
     read.reloadOn?.includes(table) === true || read.reloadUnless?.includes(table) === false;
