@@ -175,7 +175,7 @@ function processorMs({ pid }: Program): number {
 }
 
 /** The most that the program and its child processes held together, looked at every 20 ms. Their code is counted once. */
-function watchChildren({ pid }: Program, signal: AbortSignal): { peak: number } {
+export function watchChildren({ pid }: Pick<Program, 'pid'>, signal: AbortSignal): { peak: number } {
   const seen = { peak: 0 };
   const parents = new Map<string, string | undefined>();
   const isChild = (other: string): boolean => {

@@ -67,16 +67,19 @@ export interface Launch {
   readonly env: Readonly<Record<string, string>>;
   /** A path that answers 200 once it serves. */
   readonly ready: string;
+  /** Called before it serves. */
+  spawned?(pid: Program['pid']): void;
 }
 
 /** Starts a program on a free loopback port, with no other variable than those given. */
-export async function launch({ node, args, cwd, env, ready }: Launch): Promise<Program> {
+export async function launch({ node, args, cwd, env, ready, spawned }: Launch): Promise<Program> {
   const port = await freePort();
   const child = spawn(node, args, {
     cwd,
     env: { ...env, HOST: '127.0.0.1', PORT: String(port) },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
+  spawned?.(child.pid);
   const kill = (): boolean => child.kill('SIGKILL');
   process.once('exit', kill);
   const ended = once(child, 'exit').then(() => process.removeListener('exit', kill));

@@ -21,6 +21,7 @@ import { benchHouse } from './house.ts';
 import { benchIdleMemory } from './idle-memory.ts';
 import { benchImport } from './import.ts';
 import { benchImportPeer } from './import-peer.ts';
+import { benchImportToHome } from './import-to-home.ts';
 import { benchInstructionList } from './instruction-list.ts';
 import { benchJobMemory } from './job-memory.ts';
 import { benchLedger } from './ledger.ts';
@@ -36,6 +37,7 @@ import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
 import { benchSearchQuality } from './search-quality.ts';
 import { benchSite } from './site.ts';
+import { benchSmallHost } from './small-host.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
 import { benchStockImport } from './stock-import.ts';
@@ -54,9 +56,11 @@ const benches = {
   peer: benchPeer,
   import: benchImport,
   'import-peer': benchImportPeer,
+  'import-to-home': benchImportToHome,
   'real-lists': benchRealLists,
   'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
+  'small-host': benchSmallHost,
   dossier: benchDossier,
   photos: benchPhotos,
   site: benchSite,

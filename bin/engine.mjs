@@ -21,8 +21,10 @@ if (lacksMemory || process.argv.includes('verify')) {
   setFlagsFromString('--no-wasm-tier-up');
 }
 
-// On a large machine V8 lets the heap reach four times what is live before it collects.
-setFlagsFromString('--heap-growing-percent=50');
+// On a large machine V8 lets the heap reach four times what is live before it collects. On a small one, the embedded database
+// leaves little room for garbage.
+const isCrowded = !process.env.DATABASE_URL && hostMemory() < 800 * 2 ** 20;
+setFlagsFromString(`--heap-growing-percent=${isCrowded ? 20 : 50}`);
 
 // Absent from Node 20. A folder that cannot be written only makes starts slower.
 module.enableCompileCache?.(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));

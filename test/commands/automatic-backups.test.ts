@@ -207,3 +207,20 @@ test('an embedded site that is killed during a backup keeps the last one, and sa
   await until('a new backup', 120, async () => (await fetch(`${second.app.url}/readyz?strict`)).ok);
   assert.deepEqual([backups().length, readdirSync(join(dataFolder, 'snapshots'))], [2, []]);
 });
+
+test('on a small host, an embedded site is backed up without a second database', async (t) => {
+  const dataFolder = filesFolder();
+  const args = ['--empty', '--administrator', administratorEmail];
+  const app = await startApp({ dataFolder, args, env: { NODE_OPTIONS: '--max-old-space-size=256' } });
+  t.after(app.kill9);
+  await until('the link', 30, async () => app.output().includes('/connexion/'));
+  const anna = new Visitor(sendTo(app.url));
+  await anna.post(/\/connexion\/\S+/.exec(app.output())?.[0] ?? '', {});
+  await anna.post(healthPath, { act: 'backup' });
+  const isChecked = async () => (await anna.get(healthPath)).text.includes(backupWords.checked.fr);
+  await until('the backup', 120, isChecked);
+  const folder = join(dataFolder, 'backups');
+  const [backup = ''] = readdirSync(folder).filter((name) => !name.startsWith(recordPrefix));
+  await checkBackup(join(folder, backup));
+  assert.ok(!readdirSync(dataFolder).includes('snapshots'));
+});

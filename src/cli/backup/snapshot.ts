@@ -1,7 +1,10 @@
 // The database as the server's own backup reads it. The embedded one has one connection, so a child process reads a copy.
+// A small host has no room for that process: the backup takes the connection, and requests wait until its rows are read.
 import { randomUUID } from 'node:crypto';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { endIdleProcess, makeRoomFor } from '#kit/base/job-process.ts';
+import { isSmallHost } from '#kit/base/memory-room.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { requireFreeBytes } from '#kit/db/disk-space.ts';
 import { openPgliteApart } from '#kit/db/pglite-source.ts';
@@ -11,9 +14,12 @@ import { copyEmbedded, embeddedIn } from '../embedded-folder.ts';
 import type { Opened } from '../open-home.ts';
 import { spareBytes } from './stores.ts';
 
+/** About what writing, compressing and checking an archive take. */
+const backupMegabytes = 80;
+
 /** The disk space that `openSnapshot` takes. */
 export async function snapshotBytes(dataFolder: string, { kind }: ConnectionSource): Promise<number> {
-  if (kind === 'server') return 0;
+  if (kind === 'server' || isSmallHost()) return 0;
   const folder = embeddedIn(dataFolder);
   let bytes = 0;
   for (const name of await readdir(folder, { recursive: true }).catch(() => []))
@@ -22,7 +28,13 @@ export async function snapshotBytes(dataFolder: string, { kind }: ConnectionSour
 }
 
 export async function openSnapshot(dataFolder: string, live: ConnectionSource): Promise<Opened> {
-  if (live.kind === 'server') return { source: live, close: async () => {} };
+  const asItIs = { source: live, close: async () => {} };
+  if (live.kind === 'server') return asItIs;
+  if (isSmallHost()) {
+    await endIdleProcess();
+    await makeRoomFor(backupMegabytes);
+    return asItIs;
+  }
   requireFreeBytes(dataFolder, spareBytes + (await snapshotBytes(dataFolder, live)));
   const folder = join(snapshotsIn(dataFolder), randomUUID());
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });

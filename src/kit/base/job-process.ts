@@ -38,6 +38,14 @@ export function runOneProcessAtATime(isOn: boolean): void {
   sharedQueue = isOn ? { last: Promise.resolve(), holder: null } : null;
 }
 
+/** On a small host, waits for the jobs asked for so far, and ends the process that ran the last one. */
+export async function endIdleProcess(): Promise<void> {
+  const queue = sharedQueue;
+  if (!queue) return;
+  queue.last = queue.last.then(() => queue.holder?.kill());
+  await queue.last;
+}
+
 export function beforeEachProcess(make: MakeRoom): void {
   makeRoom = make;
 }

@@ -14,11 +14,12 @@ const date = 1082;
 /** The exit status with which PGlite reports an ordinary SQL error. */
 const statementFailed = 100;
 
+/** PostgreSQL's memory never shrinks, and each prepared statement keeps its plan there. */
+const smallHostStatements = 200;
+
 const settings = [
   // The default, `fdatasync`, never reaches the file layer.
   'wal_sync_method=fsync',
-  // Resident from the start, and the system caches the same files. The default is 128 MB.
-  'shared_buffers=48MB',
   // Emscripten's `posix_fallocate` takes no disk space, so a full disk would only show later, during a read.
   'file_extend_method=write_zeros',
 ];
@@ -30,13 +31,15 @@ export async function startEngine(
 ): Promise<(request: WorkerRequest) => Promise<WorkerAnswer>> {
   const template = options.template ? new Blob([await readFile(options.template)]) : undefined;
   const synced = options.unsynced || options.folder === null ? null : new SyncedFolder(options.folder);
+  // Resident from the start, and the system caches the same files. The default is 128 MB.
+  const buffers = `shared_buffers=${options.isSmallHost ? 16 : 48}MB`;
   const database = await PGlite.create({
     dataDir: options.folder ?? 'memory://',
     ...(synced ? { fs: synced } : {}),
     startParams: [
       // `-F` turns `fsync` off.
       ...PGlite.defaultStartParams.filter((one) => one !== '-F' || !synced),
-      ...settings.flatMap((setting) => ['-c', setting]),
+      ...[...settings, buffers].flatMap((setting) => ['-c', setting]),
     ],
     extensions: { unaccent, pg_trgm, btree_gist, boundedTimers },
     // Both drivers must read these the same way: a bigint, and a civil date that no time zone can shift.
@@ -45,7 +48,8 @@ export async function startEngine(
   });
   if (options.shared) synced?.supervise(options.shared);
   if (onCrash) reportCrashes(database, onCrash);
-  const statements = new PreparedStatements(database, options.statementsKept);
+  const kept = options.statementsKept ?? (options.isSmallHost ? smallHostStatements : undefined);
+  const statements = new PreparedStatements(database, kept);
   let last: Promise<unknown> = Promise.resolve();
   return (request) => {
     const answered = last.then(() => answer(database, statements, request));

@@ -1,4 +1,5 @@
 export interface WorkerOptions {
+  readonly isSmallHost?: boolean;
   /** Folder on disk; null keeps everything in memory (tests). */
   readonly folder: string | null;
   /** A dumped data directory to start from. */

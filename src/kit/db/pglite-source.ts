@@ -2,6 +2,7 @@ import { fork } from 'node:child_process';
 import type { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { isSmallHost } from '../base/memory-room.ts';
 import type { Connection, ConnectionSource } from './connection.ts';
 import { DatabaseError, DatabaseUnavailable } from './database-error.ts';
 import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './pglite-messages.ts';
@@ -23,7 +24,7 @@ export interface PgliteWorker {
 }
 
 export function startWorker(options: WorkerOptions): Promise<PgliteWorker> {
-  const worker = new Worker(entry, { workerData: options });
+  const worker = new Worker(entry, { workerData: { ...options, isSmallHost: isSmallHost() } });
   return connected(
     worker,
     (request, given) => worker.postMessage(request, given),
