@@ -298,7 +298,7 @@ async function beforeJury(as: Site): Promise<SeenPage[]> {
     await office.get(linkTo(await office.get(siteVisits), 'Visite du')),
     'Annuler la visite',
   );
-  await office.submit(await office.get(`${rehearsalDesk}/presentation`), 'Présenter ce dossier au jury');
+  await office.submit(await office.get(`${rehearsalDesk}/presentation`), 'Présenter ce dossier au comité');
   await place(office, dossierSlug(1));
   await seat(as.world, office, 1, 2);
   await entrust(office);

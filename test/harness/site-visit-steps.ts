@@ -9,7 +9,7 @@ const planned = {
   Date: '2026-12-03',
   Heure: '09:30',
   'Lieux, dans l’ordre': 'Gare de Grenoble\nLe totem',
-  'Pour la Mission': 'le directeur de la Mission | the director of the Mission',
+  'Pour la direction du programme': 'le directeur de la Mission | the director of the Mission',
   'Pour la candidature': 'le président du projet',
 };
 /** Two criteria are ticked, as a browser sends them. */

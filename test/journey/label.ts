@@ -53,8 +53,8 @@ export async function fileCandidature(journey: Cast): Promise<void> {
 export async function examine(bruno: User): Promise<void> {
   await bruno.follow('Mon espace', 'Vérifier la complétude');
   await bruno.submit('Déclarer le dossier complet', { Interlocuteur: /Bruno/ });
-  await bruno.follow('Présenter au jury');
-  await bruno.submit('Présenter ce dossier au jury');
+  await bruno.follow('Présenter au comité');
+  await bruno.submit('Présenter ce dossier au comité');
   await bruno.follow('Enregistrer l’avis du comité');
   await bruno.submit('Enregistrer l’avis du comité', {
     'Sens de l’avis': 'Favorable',

@@ -5,7 +5,7 @@ const colleagues = [
     user: 'Bruno',
     name: 'Bruno Le Gall',
     email: 'bruno@example.org',
-    roles: ['Mission du programme', 'Autorité qui décide', 'Gestionnaire de fonds'],
+    roles: ['Direction du programme', 'Autorité qui décide', 'Gestionnaire de fonds'],
   },
   { user: 'Chloé', name: 'Chloé Morvan', email: 'chloe@example.org', roles: ['Opérateur'] },
 ] as const;

@@ -111,7 +111,7 @@ export const deliberationWords = {
   notes: { fr: 'Remarques', en: 'Remarks' },
   sources: { fr: 'Sources', en: 'Sources' },
   thread: { fr: 'Du dossier au financement', en: 'From application to funding' },
-  mission: { fr: 'La mission et son totem', en: 'The mission and its building' },
+  mission: { fr: 'L’équipe locale et son totem', en: 'The local team and its building' },
   threadFile: { fr: 'Dossier', en: 'Application' },
   threadFileName: { fr: 'La candidature', en: 'The application' },
   threadVote: { fr: 'Vote', en: 'Vote' },

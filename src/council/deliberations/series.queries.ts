@@ -5,7 +5,7 @@ import { actsNumber } from './identifiers.rules.ts';
 
 export const deliberationSeries: NumberSeries = {
   name: 'deliberation',
-  label: { fr: 'Dernière délibération', en: 'Last deliberation' },
+  label: { fr: 'Dernière délibération', en: 'Last resolution' },
   isText: true,
   owners: `select id, name, array(select number from council.register_number where assembly_id = a.id and series = 'real'
       order by at desc, number desc limit 50)

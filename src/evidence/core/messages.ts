@@ -45,7 +45,7 @@ export const evidenceWords = {
   },
   by: { fr: 'Par', en: 'By' },
   kind: { fr: 'Nature', en: 'Type' },
-  due: { fr: 'Échéance annoncée', en: 'Announced due date' },
+  due: { fr: 'Échéance promise', en: 'Pledged due date' },
   dueNow: { fr: 'Échéance actuelle', en: 'Current due date' },
   unknownDue: { fr: 'non connue', en: 'not known' },
   fulfilledAt: { fr: 'Tenu le', en: 'Fulfilled on' },
@@ -58,14 +58,14 @@ export const evidenceWords = {
     fr: (months: number) => monthsFr(months),
     en: (months: number) => monthsEn(months),
   },
-  pledged: { fr: 'Annoncé', en: 'Announced' },
+  pledged: { fr: 'Promis', en: 'Pledged' },
   fulfilled: { fr: 'Tenu', en: 'Fulfilled' },
   cash: { fr: 'en argent', en: 'in cash' },
   in_kind: { fr: 'en nature', en: 'in kind' },
   result: { fr: 'résultat à atteindre', en: 'target result' },
   trajectory: { fr: 'trajectoire', en: 'long-term goal' },
   datesAndSource: { fr: 'Échéance et détails', en: 'Due date and details' },
-  saidIn: { fr: 'Annoncé dans', en: 'Announced in' },
+  saidIn: { fr: 'Promis dans', en: 'Pledged in' },
   pieceMeta: {
     fr: (size: string, date: string) => `${size}, déposée le ${date}`,
     en: (size: string, date: string) => `${size}, uploaded on ${date}`,
@@ -216,8 +216,8 @@ export const commitmentPageWords = {
   due_changed: { fr: 'Échéance changée', en: 'Due date changed' },
   fulfilled: { fr: 'Engagement tenu', en: 'Commitment fulfilled' },
   slippageHow: {
-    fr: 'L’écart est compté en mois entiers entre la première échéance annoncée et la réalisation, car le jour exact est rarement connu. Il n’est calculé que si le mois des deux dates est connu.',
-    en: 'The delay is counted in whole months from the first announced due date to fulfilment, as the exact day is often not known. It is only calculated when both dates include a month.',
+    fr: 'L’écart est compté en mois entiers entre la première échéance promise et la réalisation, car le jour exact est rarement connu. Il n’est calculé que si le mois des deux dates est connu.',
+    en: 'The delay is counted in whole months from the first pledged due date to fulfilment, as the exact day is often not known. It is only calculated when both dates include a month.',
   },
 } as const;
 

@@ -67,7 +67,7 @@ export const inKindWords = {
   rehearsal: { fr: 'Comptes d’essai', en: 'Rehearsal accounts' },
   add: { fr: 'Inscrire un apport', en: 'Record a contribution' },
   addLead: {
-    fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à l’équipe du programme et aux auditeurs.',
+    fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à la direction du programme et aux auditeurs.',
     en: 'Everything will be public except the files, which only the operator, the programme office and auditors can see.',
   },
   reverse: { fr: 'Contre-passer', en: 'Reverse' },
@@ -78,7 +78,7 @@ export const inKindWords = {
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reversed: { fr: 'Contre-passé le {day} : {text}', en: 'Reversed on {day}: {text}' },
-  promises: { fr: 'Apports promis, non chiffrés', en: 'Promised contributions with no stated amount' },
+  promises: { fr: 'Apports promis, non chiffrés', en: 'Pledged contributions with no stated amount' },
   promisesLead: {
     fr: 'Ces engagements proviennent de sources publiées. Comme ils n’ont pas de montant, ils ne figurent ni dans les totaux ni dans les exports comptables.',
     en: 'These commitments come from published sources. As they have no amount, they are not included in totals or accounting exports.',

@@ -13,7 +13,7 @@ export const pastWords = {
     en: 'For the loans, advances, guarantees and stakes still held. Leave it blank to ask for none. The import sends no email.',
   },
   territoriesNext: {
-    fr: 'L’équipe du programme confirme le territoire de ces aides dans « Aides par territoire ».',
+    fr: 'La direction du programme confirme le territoire de ces aides dans « Aides par territoire ».',
     en: 'The programme’s office confirms the territory of these awards under “Awards by territory”.',
   },
   checkTerritories: { fr: 'Vérifier les territoires', en: 'Check the territories' },

@@ -130,5 +130,5 @@ export const originNames = {
   declared_by_expert: { fr: 'Déclaré par l’expert', en: 'Declared by the expert' },
   declared_by_candidate: { fr: 'Déclaré par le candidat', en: 'Declared by the applicant' },
   computed: { fr: 'Détecté automatiquement', en: 'Detected automatically' },
-  imposed: { fr: 'Ajouté par la Mission', en: 'Added by the programme office' },
+  imposed: { fr: 'Ajouté par la direction du programme', en: 'Added by the programme office' },
 } as const satisfies Readonly<Record<string, Said>>;

@@ -92,7 +92,7 @@ export const roleNames: Readonly<Record<Role, Said>> = {
   council_secretariat: { fr: 'secrétariat de l’assemblée', en: 'council clerk' },
   council_president: { fr: 'président de l’assemblée', en: 'council president' },
   council_member: { fr: 'membre de l’assemblée', en: 'council member' },
-  programme_office: { fr: 'Mission du programme', en: 'programme office' },
+  programme_office: { fr: 'Direction du programme', en: 'programme office' },
   expert: { fr: 'expert', en: 'expert' },
   deciding_authority: { fr: 'autorité qui décide', en: 'deciding authority' },
   operator: { fr: 'opérateur', en: 'operator' },

@@ -15,6 +15,11 @@ test('a term is explained once, at the first paragraph in view that uses it', ()
   assert.deepEqual(explained('<h1>De minimis</h1><p>@CTES, CGCT</p>'), ['@CTES, CGCT', '', '']);
 });
 
+test('a totem and a payable amount are explained, but not the command or a company that was wound up', () => {
+  assert.deepEqual(explained('<p>Ouvrir un totem</p><p>Liquidé</p>'), ['Ouvrir un totem', 'Liquidé']);
+  assert.deepEqual(explained('<p>Lancez « totem verify ». Liquidée en 2020.</p>'), []);
+});
+
 test('attributes, typed answers and names in capitals are not terms', () => {
   assert.deepEqual(explained('<p title="> CGCT">ACTES NORD</p><textarea>de minimis</textarea>'), []);
 });

@@ -1,4 +1,4 @@
-// Legal abbreviations come from hundreds of messages and citations, so they are explained once, on the finished page.
+// Legal abbreviations and jargon come from hundreds of messages and citations, so they are explained once, on the finished page.
 import type { Lang, Said } from '../base/i18n.ts';
 
 /** Every match of a pattern has its `letters`, which are quicker to look for. */
@@ -26,6 +26,24 @@ const terms: readonly { readonly letters: string; readonly pattern: RegExp; read
     meaning: {
       fr: 'De minimis\u00a0: petites aides publiques que l’Union européenne dispense d’autorisation, sous un plafond par entreprise.',
       en: 'De minimis: small public aid that needs no EU approval, up to a ceiling for each company.',
+    },
+  },
+  {
+    letters: ' totem',
+    // The building, not the command.
+    pattern: /\b(?:[Ll]e|[Uu]n|[Tt]he|son|leur|du|au|its|a|bâtiment) totem\b/,
+    meaning: {
+      fr: 'Totem\u00a0: le bâtiment phare où se retrouvent les start-up d’un territoire.',
+      en: 'Totem: the flagship building where a territory’s startups meet.',
+    },
+  },
+  {
+    letters: 'iquid',
+    // The step of a payment, not a company that was wound up.
+    pattern: /\bLiquidé(?![a-z])|à liquider\b/,
+    meaning: {
+      fr: 'Liquidé\u00a0: reconnu comme dû, payé ou non.',
+      en: '« Liquidé »: approved as owed, whether paid or not.',
     },
   },
 ];

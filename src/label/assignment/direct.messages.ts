@@ -19,7 +19,7 @@ export const directWords = {
     fr: (count: number) => `Déjà confié à ${counted(count, 'fr', 'expert')}.`,
     en: (count: number) => `Already assigned to ${counted(count, 'en', 'expert')}.`,
   },
-  why: { fr: 'Choisi par la Mission.', en: 'Chosen by the programme office.' },
+  why: { fr: 'Choisi par la direction du programme.', en: 'Chosen by the programme office.' },
 } as const;
 
 export const directRefusals = {

@@ -73,7 +73,7 @@ export async function openAudit(
         })
         .execute();
       const basis = {
-        fr: 'La Mission fait le bilan de la première période avec le territoire.',
+        fr: 'La direction du programme fait le bilan de la première période avec le territoire.',
         en: 'The programme office is carrying out the audit of the first period with the territory.',
       };
       const step = { candidatureId: id, event: 'audit_opened', basis } as const;

@@ -12,7 +12,7 @@ export const auditWords = {
   open: { fr: 'Ouvrir le bilan', en: 'Open the audit' },
   notYet: { fr: 'Le bilan n’est pas ouvert', en: 'The audit is not open' },
   notYetHint: {
-    fr: 'La Mission ouvre le bilan à la fin de la première période.',
+    fr: 'La direction du programme ouvre le bilan à la fin de la première période.',
     en: 'The programme office opens it at the end of the first period.',
   },
   opensOn: {

@@ -57,7 +57,7 @@ export const labelActWords = {
     en: (day: string) => `Last day of the label: ${day}.`,
   },
   opensFrom: {
-    fr: (day: string) => `La Mission peut ouvrir son renouvellement à partir du ${day}. Sinon, il expire.`,
+    fr: (day: string) => `La direction du programme peut ouvrir son renouvellement à partir du ${day}. Sinon, il expire.`,
     en: (day: string) => `The programme office can open its renewal from ${day}. Otherwise it expires.`,
   },
   noCall: {
@@ -156,7 +156,7 @@ export const renewalWords = {
     en: 'You can apply for renewal once the label is confirmed.',
   },
   noCall: {
-    fr: 'Aucun appel n’est ouvert. Vous pourrez faire votre demande dès que la Mission aura publié un appel ou ouvert le renouvellement de votre label. Totem le lui rappelle à partir de six mois avant la fin du label.',
+    fr: 'Aucun appel n’est ouvert. Vous pourrez faire votre demande dès que la direction du programme aura publié un appel ou ouvert le renouvellement de votre label. Totem le lui rappelle à partir de six mois avant la fin du label.',
     en: 'No call is open. You can apply as soon as the programme office publishes a call or opens your label’s renewal. Totem reminds the office from six months before the label ends.',
   },
   expired: {

@@ -1,6 +1,5 @@
 import { type InLang, inLang, type Lang } from '#kit/base/i18n.ts';
 import { eventNames, labelWords } from '../core/messages.ts';
-import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import {
   legacyAdviceWords,
   legacyCallWords,
@@ -10,7 +9,7 @@ import {
 import { callWords } from './messages.ts';
 import { printCallWords } from './print.messages.ts';
 
-const adviceWords = { title: eventNames.advice_given, allowed: outsideAdviceWords.allowed };
+const adviceWords = { title: eventNames.advice_given, allowed: printCallWords.outsideAdvice };
 
 /** The texts of a printed edition. */
 export interface EditionWords {

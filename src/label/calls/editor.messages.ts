@@ -297,7 +297,7 @@ export const publishCallWords = {
     en: (at: string) => `The next version must be number ${at}. Earlier versions already exist.`,
   },
   NOT_ALLOWED: {
-    fr: () => 'Seule la Mission peut publier un appel.',
+    fr: () => 'Seule la direction du programme peut publier un appel.',
     en: () => 'Only the programme office can publish a call.',
   },
   ALREADY_DONE: {

@@ -2,6 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the printed edition says between what the edition itself says. */
 export const printCallWords = {
+  outsideAdvice: {
+    fr: 'Le comité peut se réunir hors de Totem. L’équipe du programme enregistre alors son avis.',
+    en: 'The committee may meet outside Totem. The programme office then records its opinion.',
+  },
   print: { fr: 'Version imprimable', en: 'Printable version' },
   subtitle: {
     fr: (version: number) => `Texte complet, version ${version}`,

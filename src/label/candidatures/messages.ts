@@ -38,7 +38,7 @@ export const openingWords = {
     },
   },
   summaryFirst: {
-    fr: 'Cet appel demande d’abord un document de synthèse ; la Mission vous invite ensuite à ouvrir un dossier complet.',
+    fr: 'Cet appel demande d’abord un document de synthèse ; la direction du programme vous invite ensuite à ouvrir un dossier complet.',
     en: 'This call asks for a summary first. The programme office then invites you to start a full application.',
   },
   formLead: {
@@ -103,11 +103,11 @@ export const openingWords = {
   summaryTitle: { fr: 'Document de synthèse', en: 'Summary document' },
   filedOn: { fr: (at: string) => `Déposé le ${at}`, en: (at: string) => `Submitted on ${at}` },
   waiting: {
-    fr: 'La Mission examine la synthèse. Si le cahier des charges est respecté, vous recevrez une invitation à ouvrir un dossier complet.',
+    fr: 'La direction du programme examine la synthèse. Si le cahier des charges est respecté, vous recevrez une invitation à ouvrir un dossier complet.',
     en: 'The programme office is reading the summary. If it meets the requirements, you will be invited to start a full application.',
   },
   invited: {
-    fr: 'La Mission vous invite à ouvrir un dossier complet. Les chiffres de la synthèse y sont déjà reportés.',
+    fr: 'La direction du programme vous invite à ouvrir un dossier complet. Les chiffres de la synthèse y sont déjà reportés.',
     en: 'The programme office invites you to start a full application. The figures from your summary are already filled in.',
   },
   invite: { fr: 'Inviter à ouvrir un dossier complet', en: 'Invite to start a full application' },
@@ -121,7 +121,7 @@ export const openingWords = {
   },
   inviteBody: {
     fr: (title: string, href: string) =>
-      `Bonjour,\n\nLa Mission a lu la synthèse de « ${title} ». Elle vous invite à ouvrir un dossier complet à cette adresse :\n\n${href}`,
+      `Bonjour,\n\nLa direction du programme a lu la synthèse de « ${title} ». Elle vous invite à ouvrir un dossier complet à cette adresse :\n\n${href}`,
     en: (title: string, href: string) =>
       `Hello,\n\nThe programme office has read the summary of “${title}”. You can now start a full application here:\n\n${href}`,
   },

@@ -7,7 +7,7 @@ import type { Expectation, ExpectedAct } from './expected-now.rules.ts';
 /** What is expected, from whom: the same sentence on every page that says where a file stands. */
 const acts: Readonly<Record<ExpectedAct, Said>> = {
   read_summary: {
-    fr: 'La Mission lit la synthèse et décide d’inviter ou non l’équipe à déposer un dossier',
+    fr: 'La direction du programme lit la synthèse et décide d’inviter ou non l’équipe à déposer un dossier',
     en: 'The programme office reads the summary and decides whether to invite a full application',
   },
   open_draft: { fr: 'L’équipe ouvre son dossier', en: 'The team starts its application' },
@@ -16,7 +16,7 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     en: 'The team finishes and submits its application',
   },
   check_completeness: {
-    fr: 'La Mission vérifie que le dossier est complet',
+    fr: 'La direction du programme vérifie que le dossier est complet',
     en: 'The programme office checks that the application is complete',
   },
   complete_file: {
@@ -24,19 +24,19 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     en: 'The team adds the missing items and resubmits its application',
   },
   answer_requests: {
-    fr: 'L’équipe répond aux demandes de la Mission',
+    fr: 'L’équipe répond aux demandes de la direction du programme',
     en: 'The team answers the programme office’s requests',
   },
   read_answers: {
-    fr: 'La Mission examine les réponses de l’équipe',
+    fr: 'La direction du programme examine les réponses de l’équipe',
     en: 'The programme office reviews the team’s answers',
   },
   go_on: {
-    fr: 'La Mission poursuit l’instruction avant de présenter le projet au jury',
+    fr: 'La direction du programme poursuit l’instruction avant de présenter le projet au comité',
     en: 'The programme office continues its review before presenting the project to the committee',
   },
   choose_session: {
-    fr: 'La Mission inscrit le projet à une session du comité',
+    fr: 'La direction du programme inscrit le projet à une séance du comité',
     en: 'The programme office schedules the project for a committee meeting',
   },
   give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The expert committee gives its opinion' },
@@ -46,7 +46,7 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     en: 'The team carries out its commitments',
   },
   open_audit: {
-    fr: 'La première période est terminée : la Mission ouvre le bilan du label',
+    fr: 'La première période est terminée : la direction du programme ouvre le bilan du label',
     en: 'The first period has ended: the programme office opens the label audit',
   },
   decide_confirmation: {
@@ -78,7 +78,7 @@ export const expectedWords = {
   },
 } as const;
 
-/** « La Mission vérifie que le dossier est complet, d’ici le 23 décembre 2026 (reste 30 jours). » */
+/** « La direction du programme vérifie que le dossier est complet, d’ici le 23 décembre 2026 (reste 30 jours). » */
 export function expectedSentence({ act, due, days }: Expectation, lang: Lang): string {
   return due === null || days === null
     ? `${acts[act][lang]}.`

@@ -30,10 +30,10 @@ export const commitmentWords = {
     en: (count: number) => `${counted(count, 'en', 'amount')} not known`,
   },
   noneOfKind: { fr: 'aucun engagement', en: 'no commitments' },
-  inLetters: { fr: 'Promis dans les lettres de soutien', en: 'Promised in the letters of support' },
+  inLetters: { fr: 'Promis dans les lettres de soutien', en: 'Pledged in the letters of support' },
   inLettersHint: {
     fr: 'Ces promesses figurent dans les lettres signées. Elles ne sont pas comptées dans les totaux ci-dessus.',
-    en: 'These promises come from the signed letters. They are not included in the totals above.',
+    en: 'These pledges come from the signed letters. They are not included in the totals above.',
   },
   addTitle: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   wording: { fr: 'Texte de l’engagement', en: 'Commitment text' },

@@ -117,7 +117,7 @@ export const committeeWords = {
   },
   orderNone: { fr: 'Aucun dossier à inscrire', en: 'No application to add to the agenda' },
   orderNoneHint: {
-    fr: 'Vous pouvez inscrire un dossier une fois que la Mission l’a proposé au comité, ou s’il a été reporté lors d’une séance précédente.',
+    fr: 'Vous pouvez inscrire un dossier une fois que la direction du programme l’a proposé au comité, ou s’il a été reporté lors d’une séance précédente.',
     en: 'You can add an application once the programme office has sent it to the committee, or if it was postponed at an earlier meeting.',
   },
   why: {

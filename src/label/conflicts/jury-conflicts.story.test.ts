@@ -152,14 +152,14 @@ story('an expert steps aside, and may take it back; what the office imposed stay
   assert.match(back.text, /retirée le 23 novembre 2026/);
   const left = await office.get(conflicts);
   assert.doesNotMatch(left.text, /Un ami y travaille/);
-  assert.match(left.text, /Parts\. Ajouté par la Mission/);
+  assert.match(left.text, /Parts\. Ajouté par la direction du programme/);
   // The addresses of the office are not theirs, nor is a conflict a declaration they could take back.
   const [imposed] = (await sqlOn(world, `select id from label.conflict where origin = 'imposed'`)) as {
     id: string;
   }[];
   for (const path of [`${conflicts}/${imposed?.id}/fin`, `/expertise/conflits/${imposed?.id}/fin`])
     await expert.post(path, { reason: 'Je le veux.' });
-  assert.match((await office.get(conflicts)).text, /Parts\. Ajouté par la Mission/);
+  assert.match((await office.get(conflicts)).text, /Parts\. Ajouté par la direction du programme/);
   assert.match((await office.get(`${session}/affectation?avis=1`)).text, /Les experts sans conflit/);
 });
 

@@ -2,7 +2,7 @@
 export const conflictWords = {
   title: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
   lead: {
-    fr: 'Un expert en conflit d’intérêts ne voit ni le dossier concerné ni les avis rendus sur ce dossier. Le conflit s’applique jusqu’à ce que la Mission le lève.',
+    fr: 'Un expert en conflit d’intérêts ne voit ni le dossier concerné ni les avis rendus sur ce dossier. Le conflit s’applique jusqu’à ce que la direction du programme le lève.',
     en: 'An expert with a conflict of interest cannot see the application or its reviews. The conflict applies until the programme office removes it.',
   },
   recompute: { fr: 'Relancer la recherche', en: 'Search again' },
@@ -85,7 +85,7 @@ export const declarationWords = {
   siren: { fr: 'SIREN', en: 'SIREN' },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonWhy: {
-    fr: 'Seule la Mission lit ce motif, pour évaluer le conflit.',
+    fr: 'Seule la direction du programme lit ce motif, pour évaluer le conflit.',
     en: 'Only the programme office reads this, to assess the conflict.',
   },
   declare: { fr: 'Déclarer', en: 'Declare' },
@@ -96,7 +96,7 @@ export const declarationWords = {
   takeBack: { fr: 'Retirer', en: 'Withdraw' },
   takeBackNow: { fr: 'Retirer la déclaration', en: 'Withdraw the declaration' },
   takeBackMeans: {
-    fr: 'Les conflits ajoutés par la Mission ou détectés automatiquement sont maintenus.',
+    fr: 'Les conflits ajoutés par la direction du programme ou détectés automatiquement sont maintenus.',
     en: 'Conflicts added by the programme office or detected automatically still apply.',
   },
 } as const;

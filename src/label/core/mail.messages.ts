@@ -5,7 +5,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 /** What happened, for whoever is told by mail. What was said stays on the page: a mail travels and lasts. */
 export const instructionMails = {
   summary: {
-    fr: 'Une synthèse a été déposée. La Mission doit y répondre.',
+    fr: 'Une synthèse a été déposée. La direction du programme doit y répondre.',
     en: 'A summary is waiting for the programme office’s reply.',
   },
   accepted: {
@@ -17,13 +17,13 @@ export const instructionMails = {
     en: 'Your application is incomplete. The missing items are listed on the messages page.',
   },
   contact: {
-    fr: 'Vous avez un nouvel interlocuteur à la Mission.',
+    fr: 'Vous avez un nouvel interlocuteur à la direction du programme.',
     en: 'You have a new contact at the programme office.',
   },
   yours: { fr: 'Ce dossier vous est confié.', en: 'This application has been assigned to you.' },
-  asked: { fr: 'La Mission vous adresse une demande.', en: 'The programme office has sent you a request.' },
+  asked: { fr: 'La direction du programme vous adresse une demande.', en: 'The programme office has sent you a request.' },
   askedAgain: {
-    fr: 'La Mission vous relance au sujet d’une demande.',
+    fr: 'La direction du programme vous relance au sujet d’une demande.',
     en: 'The programme office has followed up on a request.',
   },
   answered: { fr: 'L’équipe a répondu à une demande.', en: 'The team has replied to a request.' },
@@ -32,15 +32,15 @@ export const instructionMails = {
     en: 'The team has submitted a new version of its application.',
   },
   resolved: {
-    fr: 'La Mission a clos une de ses demandes.',
+    fr: 'La direction du programme a clos une de ses demandes.',
     en: 'The programme office has closed one of its requests.',
   },
   waived: {
-    fr: 'La Mission vous dispense de fournir un élément du dossier.',
+    fr: 'La direction du programme vous dispense de fournir un élément du dossier.',
     en: 'The programme office no longer requires one of the items in your application.',
   },
   proposed: {
-    fr: 'La Mission présente votre projet au jury.',
+    fr: 'La direction du programme présente votre projet au comité.',
     en: 'The programme office has sent your application to the committee.',
   },
   withdrawn: { fr: 'L’équipe a retiré sa candidature.', en: 'The team has withdrawn its application.' },

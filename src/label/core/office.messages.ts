@@ -38,7 +38,7 @@ export const instructionWords = {
   requests: { fr: 'Demandes', en: 'Requests' },
   waivers: { fr: 'Dispenses', en: 'Waivers' },
   visits: { fr: 'Visites', en: 'Visits' },
-  proposal: { fr: 'Présentation au jury', en: 'Send to the committee' },
+  proposal: { fr: 'Présentation au comité', en: 'Send to the committee' },
   decision: { fr: 'Décision', en: 'Decision' },
   audit: { fr: 'Bilan du label', en: 'Label audit' },
   label: { fr: 'Renouvellement du label', en: 'Label renewal' },
@@ -50,7 +50,7 @@ export const instructionWords = {
   toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },
   toVisit: { fr: 'Préparer une visite', en: 'Plan a visit' },
   seeOpenRequests: { fr: 'Voir les demandes à clore', en: 'See the requests to close' },
-  toPropose: { fr: 'Présenter au jury', en: 'Send to the committee' },
+  toPropose: { fr: 'Présenter au comité', en: 'Send to the committee' },
   facts: { fr: 'En bref', en: 'At a glance' },
   carrier: { fr: 'Porteur', en: 'Lead organisation' },
   unknown: { fr: 'non connu', en: 'not known' },
@@ -83,16 +83,16 @@ export const instructionWords = {
   whyEnglish: { fr: 'Motif en anglais', en: 'Reason in English' },
   basis: { fr: 'Acte de référence', en: 'Reference document' },
   basisHint: {
-    fr: 'Par exemple : courrier de la Mission du 12 juin 2026.',
+    fr: 'Par exemple : courrier de la direction du programme du 12 juin 2026.',
     en: 'For example: programme office letter of 12 June 2026.',
   },
   waive: { fr: 'Accorder la dispense', en: 'Waive this item' },
   // Before the jury.
   proposeLead: {
-    fr: 'Le jury lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du jury.',
+    fr: 'Le comité lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du comité.',
     en: 'The committee will read the latest submitted version. The team cannot submit another until the committee has given its opinion.',
   },
-  propose: { fr: 'Présenter ce dossier au jury', en: 'Send this application to the committee' },
+  propose: { fr: 'Présenter ce dossier au comité', en: 'Send this application to the committee' },
   // What the history says to everybody.
   acceptedBasis: {
     fr: 'Le dossier est complet ; un interlocuteur suit la candidature.',
@@ -103,7 +103,7 @@ export const instructionWords = {
     en: 'The team received the list of missing items.',
   },
   askedBasis: {
-    fr: 'La Mission interroge l’équipe.',
+    fr: 'La direction du programme interroge l’équipe.',
     en: 'The programme office sent a request to the team.',
   },
   answeredBasis: { fr: 'L’équipe a répondu.', en: 'The team has answered.' },
@@ -112,7 +112,7 @@ export const instructionWords = {
     en: (name: string) => `The team does not need to provide this item: “${name}”.`,
   },
   proposedBasis: {
-    fr: (number: number) => `La version ${number} du dossier est présentée au jury.`,
+    fr: (number: number) => `La version ${number} du dossier est présentée au comité.`,
     en: (number: number) => `Version ${number} of the application was sent to the committee.`,
   },
   withdrawnBasis: { fr: 'L’équipe retire sa candidature.', en: 'The team withdrew its application.' },
@@ -133,7 +133,7 @@ export const instructionRefusals = {
     en: 'Choose a contact.',
   },
   CONTACT_NOT_OF_OFFICE: {
-    fr: 'Cette personne n’a pas de rôle à la Mission, ou fait partie de l’équipe candidate (conflit d’intérêts).',
+    fr: 'Cette personne n’a pas de rôle à la direction du programme, ou fait partie de l’équipe candidate (conflit d’intérêts).',
     en: 'This person has no role in the programme office, or belongs to the applicant’s team (conflict of interest).',
   },
   SAME_CONTACT: {

@@ -18,7 +18,7 @@ export const outsideAdviceWords = {
     en: 'The applicant will read these reasons with the decision. They will be proposed as the grounds of the public decision. Do not identify any expert. A full name will be replaced by “[…]”.',
   },
   minutes: { fr: 'Référence du compte rendu', en: 'Minutes reference' },
-  meeting: { fr: 'Réunion du jury', en: 'Meeting record' },
+  meeting: { fr: 'Réunion du comité', en: 'Meeting record' },
   recordReference: { fr: 'Relevé de la réunion, conservé dans Totem', en: 'Meeting record, kept in Totem' },
   confirmLead: {
     fr: 'Confirmez l’avis noté dans le relevé de la réunion. Il ne sera plus modifiable. L’équipe le lira avec la décision.',
@@ -30,7 +30,7 @@ export const outsideAdviceWords = {
     en: 'I certify that no member of the applicant’s team took part in giving this opinion',
   },
   allowed: {
-    fr: 'Le comité peut se réunir hors de Totem. L’équipe du programme enregistre alors son avis.',
+    fr: 'Le comité peut se réunir hors de Totem. La direction du programme enregistre alors son avis.',
     en: 'The committee may meet outside Totem. The programme office then records its opinion.',
   },
   notAllowed: {
@@ -53,7 +53,7 @@ export const outsideAdviceWords = {
 
 export const outsideAdviceRefusals = {
   NOT_NOW: {
-    fr: 'Le dossier doit avoir été présenté au jury. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du jury. Sinon, vous ne pouvez enregistrer un avis que si l’appel le permet. Un appel peut aussi exiger une séance du comité.',
+    fr: 'Le dossier doit avoir été présenté au comité. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du comité. Sinon, vous ne pouvez enregistrer un avis que si l’appel le permet. Un appel peut aussi exiger une séance du comité.',
     en: 'The application must have been sent to the committee. If it is on a meeting’s agenda, first enter its opinion in the record of the committee’s meeting. Otherwise, you can record an opinion only if the call allows it. A call may also require a formal committee meeting.',
   },
   BEFORE_FILING: {

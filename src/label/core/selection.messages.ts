@@ -1,6 +1,6 @@
 /** The steps that a selection of candidatures can take, by their word in the address. */
 export const selectionStepNames = {
-  presentation: { fr: 'Envoyer au jury', en: 'Send to the experts' },
+  presentation: { fr: 'Envoyer aux experts', en: 'Send to the experts' },
   avis: { fr: 'Enregistrer les avis', en: 'Record the opinions' },
   decision: { fr: 'Rédiger les décisions', en: 'Write the decisions' },
   signature: { fr: 'Approuver ou signer', en: 'Approve or sign' },

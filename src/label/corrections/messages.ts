@@ -19,7 +19,7 @@ export const recordWords = {
 
 export const recordRefusals = {
   ALREADY_SUBMITTED: {
-    fr: 'La candidature est déposée : son titre et son territoire ne se corrigent plus qu’à la demande de l’équipe du programme.',
+    fr: 'La candidature est déposée : son titre et son territoire ne se corrigent plus qu’à la demande de la direction du programme.',
     en: 'The application has been submitted, so its title and territory can only be corrected when the programme office asks.',
   },
   ALREADY_REPORTED: {

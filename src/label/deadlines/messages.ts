@@ -15,11 +15,11 @@ export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
 /** What is expected, and of whom, once the day has come. */
 export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: {
-    fr: 'La Mission ouvre le bilan d’ici là, ce qui prolonge le label de six mois au plus. Sans bilan, ou s’il est suspendu, le label expire le lendemain.',
+    fr: 'La direction du programme ouvre le bilan d’ici là, ce qui prolonge le label de six mois au plus. Sans bilan, ou s’il est suspendu, le label expire le lendemain.',
     en: 'The programme office opens the audit by then, which extends the label by up to six months. Without an audit, or if it is suspended, the label expires the next day.',
   },
   period_end: {
-    fr: 'La Mission ouvre le renouvellement du label au plus tard ce jour-là. Sinon, le label expire automatiquement le lendemain.',
+    fr: 'La direction du programme ouvre le renouvellement du label au plus tard ce jour-là. Sinon, le label expire automatiquement le lendemain.',
     en: 'The programme office must put the label up for renewal by that day. Otherwise it expires automatically the next day.',
   },
   renewal_end: {
@@ -80,7 +80,7 @@ interface Told {
 }
 
 export const noOpenCall: Said = {
-  fr: 'Aucun appel n’est ouvert. L’équipe ne pourra demander le renouvellement que lorsque la Mission aura publié un appel, ou ouvert le renouvellement dans les 30 derniers jours du label.',
+  fr: 'Aucun appel n’est ouvert. L’équipe ne pourra demander le renouvellement que lorsque la direction du programme aura publié un appel, ou ouvert le renouvellement dans les 30 derniers jours du label.',
   en: 'No call is open. The team cannot apply for renewal until the programme office publishes a call, or opens the renewal in the label’s last 30 days.',
 };
 

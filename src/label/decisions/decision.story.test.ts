@@ -23,7 +23,7 @@ story(
     const authority = await world.enter('mandate/deciding-authority');
     assert.match(
       (await authority.get('/decisions')).text,
-      /Action attendue : Mission du programme, pour rédiger le projet/,
+      /Action attendue : Direction du programme, pour rédiger le projet/,
     );
     const { page } = await handOn(world, 'labelled');
     assert.equal(page.path, decided);
@@ -217,7 +217,7 @@ story(
     assert.match((await authority.get('/decisions')).text, /Action attendue : Autorité qui décide/);
     assert.match(
       (await authority.get('/decisions/circuit')).text,
-      /Seule la Mission peut modifier le circuit/,
+      /Seule la direction du programme peut modifier le circuit/,
     );
     assert.equal((await authority.post('/decisions/circuit', fields)).status, 403);
   },

@@ -73,7 +73,7 @@ export const decisionWords = {
     en: (who: string) => `${who}, to notify the applicant`,
   },
   waitsReport: {
-    fr: 'La Mission, pour transmettre le rapport du bilan au territoire',
+    fr: 'La direction du programme, pour transmettre le rapport du bilan au territoire',
     en: 'The programme office, to send the audit report to the territory',
   },
   waitsCandidate: {
@@ -111,11 +111,11 @@ export const decisionWords = {
   },
   draft: { fr: 'Projet de décision', en: 'Draft decision' },
   draftNone: {
-    fr: 'Aucun projet n’est rédigé. Seules la Mission et l’autorité ont accès au projet.',
+    fr: 'Aucun projet n’est rédigé. Seules la direction du programme et l’autorité ont accès au projet.',
     en: 'There is no draft yet. Only the programme office and the authority can see drafts.',
   },
   draftSecret: {
-    fr: 'Visible uniquement par la Mission et l’autorité.',
+    fr: 'Visible uniquement par la direction du programme et l’autorité.',
     en: 'Visible only to the programme office and the authority.',
   },
   outcome: { fr: 'Décision proposée', en: 'Proposed decision' },
@@ -416,7 +416,7 @@ export const chainWords = {
   more: { fr: 'Ajouter des étapes', en: 'Add steps' },
   save: { fr: 'Enregistrer le circuit', en: 'Save the steps' },
   officeOnly: {
-    fr: 'Seule la Mission peut modifier le circuit.',
+    fr: 'Seule la direction du programme peut modifier le circuit.',
     en: 'Only the programme office can edit these steps.',
   },
 } as const;

@@ -24,7 +24,7 @@ story(
     assert.match(list.text, /1 dossier/);
     assert.match(list.text, /Depuis le.*Déposée.* 23 novembre 2026/);
     const sentence =
-      /La Mission vérifie que le dossier est complet, d’ici le 23 décembre 2026 \(reste 30 jours\)\./;
+      /La direction du programme vérifie que le dossier est complet, d’ici le 23 décembre 2026 \(reste 30 jours\)\./;
     for (const page of [list, await office.get(rehearsalDesk), await world.visitor().get(rehearsalFile)])
       assert.match(page.text, sentence, page.path);
     world.at('2026-12-23T09:00:00Z');
@@ -56,12 +56,12 @@ story(
     assert.match(nobody.text, /Choisissez un interlocuteur/);
     const { action, fields } = nobody.form('Déclarer le dossier complet');
     const stranger = await office.post(action, { ...fields, contact: exampleId('person/expert') });
-    assert.match(stranger.text, /n’a pas de rôle à la Mission/);
+    assert.match(stranger.text, /n’a pas de rôle à la direction du programme/);
     await acceptRehearsal(world);
     assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Chargé de mission 1/);
     assert.match((await office.get('/instruction?interlocuteur=personne')).text, /Aucun résultat/);
     const exchanges = await lead.get(`${rehearsalFile}/dossier/echanges`);
-    assert.match(exchanges.text, /Votre interlocuteur à la Mission : Chargé de mission 1 \(fictif\)/);
+    assert.match(exchanges.text, /Votre interlocuteur à la direction du programme : Chargé de mission 1 \(fictif\)/);
     assert.match((await world.visitor().get('/boite-locale')).text, /Votre dossier est complet/);
     const again = await office.post(action, { ...fields, once: 'another-time', contact: '' });
     assert.equal(again.status, 422);
@@ -143,7 +143,7 @@ story(
 
     assert.match((await fileAgain(lead)).path, /depots\/2$/);
     const answered = await office.get(`${rehearsalDesk}/demandes`);
-    assert.equal(answered.text.match(/En attente de la Mission/g)?.length, 3);
+    assert.equal(answered.text.match(/En attente de la direction du programme/g)?.length, 3);
     await acceptRehearsal(world);
     const over = await office.get(`${rehearsalDesk}/demandes`);
     assert.equal(

@@ -58,15 +58,15 @@ story('a project goes before the jury once nothing is open, with its last versio
   assert.ok(blocked.root.querySelector(`#why-blocked ${closing}`));
   const selection = await office.get('/instruction/selection/etapes/dossiers/presentation?selection=tout');
   assert.ok(selection.root.querySelector(`.notice ${closing}`));
-  const forced = await office.submit(ready, 'Présenter ce dossier au jury');
+  const forced = await office.submit(ready, 'Présenter ce dossier au comité');
   assert.equal(forced.status, 422);
   assert.match(forced.text, /Une demande est encore ouverte/);
   await office.submit(request, 'Clore');
   const done = await office.submit(
     await office.get(`${rehearsalDesk}/presentation`),
-    'Présenter ce dossier au jury',
+    'Présenter ce dossier au comité',
   );
-  assert.match(done.text, /Proposée par la Mission/);
+  assert.match(done.text, /Proposée par la direction du programme/);
   const last = (await candidatureHistory(world.ctx, candidature)).at(-1);
   assert.equal(last?.kind === 'known' && last.step.details.deposit, 2);
   assert.match((await lead.get(`${rehearsalFile}/depot`)).text, /ne peut pas être déposé à ce stade/);
@@ -197,8 +197,8 @@ story('a version filed since the office looked does not go before the jury unrea
   const office = await acceptRehearsal(world);
   const read = await office.get(`${rehearsalDesk}/presentation`);
   await fileAgain(lead);
-  const stale = await office.submit(read, 'Présenter ce dossier au jury');
+  const stale = await office.submit(read, 'Présenter ce dossier au comité');
   assert.equal(stale.status, 422);
   assert.match(stale.text, /une nouvelle version entre-temps/);
-  assert.match((await office.submit(stale, 'Présenter ce dossier au jury')).text, /Proposée par la Mission/);
+  assert.match((await office.submit(stale, 'Présenter ce dossier au comité')).text, /Proposée par la direction du programme/);
 });

@@ -40,7 +40,7 @@ story(
     assert.equal(twice.root.querySelectorAll('article').length, 1, 'the same form sent twice asks once');
 
     const asked = await lead.get(exchanges);
-    assert.match(asked.text, /L’équipe répond aux demandes de la Mission, d’ici le 30 novembre 2026/);
+    assert.match(asked.text, /L’équipe répond aux demandes de la direction du programme, d’ici le 30 novembre 2026/);
     assert.match(asked.text, /Les axes ont changé depuis le vote/);
     const empty = await lead.submit(asked, 'Répondre, Demande 1');
     assert.equal(empty.status, 422);
@@ -50,7 +50,7 @@ story(
 
     const read = await office.get(request.path);
     assert.match(read.text, /Le conseil les a confirmés/);
-    assert.match(read.text, /La Mission examine les réponses de l’équipe/);
+    assert.match(read.text, /La direction du programme examine les réponses de l’équipe/);
     const again = await office.submit(read, 'Envoyer', {
       'Message à l’équipe': 'Alors citez la délibération.',
     });

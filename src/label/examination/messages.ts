@@ -6,13 +6,13 @@ import { instructionRefusals } from '../core/office.messages.ts';
 export const requestStates: Readonly<Record<RequestState, Said>> = {
   asked: { fr: 'En attente de l’équipe', en: 'Waiting for the team' },
   promised: { fr: 'En attente de la prochaine version', en: 'Waiting for the next version' },
-  answered: { fr: 'En attente de la Mission', en: 'Waiting for the programme office' },
+  answered: { fr: 'En attente de la direction du programme', en: 'Waiting for the programme office' },
   resolved: { fr: 'Clôturée', en: 'Closed' },
 };
 
 /** Who speaks, and what they do, before the name and the moment. */
 export const turnNames: Readonly<Record<TurnKind, Said>> = {
-  asked: { fr: 'Demande de la Mission', en: 'Request from the programme office' },
+  asked: { fr: 'Demande de la direction du programme', en: 'Request from the programme office' },
   explained: { fr: 'Explication de l’équipe', en: 'Explanation from the team' },
   promised: {
     fr: 'L’équipe corrigera dans la prochaine version',
@@ -20,7 +20,7 @@ export const turnNames: Readonly<Record<TurnKind, Said>> = {
   },
   corrected: { fr: 'Correction de l’équipe', en: 'Correction from the team' },
   filed: { fr: 'L’équipe a déposé une nouvelle version', en: 'The team submitted a new version' },
-  resolved: { fr: 'Clôture par la Mission', en: 'Closed by the programme office' },
+  resolved: { fr: 'Clôture par la direction du programme', en: 'Closed by the programme office' },
 };
 
 export const requestWords = {
@@ -47,13 +47,13 @@ export const requestWords = {
   },
   again: { fr: 'Relancer l’équipe', en: 'Ask again' },
   // The team.
-  exchanges: { fr: 'Échanges avec la Mission', en: 'Messages to and from the programme office' },
+  exchanges: { fr: 'Échanges avec la direction du programme', en: 'Messages to and from the programme office' },
   exchangesLead: {
-    fr: 'Les demandes de la Mission, par ordre d’urgence. La Mission est prévenue dès que vous répondez.',
+    fr: 'Les demandes de la direction du programme, par ordre d’urgence. La direction du programme est prévenue dès que vous répondez.',
     en: 'Requests from the programme office, most urgent first. The office is notified when you reply.',
   },
   contact: {
-    fr: (name: string) => `Votre interlocuteur à la Mission : ${name}.`,
+    fr: (name: string) => `Votre interlocuteur à la direction du programme : ${name}.`,
     en: (name: string) => `Your contact at the programme office: ${name}.`,
   },
   openTitle: { fr: 'Demandes ouvertes', en: 'Open requests' },

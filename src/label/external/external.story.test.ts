@@ -232,7 +232,7 @@ story('nothing of an external call shows outside its team', async (world) => {
       (text, { fr }) => text.replace(fr, ''),
       plain(root.querySelector('main')?.text ?? ''),
     );
-    assert.doesNotMatch(rest, /publi|experts|la Mission/i);
+    assert.doesNotMatch(rest, /publi|experts|la direction du programme/i);
   }
   await send(lead, `${file}/dossier/engagements`, commitmentWords.add.fr, {
     wording: 'Zéphyr',

@@ -49,7 +49,7 @@ story(
     const lead = await world.enter('mandate/essai-lead');
     await lead.submit(await lead.get(`${page}/engagements`), 'Publier le document d’engagement');
     const read = async () => (await world.visitor().get(`${page}/suivi`)).text;
-    assert.match(await read(), /Annoncé/);
+    assert.match(await read(), /Promis/);
     world.at('2027-03-10T09:00:00Z');
     assert.match(await read(), /En retard environ 2 mois de retard à ce jour/);
 

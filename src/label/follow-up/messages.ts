@@ -3,7 +3,7 @@ import type { CommitmentStanding } from '../model/commitment-standing.rules.ts';
 
 /** Where a commitment stands, as people read it (J12.3). */
 export const standingNames: Readonly<Record<CommitmentStanding, Said>> = {
-  announced: { fr: 'annoncé', en: 'announced' },
+  announced: { fr: 'promis', en: 'pledged' },
   valued: { fr: 'chiffré', en: 'amount set' },
   kept: { fr: 'tenu', en: 'kept' },
   partly_kept: { fr: 'tenu en partie', en: 'partly kept' },
@@ -30,10 +30,10 @@ const months = {
 
 /** What the follow-up of a label says (F1.14, F1.16, F1.17). */
 export const followUpWords = {
-  title: { fr: 'La mission et son totem', en: 'The mission and its building' },
+  title: { fr: 'L’équipe locale et son totem', en: 'The local team and its building' },
   summary: {
-    fr: 'Qui dirige la mission, ce qui lui a été promis, ce qui est réalisé et qui occupe son bâtiment.',
-    en: 'Who leads the mission, what was pledged to it, what has been delivered and who occupies its building.',
+    fr: 'Qui dirige l’équipe locale, ce qui lui a été promis, ce qui est réalisé et qui occupe son totem.',
+    en: 'Who leads the local team, what was pledged to it, what has been delivered and who occupies its building.',
   },
   unpublished: { fr: 'Non publié', en: 'Not published' },
   lead: {
@@ -92,7 +92,7 @@ export const followUpWords = {
   noteOf: { fr: (wording: string) => ` de « ${wording} »`, en: (wording: string) => ` for “${wording}”` },
   meetings: { fr: 'Réunions', en: 'Meetings' },
   meetingsHint: {
-    fr: 'Le territoire et la Mission se réunissent chaque mois pendant la durée du label.',
+    fr: 'Le territoire et la direction du programme se réunissent chaque mois pendant la durée du label.',
     en: 'The territory and the programme office meet every month while the label is held.',
   },
   meetingOverdue: {
@@ -109,7 +109,7 @@ export const followUpWords = {
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   present: { fr: 'Participants', en: 'Participants' },
   presentHint: {
-    fr: 'Indiquez des fonctions, sans nom : « la Mission, l’équipe, la collectivité ».',
+    fr: 'Indiquez des fonctions, sans nom : « la direction du programme, l’équipe, la collectivité ».',
     en: 'Enter roles, not names: “the programme office, the team, the local authority”.',
   },
   saidThen: { fr: 'Compte rendu', en: 'Meeting notes' },

@@ -7,7 +7,7 @@ export const sharingWords = {
   leadOnly: { fr: 'Le responsable du territoire les choisit.', en: 'The territory’s lead chooses them.' },
   field: { fr: 'Engagements à publier', en: 'Commitments to publish' },
   hint: {
-    fr: 'Leur texte, leur porteur, leur montant, leur état et leurs dates deviennent publics, et la Mission les lit chaque nuit. Vos commentaires et vos preuves restent privés. Décochez un engagement pour le retirer.',
+    fr: 'Leur texte, leur porteur, leur montant, leur état et leurs dates deviennent publics, et la direction du programme les lit chaque nuit. Vos commentaires et vos preuves restent privés. Décochez un engagement pour le retirer.',
     en: 'Their wording, owner, amount, status and dates become public, and the programme office reads them every night. Your comments and evidence stay private. Untick a commitment to withdraw it.',
   },
   publish: { fr: 'Publier leur avancement', en: 'Publish their progress' },

@@ -4,7 +4,7 @@ import { formWords } from '#kit/forms/messages.ts';
 export const expertiseWords = {
   title: { fr: 'Mes évaluations', en: 'My reviews' },
   lead: {
-    fr: 'Vos invitations et les dossiers que la Mission vous a confiés. Cette page est personnelle.',
+    fr: 'Vos invitations et les dossiers que la direction du programme vous a confiés. Cette page est personnelle.',
     en: 'Your invitations and the applications assigned to you. Only you can see this page.',
   },
   profile: { fr: 'Mon profil', en: 'My profile' },
@@ -44,7 +44,7 @@ export const expertiseWords = {
   aside: { fr: 'Me déporter', en: 'Recuse myself' },
   asideNow: { fr: 'Me déporter de ce dossier', en: 'Recuse myself from this application' },
   asideMeans: {
-    fr: 'Vous n’aurez plus accès à ce dossier. Votre motif est transmis à la Mission.',
+    fr: 'Vous n’aurez plus accès à ce dossier. Votre motif est transmis à la direction du programme.',
     en: 'You will lose access to this application. Your reason is sent to the programme office.',
   },
 } as const;
@@ -65,7 +65,7 @@ export const profileWords = {
   title: { fr: 'Mon profil d’expert', en: 'My expert profile' },
   titleOf: { fr: (name: string) => `Profil : ${name}`, en: (name: string) => `Profile: ${name}` },
   lead: {
-    fr: 'La Mission utilise ce profil pour repérer d’éventuels conflits d’intérêts et vous confier des dossiers dans vos domaines. Il n’est pas publié et les candidats n’y ont pas accès.',
+    fr: 'La direction du programme utilise ce profil pour repérer d’éventuels conflits d’intérêts et vous confier des dossiers dans vos domaines. Il n’est pas publié et les candidats n’y ont pas accès.',
     en: 'The programme office uses this profile to check for conflicts of interest and to assign you applications in your field. It is not published and applicants cannot see it.',
   },
   version: {

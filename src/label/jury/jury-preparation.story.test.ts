@@ -85,7 +85,7 @@ story('only what the office proposed goes on a session, on one at a time', async
   await propose(world, 'lille');
   const office = await world.enter('mandate/programme-office');
   const draft = await place(office, 'digital-grenoble-repetition');
-  assert.match(draft.text, /La Mission n’a pas proposé cette candidature/);
+  assert.match(draft.text, /La direction du programme n’a pas proposé cette candidature/);
   const wrong = await place(office, 'lille', {
     'Territoire, en codes INSEE': '99999',
     'SIREN des porteurs': '123456789',
@@ -172,14 +172,14 @@ story('what cannot be entrusted is said with names; what is fixed by hand is kep
   const fixed = await office.submit(form, 'Enregistrer ce choix', { ...fix, Motif: 'Il connaît le sujet.' });
   assert.match(
     fixed.text,
-    /Expert 4 \(fictif\) Compétences : Finance\. Autre région\. Choisi par la Mission\./,
+    /Expert 4 \(fictif\) Compétences : Finance\. Autre région\. Choisi par la direction du programme\./,
   );
   assert.match(
     (await office.submit(form, 'Enregistrer ce choix', { ...fix, Motif: 'Encore.' })).text,
     /Un choix existe déjà/,
   );
   const left = await office.submit(fixed, `Annuler ce choix, Candidature douai, Expert 4 (fictif)`);
-  assert.doesNotMatch(left.text, /Choisi par la Mission/);
+  assert.doesNotMatch(left.text, /Choisi par la direction du programme/);
 });
 
 story('nobody but the office finds the jury, and nobody but experts their page', async (world) => {

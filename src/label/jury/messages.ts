@@ -10,7 +10,7 @@ export const juryWords = {
     en: 'Publish a call before creating a meeting',
   },
   sessionsLead: {
-    fr: 'Le comité d’experts donne un avis sur les candidatures que la Mission lui présente.',
+    fr: 'Le comité d’experts donne un avis sur les candidatures que la direction du programme lui présente.',
     en: 'The expert committee advises on the applications referred to it by the programme office.',
   },
   none: { fr: 'Aucune séance pour l’instant', en: 'No meetings yet' },
@@ -67,7 +67,7 @@ export const juryWords = {
   advised: { fr: 'Dossiers dont l’avis est rendu', en: 'Applications with a final opinion' },
   noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No applications for this meeting' },
   noDossierHint: {
-    fr: 'Vous pouvez ajouter les candidatures proposées par la Mission. Elles sont listées ci-dessous.',
+    fr: 'Vous pouvez ajouter les candidatures proposées par la direction du programme. Elles sont listées ci-dessous.',
     en: 'You can add applications proposed by the programme office. They are listed below.',
   },
   awaiting: { fr: 'Candidatures en attente d’une séance', en: 'Applications awaiting a meeting' },
@@ -159,7 +159,7 @@ export const juryRefusals = {
     en: 'One of these codes does not match any current territory.',
   },
   NOT_PROPOSED: {
-    fr: 'La Mission n’a pas proposé cette candidature : elle ne peut pas passer devant le comité.',
+    fr: 'La direction du programme n’a pas proposé cette candidature : elle ne peut pas passer devant le comité.',
     en: 'This application cannot go before the committee because the programme office has not proposed it.',
   },
   ON_ANOTHER_SESSION: {
@@ -209,7 +209,7 @@ const words = {
   },
   invite: {
     fr: (session: string, day: string | null, href: string) =>
-      `Bonjour,\n\nLa Mission vous invite à la séance « ${session} »${day === null ? ', dont la date n’est pas encore fixée' : `, le ${day}`}.\n\nAcceptez ou déclinez l’invitation ici :\n\n${href}\n`,
+      `Bonjour,\n\nLa direction du programme vous invite à la séance « ${session} »${day === null ? ', dont la date n’est pas encore fixée' : `, le ${day}`}.\n\nAcceptez ou déclinez l’invitation ici :\n\n${href}\n`,
     en: (session: string, day: string | null, href: string) =>
       `Hello,\n\nThe programme office invites you to the meeting "${session}"${day === null ? ' (date to be confirmed)' : `, on ${day}`}.\n\nAccept or decline here:\n\n${href}\n`,
   },

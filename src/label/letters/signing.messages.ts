@@ -26,7 +26,7 @@ export const letterSigningWords = {
   },
   yourData: { fr: 'Utilisation de vos données', en: 'How your data is used' },
   dataNames: {
-    fr: 'L’équipe, la Mission et les experts voient votre nom et votre fonction, pour savoir qui signe au nom de l’organisation. Votre nom n’est jamais publié.',
+    fr: 'L’équipe, la direction du programme et les experts voient votre nom et votre fonction, pour savoir qui signe au nom de l’organisation. Votre nom n’est jamais publié.',
     en: 'The team, the programme office and the experts see your name and job title, so they know who is signing for the organisation. Your name is never published.',
   },
   dataPublic: {

@@ -113,7 +113,7 @@ export const juryResultsWords = {
     en: 'Reviews by removed experts are kept, but are not included in the scores.',
   },
   conflict: { fr: 'conflit d’intérêts', en: 'conflict of interest' },
-  removed: { fr: 'retiré par la Mission', en: 'removed by the programme office' },
+  removed: { fr: 'retiré par la direction du programme', en: 'removed by the programme office' },
   declined: { fr: 'l’expert a décliné', en: 'the expert declined' },
 } as const;
 
@@ -167,7 +167,7 @@ export function reminderMail(
 export function reopeningMail(dossier: { fr: string; en: string }, why: string): TranslatedMail {
   const subject = { fr: 'Votre avis est rouvert', en: 'Your review has been reopened' };
   const body = {
-    fr: `Bonjour,\n\nL’équipe du programme a rouvert un de vos avis, pour le motif suivant :\n${why}\n\nIl ne compte plus tant que vous ne l’avez pas rendu de nouveau :\n${dossier.fr}`,
+    fr: `Bonjour,\n\nLa direction du programme a rouvert un de vos avis, pour le motif suivant :\n${why}\n\nIl ne compte plus tant que vous ne l’avez pas rendu de nouveau :\n${dossier.fr}`,
     en: `Hello,\n\nThe programme office has reopened one of your reviews, for this reason:\n${why}\n\nIt does not count until you submit it again:\n${dossier.en}\n`,
   };
   return translatedMail((lang) => ({ subject: subject[lang], body: body[lang] }));

@@ -11,7 +11,7 @@ export const reviewWords = {
     en: (number: number, when: string) => `You are reading version ${number}, submitted on ${when}.`,
   },
   noDeposit: {
-    fr: 'Aucune version déposée de ce dossier n’est disponible. Contactez l’équipe du programme.',
+    fr: 'Aucune version déposée de ce dossier n’est disponible. Contactez la direction du programme.',
     en: 'No submitted version of this application is available. Contact the programme office.',
   },
   complete: {
@@ -39,7 +39,7 @@ export const reviewWords = {
   wholeLabel: { fr: 'Commentaire pour le comité', en: 'Comment for the committee' },
   give: { fr: 'Rendre l’avis', en: 'Submit the review' },
   giveMeans: {
-    fr: 'Une fois rendu, l’avis est définitif. Seule l’équipe du programme peut le rouvrir, en indiquant un motif.',
+    fr: 'Une fois rendu, l’avis est définitif. Seule la direction du programme peut le rouvrir, en indiquant un motif.',
     en: 'Once submitted, the review is final. Only the programme office can reopen it, and must give a reason.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -62,7 +62,7 @@ export const reviewWords = {
   reopened: { fr: 'Votre avis est rouvert', en: 'Your review has been reopened' },
   reopenedWhy: {
     fr: (when: string, why: string) =>
-      `Le ${when}, l’équipe du programme l’a rouvert : « ${why} » Complétez-le, puis rendez-le de nouveau.`,
+      `Le ${when}, la direction du programme l’a rouvert : « ${why} » Complétez-le, puis rendez-le de nouveau.`,
     en: (when: string, why: string) =>
       `The programme office reopened it on ${when}: “${why}” Update it, then submit it again.`,
   },
@@ -86,7 +86,7 @@ export const reviewRefusals = {
     en: 'Your entries are saved, but the review is not submitted yet.',
   },
   ALREADY_GIVEN: {
-    fr: 'Cet avis est déjà rendu et ne peut plus être modifié. L’équipe du programme peut le rouvrir.',
+    fr: 'Cet avis est déjà rendu et ne peut plus être modifié. La direction du programme peut le rouvrir.',
     en: 'This review has already been submitted and cannot be edited. The programme office can reopen it.',
   },
   COMMITTEE_OVER: {

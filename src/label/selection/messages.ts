@@ -1,6 +1,6 @@
 export const selectionWords = {
   proposalLead: {
-    fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le jury lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
+    fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le comité lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
     en: 'For applications that have been examined, and those awaiting a meeting. The committee reads the last submitted version. Each team is told that its application goes to the committee.',
   },
   openRequests: {
@@ -14,7 +14,7 @@ export const selectionWords = {
   },
   noSession: { fr: 'À choisir plus tard', en: 'Choose later' },
   adviceLead: {
-    fr: 'Pour les dossiers dont l’avis est noté dans le relevé de la réunion du jury. Les avis ne seront plus modifiables. Chaque équipe lira le sien avec la décision : il ne doit nommer aucun expert.',
+    fr: 'Pour les dossiers dont l’avis est noté dans le relevé de la réunion du comité. Les avis ne seront plus modifiables. Chaque équipe lira le sien avec la décision : il ne doit nommer aucun expert.',
     en: 'For applications whose opinion is in the record of the committee’s meeting. The opinions cannot be edited afterwards. Each team will read its own with the decision, so it must not name any expert.',
   },
   commonReasons: {
@@ -68,7 +68,7 @@ export const selectionRefusals = {
     en: 'Enter the reasons for this decision.',
   },
   SESSION_REQUIRED: {
-    fr: 'Choisissez une séance pour les dossiers déjà présentés au jury.',
+    fr: 'Choisissez une séance pour les dossiers déjà présentés au comité.',
     en: 'Choose a meeting for the applications that have already been sent to the committee.',
   },
   ADVICE_REASONS_REQUIRED: {

@@ -12,7 +12,7 @@ export const visitStates: Readonly<Record<SiteVisitState, Said>> = {
 };
 
 export const sideNames: Readonly<Record<VisitSide, Said>> = {
-  mission: { fr: 'Pour la Mission', en: 'For the programme office' },
+  mission: { fr: 'Pour la direction du programme', en: 'For the programme office' },
   team: { fr: 'Pour la candidature', en: 'For the applicant' },
   others: { fr: 'Autres participants', en: 'Other participants' },
 };
@@ -21,7 +21,7 @@ export const sideNames: Readonly<Record<VisitSide, Said>> = {
 export const visitWords = {
   title: { fr: 'Visites sur place', en: 'Site visits' },
   lead: {
-    fr: 'La Mission vérifie sur place le contenu du dossier. L’équipe est prévenue et peut répondre au compte rendu avant qu’il soit définitif.',
+    fr: 'La direction du programme vérifie sur place le contenu du dossier. L’équipe est prévenue et peut répondre au compte rendu avant qu’il soit définitif.',
     en: 'The programme office visits to verify what the application says. The team is notified and can reply to the report before it is final.',
   },
   none: { fr: 'Aucune visite n’est prévue.', en: 'No visit is planned.' },
@@ -43,7 +43,7 @@ export const visitWords = {
   },
   names: { fr: 'Noms des participants', en: 'Participants’ names' },
   namesHint: {
-    fr: 'Ces noms servent à préparer l’accueil. Seules la Mission et l’équipe les voient. Ils sont effacés à la fin de la visite.',
+    fr: 'Ces noms servent à préparer l’accueil. Seules la direction du programme et l’équipe les voient. Ils sont effacés à la fin de la visite.',
     en: 'Used to prepare the visit. Only the programme office and the team see them. They are deleted after the visit.',
   },
   planNow: { fr: 'Planifier la visite', en: 'Plan the visit' },
@@ -128,7 +128,7 @@ export const visitWords = {
     fr: 'Le compte rendu définitif est visible par l’équipe, l’autorité de décision et les experts du dossier. Le public voit seulement la date de la visite et les fonctions des participants.',
     en: 'The team, the deciding authority and the application’s experts can read the final report. The public sees only the date of the visit and the participants’ job titles.',
   },
-  conclusion: { fr: 'Conclusion de la Mission', en: 'Programme office conclusion' },
+  conclusion: { fr: 'Conclusion de la direction du programme', en: 'Programme office conclusion' },
   conclusionHint: {
     fr: 'Indiquez si la réponse de l’équipe modifie vos observations.',
     en: 'State whether the team’s reply changes your observations.',
@@ -140,7 +140,7 @@ export const visitWords = {
   },
   hash: { fr: 'Empreinte du compte rendu', en: 'Checksum of this report' },
   // The team's side.
-  yours: { fr: 'Visites de la Mission', en: 'Programme office visits' },
+  yours: { fr: 'Visites de la direction du programme', en: 'Programme office visits' },
   reply: { fr: 'Votre réponse', en: 'Your reply' },
   replyLead: {
     fr: 'Vous ne pouvez répondre qu’une fois. Votre réponse est jointe telle quelle au compte rendu.',
@@ -163,7 +163,7 @@ export const visitWords = {
 /** What happened to a visit, for whoever is told by mail; what was seen stays on the page. */
 const mails = {
   planned: {
-    fr: (when: string) => `La Mission vous rendra visite le ${when}.`,
+    fr: (when: string) => `La direction du programme vous rendra visite le ${when}.`,
     en: (when: string) => `The programme office will visit you on ${when}.`,
   },
   changed: {
@@ -204,7 +204,7 @@ export function visitMail(
 /** What the history says to everybody of a visit (T9): that it took place, and when. */
 export function visitStepBasis(startsAt: Date): Said {
   return {
-    fr: `La Mission est venue sur place le ${formatDay(startsAt, 'fr')}.`,
+    fr: `La direction du programme est venue sur place le ${formatDay(startsAt, 'fr')}.`,
     en: `The programme office made a site visit on ${formatDay(startsAt, 'en')}.`,
   };
 }
@@ -223,7 +223,7 @@ export const visitRefusals = {
   DAY_PAST: { fr: 'Cette date est déjà passée.', en: 'This date is in the past.' },
   PLACES_REQUIRED: { fr: 'Saisissez au moins un lieu.', en: 'Enter at least one place.' },
   MISSION_REQUIRED: {
-    fr: 'Saisissez les participants de la Mission.',
+    fr: 'Saisissez les participants de la direction du programme.',
     en: 'Enter the participants from the programme office.',
   },
   TEAM_REQUIRED: {

@@ -13,11 +13,11 @@ story(
     assert.match(page.text, /Gare de Grenoble Le totem/);
     assert.match(
       (await world.visitor().get('/boite-locale')).text,
-      /La Mission vous rendra visite le 3 décembre 2026/,
+      /La direction du programme vous rendra visite le 3 décembre 2026/,
     );
     assert.match(
       (await lead.get(`${rehearsalFile}/dossier`)).text,
-      /Visites de la Mission Visite du 3 décembre/,
+      /Visites de la direction du programme Visite du 3 décembre/,
     );
     assert.match((await lead.get(team)).text, /le directeur de la Mission.*Ada Exemple/);
     const moved = await planVisit(office, page, { Heure: '10:15' });
@@ -65,13 +65,13 @@ story(
     const closing = await onTheDay.get(page.path);
     assert.match(closing.text, /L’équipe a répondu/);
     const closed = await onTheDay.submit(closing, 'Rendre le compte rendu définitif', {
-      'Conclusion de la Mission': 'Treize, en effet.',
+      'Conclusion de la direction du programme': 'Treize, en effet.',
     });
     assert.match(closed.text, /Treize, en effet.*Empreinte du compte rendu : sha256:[0-9a-f]{64}/);
     assert.ok(!closed.text.includes('Ada Exemple'), 'names are erased once the visit is over');
 
     const open = (await world.visitor().get(rehearsalFile)).text;
-    assert.match(open, /Visite sur place La Mission est venue sur place le 3 décembre 2026/);
+    assert.match(open, /Visite sur place La direction du programme est venue sur place le 3 décembre 2026/);
     assert.match(open, /Présents : le directeur de la Mission, le président du projet/);
     for (const secret of ['Douze entreprises', 'treize', 'Gare de Grenoble', 'Ada Exemple', id])
       assert.ok(!open.includes(secret), secret);
@@ -89,7 +89,7 @@ story(
       /Saisissez la date de la visite/,
       /Saisissez l’heure/,
       /au moins un lieu/,
-      /participants de la Mission/,
+      /participants de la direction du programme/,
       /participants de l’équipe/,
       /au moins un critère/,
     ])

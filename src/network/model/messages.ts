@@ -182,7 +182,7 @@ export const refusals = {
     en: 'Enter an address without a user name or password.',
   },
   NOT_AN_OFFICE: {
-    fr: 'Ce site est celui d’un territoire, et ne présente aucun réseau. Demandez à la Mission du programme l’adresse de son site. Si c’est bien celle-ci, elle doit d’abord y ajouter un territoire.',
+    fr: 'Ce site est celui d’un territoire, et ne présente aucun réseau. Demandez à la direction du programme l’adresse de son site. Si c’est bien celle-ci, elle doit d’abord y ajouter un territoire.',
     en: 'This is a territory’s site, and it shows no network. Ask the programme office for the address of its site. If it is this one, the office must first add a territory to it.',
   },
   SITE_TAKEN: {
@@ -198,7 +198,7 @@ export const refusals = {
     en: 'This is the programme’s address. Enter the address of the territory’s own site.',
   },
   SITE_CONFIRMED: {
-    fr: 'La Mission a confirmé le site de ce territoire. Elle seule peut annuler ce rattachement.',
+    fr: 'La direction du programme a confirmé le site de ce territoire. Elle seule peut annuler ce rattachement.',
     en: 'The programme office has confirmed this territory’s site. Only the office can undo that link.',
   },
   LABEL_TAKEN: {

@@ -54,11 +54,11 @@ export const territoryWords = {
   checkedOn: { fr: (day: string) => `Label vérifié le ${day}.`, en: (day: string) => `Checked on ${day}.` },
   ownSite: { fr: 'Votre propre site', en: 'Your own site' },
   confirmed: {
-    fr: 'Adresse confirmée par la Mission du programme.',
+    fr: 'Adresse confirmée par la direction du programme.',
     en: 'Address confirmed by the programme office.',
   },
   noAddress: {
-    fr: 'La Mission n’a confirmé aucune adresse pour votre site.',
+    fr: 'La direction du programme n’a confirmé aucune adresse pour votre site.',
     en: 'The programme office has not confirmed an address for your site.',
   },
   followThere: {
@@ -89,7 +89,7 @@ export const territoryWords = {
   settings: { fr: 'Lien avec le réseau', en: 'Network connection' },
   notListed: {
     fr: (url: string) =>
-      `Pour figurer dans un réseau, envoyez cette adresse à la Mission du programme : ${url}`,
+      `Pour figurer dans un réseau, envoyez cette adresse à la direction du programme : ${url}`,
     en: (url: string) => `To appear in a network, send this address to the programme office: ${url}`,
   },
   officeAddress: { fr: 'Adresse du site du programme', en: 'Address of the programme’s site' },
@@ -101,12 +101,12 @@ export const territoryWords = {
   leave: { fr: 'Ne plus suivre ce réseau', en: 'Stop following this network' },
   ownAddress: { fr: 'Adresse de votre propre site Totem', en: 'Address of your own Totem site' },
   askHint: {
-    fr: 'Si votre annuaire est sur un autre site que celui-ci. La Mission le lira une fois la demande acceptée.',
+    fr: 'Si votre annuaire est sur un autre site que celui-ci. La direction du programme le lira une fois la demande acceptée.',
     en: 'If your directory is on a different site from this one. The programme office will read it once it accepts the request.',
   },
   ask: { fr: 'Demander à rejoindre le réseau', en: 'Ask to join the network' },
   asked: {
-    fr: (url: string) => `Votre demande pour ${url} attend la réponse de la Mission du programme.`,
+    fr: (url: string) => `Votre demande pour ${url} attend la réponse de la direction du programme.`,
     en: (url: string) => `Your request for ${url} is waiting for the programme office.`,
   },
 } as const;

@@ -16,7 +16,7 @@ export const taskWords = {
       `Follow up ${counted(count, 'en', 'territory', 'territories')} with out-of-date figures`,
   },
   unconfirmed: {
-    fr: 'La Mission du programme doit confirmer cette adresse.',
+    fr: 'La direction du programme doit confirmer cette adresse.',
     en: 'The programme office has yet to confirm this address.',
   },
   chooseDossier: {

@@ -34,7 +34,7 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
     en: 'Attends meetings, asks to speak, gives or holds a proxy, and votes.',
   },
   programme_office: {
-    fr: 'Pilote le programme : ouvre les appels, instruit les candidatures, réunit le jury.',
+    fr: 'Pilote le programme : ouvre les appels, instruit les candidatures, réunit le comité.',
     en: 'Runs the programme: opens calls, reviews applications and convenes the committee.',
   },
   expert: {

@@ -6,7 +6,7 @@ export const handoverWords = {
   },
   people: { fr: 'Choisissez la personne qui part', en: 'Choose the person who is leaving' },
   nobody: {
-    fr: 'Personne n’a de rôle dans l’équipe du programme ni chez un gestionnaire de fonds.',
+    fr: 'Personne n’a de rôle dans la direction du programme ni chez un gestionnaire de fonds.',
     en: 'Nobody has a role in the programme office or with a fund manager.',
   },
   files: { fr: 'Dossiers suivis', en: 'Applications handled' },

@@ -46,7 +46,7 @@ export const mandateWords = {
       territory: 'équipe d’un territoire',
       council: 'assemblée délibérante',
       ministry: 'ministère',
-      programme_office: 'Mission du programme',
+      programme_office: 'Direction du programme',
       operator: 'opérateur',
       fund_manager: 'gestionnaire de fonds',
       agency: 'agence',

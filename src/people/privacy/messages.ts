@@ -108,7 +108,7 @@ export const privacyWords = {
     en: (module: string, count: number) => `${module}: ${count}`,
   },
   exportNote: {
-    fr: '« rows » vaut null quand seul le nombre d’enregistrements est indiqué. C’est le cas s’ils appartiennent à une organisation, concernent quelqu’un d’autre ou sont réservés à la personne elle-même. Les récusations d’un expert et les choix d’affectation ne sont pas inclus : demandez-les à la Mission du programme.',
+    fr: '« rows » vaut null quand seul le nombre d’enregistrements est indiqué. C’est le cas s’ils appartiennent à une organisation, concernent quelqu’un d’autre ou sont réservés à la personne elle-même. Les récusations d’un expert et les choix d’affectation ne sont pas inclus : demandez-les à la direction du programme.',
     en: '“rows” is null where only the number of records is given, because they belong to an organisation, concern somebody else or are available only to the person themselves. Objections to an expert and assignment choices are not included: ask the programme office for them.',
   },
 } as const;

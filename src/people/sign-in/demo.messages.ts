@@ -50,7 +50,7 @@ export const suggestions: Readonly<Record<Role, Said>> = {
     en: 'Confirm that the new application is complete, then compare the network’s territories.',
   },
   expert: {
-    fr: 'Notez le dossier que la mission vous a confié.',
+    fr: 'Notez le dossier que la direction du programme vous a confié.',
     en: 'Score the application that the office assigned to you.',
   },
   deciding_authority: {

@@ -53,7 +53,7 @@ async function askForAddress(world: World, user: User, email: string): Promise<s
 
 onEmpty('one form gives several mandates, all or none, and printed links are journalled', async (world) => {
   const { journey, anna } = await start(world);
-  for (const kind of ['Mission du programme', 'ministère', 'opérateur', 'gestionnaire'])
+  for (const kind of ['Direction du programme', 'ministère', 'opérateur', 'gestionnaire'])
     await addOrganisation(anna, `Cap ${kind}`, kind);
   await invitePeople(journey);
   await anna.follow('Mon espace', 'Inviter une personne');
@@ -161,7 +161,7 @@ onEmpty('asking for somebody else’s address captures none of their invitations
 
 onEmpty('functions and public roles are added, corrected and removed in forms', async (world) => {
   const { anna } = await start(world);
-  await addOrganisation(anna, 'Cap Innovation', 'Mission du programme');
+  await addOrganisation(anna, 'Cap Innovation', 'Direction du programme');
   await anna.follow('Mon espace', 'Réglages', 'Fonctions et rôles publics', 'Ajouter une fonction');
   await anna.submit(
     'Enregistrer',

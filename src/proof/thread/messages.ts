@@ -24,7 +24,7 @@ export const stepWords: Readonly<Record<StepName, { readonly name: Said; readonl
   },
   commitment: {
     name: { fr: 'Engagements', en: 'Commitments' },
-    question: { fr: 'Quels engagements ?', en: 'What was promised?' },
+    question: { fr: 'Quels engagements ?', en: 'What was pledged?' },
   },
   euros: {
     name: { fr: 'Paiements', en: 'Payments' },

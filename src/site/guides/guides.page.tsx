@@ -34,7 +34,7 @@ const guides: readonly Guide[] = [
   },
   {
     name: 'office',
-    title: { fr: 'Guide de la Mission du programme', en: 'Guide for the programme office' },
+    title: { fr: 'Guide de la direction du programme', en: 'Guide for the programme office' },
     roles: ['programme_office', 'deciding_authority'],
     area: 'programme',
   },

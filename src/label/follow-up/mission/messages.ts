@@ -1,8 +1,8 @@
 export const missionWords = {
-  leader: { fr: 'Qui dirige la mission', en: 'Who leads the mission' },
+  leader: { fr: 'Qui dirige l’équipe locale', en: 'Who leads the local team' },
   noLeader: {
-    fr: 'La personne qui dirige la mission n’est pas renseignée.',
-    en: 'The mission’s leader has not been entered.',
+    fr: 'La personne qui dirige l’équipe locale n’est pas renseignée.',
+    en: 'The local team’s leader has not been entered.',
   },
   name: { fr: 'Nom', en: 'Name' },
   nameHint: {
@@ -36,7 +36,7 @@ export const missionWords = {
     en: 'The directory lists no current occupants.',
   },
   arrived: { fr: (date: string) => `arrivée : ${date}`, en: (date: string) => `since ${date}` },
-  edit: { fr: 'Renseigner la mission et son totem', en: 'Edit the mission and its building' },
+  edit: { fr: 'Renseigner l’équipe locale et son totem', en: 'Edit the local team and its building' },
   resolutions: {
     fr: 'Délibération qui a voté chaque engagement',
     en: 'The resolution that voted each commitment',
