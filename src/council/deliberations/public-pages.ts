@@ -47,6 +47,10 @@ export const deliberationPages: PublicPages = {
       path: '/conseil/deliberations',
       section: '/conseil',
       title: { fr: 'Délibérations', en: 'Resolutions' },
+      detail: {
+        fr: 'Ce que le conseil a décidé, avec le détail de chaque vote.',
+        en: 'What the council decided, with the details of each vote.',
+      },
     },
   ],
   details: ['/conseil/deliberations/:slug/extrait'],

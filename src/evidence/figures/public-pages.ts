@@ -1,4 +1,5 @@
 import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
+import { commitmentPageWords } from '../core/messages.ts';
 import { indicatorChanges } from './page-dates.queries.ts';
 import { listIndicators } from './queries.ts';
 
@@ -22,6 +23,14 @@ export const figurePages: PublicPages = {
       changes: indicatorChanges,
     },
   ],
-  fixed: [{ path: '/sources', section: '/chiffres', title: { fr: 'Sources', en: 'Sources' } }],
-  details: ['/engagements', '/engagements/:id'],
+  fixed: [
+    { path: '/sources', section: '/chiffres', title: { fr: 'Sources', en: 'Sources' } },
+    {
+      path: '/engagements',
+      section: '/programme',
+      title: commitmentPageWords.title,
+      detail: commitmentPageWords.lead,
+    },
+  ],
+  details: ['/engagements/:id'],
 };

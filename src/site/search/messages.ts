@@ -23,6 +23,7 @@ export const searchPageWords = {
     fr: (length: number) => `Seuls les ${length} premiers caractères sont pris en compte.`,
     en: (length: number) => `Only the first ${length} characters are searched.`,
   },
+  answers: { fr: 'Où trouver la réponse', en: 'Where to find the answer' },
   kinds: { fr: 'Types de résultat', en: 'Result types' },
   all: { fr: 'Tout', en: 'All' },
   none: {

@@ -19,6 +19,7 @@ import { summaryOf } from '../posts/text.rules.ts';
 import { suggestWork, workResults } from '../work-search/results.page.tsx';
 import { kindNames, searchPageWords } from './messages.ts';
 import {
+  answerQuestion,
   type Results,
   resultsPerPage,
   searchOtherTerritories,
@@ -102,20 +103,26 @@ async function answer(search: Search): Promise<VNode> {
     !only && isRoot(await siteState(visit.ctx), visit.ctx.territory) && (await networkResults(visit, query));
   const persons = !only && (await personResults(visit, registrants, query));
   const work = !only && (await workResults(visit, query));
+  const hasMatches = found.some((one) => !one.near);
+  const answers = only ? [] : await answerQuestion(visit.site.publicPages ?? [], reader, query, hasMatches);
   return (
     <>
       {work}
+      {answers.length > 0 && <Answers {...search} entries={answers} />}
       {found.length > 0 && <KindLinks {...search} found={found} />}
-      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && !persons && !work && (
-        <div class="empty">
-          <h2>
-            {only && `${kindNames[only][visit.lang]} · `}
-            {w.none(query)}
-          </h2>
-          <p>{w.noneHint}</p>
-          {(only ?? 'acteurs') === 'acteurs' && (await languageHint(visit, query))}
-        </div>
-      )}
+      {shown.length + elsewhere.length + partial.length + answers.length === 0 &&
+        !inNetwork &&
+        !persons &&
+        !work && (
+          <div class="empty">
+            <h2>
+              {only && `${kindNames[only][visit.lang]} · `}
+              {w.none(query)}
+            </h2>
+            <p>{w.noneHint}</p>
+            {(only ?? 'acteurs') === 'acteurs' && (await languageHint(visit, query))}
+          </div>
+        )}
       {shown.map((results) => (
         <ResultList key={results.kind} {...search} results={results} />
       ))}
@@ -132,6 +139,19 @@ async function answer(search: Search): Promise<VNode> {
         </PartialMatches>
       )}
     </>
+  );
+}
+
+function Answers({ entries, ...search }: Search & { readonly entries: readonly Entry[] }): VNode {
+  return (
+    <section aria-labelledby="answers">
+      <h2 id="answers">{searchPageWords.answers[search.visit.lang]}</h2>
+      <ol class="posts">
+        {entries.map((entry) => (
+          <Result key={entry.path} {...search} entry={entry} />
+        ))}
+      </ol>
+    </section>
   );
 }
 

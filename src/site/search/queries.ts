@@ -19,8 +19,9 @@ import {
 } from '#register/public.ts';
 import { hostedTerritories, isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, kindsOf } from './entries.queries.ts';
-import { fixedPages } from './fixed-pages.queries.ts';
-import { matchEntries } from './rules.ts';
+import { fixedPages, listedPages } from './fixed-pages.queries.ts';
+import { currentFirst, matchEntries, searchedPage } from './rules.ts';
+import { readQuestion } from './topics.rules.ts';
 
 export const resultsPerPage = actorsPerPage;
 
@@ -48,12 +49,7 @@ export async function searchSite(
       all.push(await searchActors(reader.ctx, query, page));
       continue;
     }
-    const kinds = kindsOf(declared).filter((one) => one.foundAs === kind);
-    const entries = [
-      ...(kind === 'pages' ? await fixedPages(declared, reader.ctx) : []),
-      ...(await Promise.all(kinds.map((one) => entriesOf(one, reader)))).flat(),
-    ];
-    const { full: matches, partial } = matchEntries(offered(reader.ctx, entries), query);
+    const { full: matches, partial } = matchEntries(await entriesFoundAs(kind, declared, reader), query);
     const from = (Math.min(page, Math.ceil(matches.length / resultsPerPage)) - 1) * resultsPerPage;
     all.push({
       kind,
@@ -64,6 +60,49 @@ export async function searchSite(
     });
   }
   return all;
+}
+
+async function entriesFoundAs(
+  kind: ResultKind,
+  declared: readonly PublicPages[],
+  reader: SearchReader,
+): Promise<Entry[]> {
+  const kinds = kindsOf(declared).filter((one) => one.foundAs === kind);
+  return offered(reader.ctx, [
+    ...(kind === 'pages' ? await fixedPages(declared, reader.ctx) : []),
+    ...(await Promise.all(kinds.map((one) => entriesOf(one, reader)))).flat(),
+  ]);
+}
+
+const recordsShown = 3;
+
+/**
+ * The pages that answer a question, with some of the first one's records.
+ * `hasMatches`: other results hold every word, so a page that leaves some of them unexplained is no answer.
+ */
+export async function answerQuestion(
+  declared: readonly PublicPages[],
+  reader: SearchReader,
+  query: string,
+  hasMatches: boolean,
+): Promise<Entry[]> {
+  const { ctx } = reader;
+  const { answers, names } = readQuestion(
+    offered(ctx, listedPages(declared, await siteState(ctx), ctx.territory)),
+    query,
+  );
+  const [first] = answers;
+  if (!first) return [];
+  const listed = first.topic.lists ? await entriesFoundAs(first.topic.lists, declared, reader) : [];
+  const matching = first.rest.length > 0 ? matchEntries(listed, first.rest.join(' ')).full : [];
+  const records = matching.length === 0 && names.length === 0 ? currentFirst(listed) : matching;
+  const pages = answers.flatMap(({ page, topic }): Entry[] => {
+    if (names.length === 0) return [page];
+    if (topic.isSearchable) return [searchedPage(page, names.join(' '))];
+    return hasMatches && records.length === 0 ? [] : [page];
+  });
+  const shown = records.slice(0, recordsShown);
+  return matching.length > 0 ? [...shown, ...pages] : [...pages.slice(0, 1), ...shown, ...pages.slice(1)];
 }
 
 async function searchActors(ctx: Ctx, q: string, page: number): Promise<Results> {

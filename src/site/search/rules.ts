@@ -40,3 +40,18 @@ export function matchEntries(entries: readonly Entry[], query: string): Matches<
   const { full, partial } = searchItems(byDate, index, query);
   return { full: full.sort((a, b) => Number(b.isCurrent ?? false) - Number(a.isCurrent ?? false)), partial };
 }
+
+/** What is open or coming, then what is real, then the latest. */
+export function currentFirst(entries: readonly Entry[]): Entry[] {
+  const rank = ({ isCurrent, flag }: Entry): number => (isCurrent ? 0 : 2) + (flag ? 1 : 0);
+  return entries.toSorted((a, b) => rank(a) - rank(b) || compareTexts(b.date ?? '', a.date ?? ''));
+}
+
+/** A page with its own search filled in. */
+export function searchedPage(page: Entry, words: string): Entry {
+  return {
+    ...page,
+    path: `${page.path}?${new URLSearchParams({ q: words })}`,
+    title: { fr: `${page.title.fr} · ${words}`, en: `${page.title.en} · ${words}` },
+  };
+}

@@ -44,6 +44,27 @@ story('one box finds each kind, whatever the accents and case, and each result o
   }
 });
 
+story('a question in everyday words leads first to the page that answers it', async (world) => {
+  const visitor = world.visitor();
+  const expected = {
+    'who abstained': '/conseil/deliberations',
+    'Qui a voté contre ?': '/conseil/deliberations',
+    'money paid': '/financements',
+    'combien a été dépensé': '/financements',
+    'health champions': '/champions?q=health',
+    'les promesses sont-elles tenues': '/engagements',
+    'qui sont les élus': '/conseil/membres',
+    'vote soutien': '/conseil/deliberations/',
+  };
+  for (const [query, start] of Object.entries(expected)) {
+    const [first = ''] = (await search(visitor, query)).paths;
+    assert.ok(first.startsWith(start), `${query}: ${first}`);
+    assert.equal((await visitor.get(first)).status, 200, query);
+  }
+  const { paths } = await search(visitor, 'council vote');
+  assert.equal(paths[1], '/conseil/deliberations/soutien-digital-grenoble-2014');
+});
+
 story('the pages of one kind hold each result once', async (world) => {
   const visitor = world.visitor();
   const total = Number(

@@ -44,7 +44,8 @@ function formsOf(word: string): string[] {
 }
 
 const ignored = new Set(split(ignoredWords));
-const wordsOf = (text: string): string[] => [...new Set(split(text))].filter((word) => !ignored.has(word));
+export const wordsOf = (text: string): string[] =>
+  [...new Set(split(text))].filter((word) => !ignored.has(word));
 
 interface Vocabulary {
   readonly words: readonly string[];
