@@ -13,6 +13,7 @@ export {
   listCandidatures,
   type Standing,
 } from './candidatures/queries.ts';
+export { namedSubjects } from './candidatures/subjects.queries.ts';
 export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { isWriterPage } from './candidatures/writer-pages.rules.ts';
 export { examinerPermissions } from './core/permissions.ts';

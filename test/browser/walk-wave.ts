@@ -83,7 +83,10 @@ export async function missionGoesThere({ world, street }: Stage, look: Look): Pr
   await planner.writes('Heure', '09:30');
   await planner.writes('Lieux, dans l’ordre', 'Inovallée\nLe futur totem');
   await planner.ticks(/^C5\./);
-  await planner.writes('Pour la direction du programme', 'le directeur de la Mission | the director of the Mission');
+  await planner.writes(
+    'Pour la direction du programme',
+    'le directeur de la Mission | the director of the Mission',
+  );
   await planner.writes('Pour la candidature', 'le président du projet | the president of the project');
   await planner.presses('Planifier la visite');
   await planner.heading(/^Visite du 23 septembre 2014/);
@@ -103,7 +106,10 @@ export async function missionGoesThere({ world, street }: Stage, look: Look): Pr
   await lead.presses('Envoyer la réponse');
   await lead.reads('Ils commencent en octobre (répétition).');
   await office.opens(visit);
-  await office.writes('Conclusion de la direction du programme', 'La date de janvier sera suivie (répétition).');
+  await office.writes(
+    'Conclusion de la direction du programme',
+    'La date de janvier sera suivie (répétition).',
+  );
   await office.presses('Rendre le compte rendu définitif');
   await office.reads('Empreinte du compte rendu');
   await look(office, 'visite');

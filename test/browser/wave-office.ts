@@ -45,7 +45,9 @@ export async function acceptFiles(world: World, keys: readonly string[]): Promis
 export async function proposeFiles(world: World, keys: readonly string[]): Promise<void> {
   const clerk = await office(world);
   for (const key of keys)
-    done(await clerk.submit(await clerk.get(`${deskOf(key)}/presentation`), 'Présenter ce dossier au comité'));
+    done(
+      await clerk.submit(await clerk.get(`${deskOf(key)}/presentation`), 'Présenter ce dossier au comité'),
+    );
 }
 
 export async function placeFiles(world: World, keys: readonly string[]): Promise<void> {

@@ -15,12 +15,37 @@ interface Rule {
 }
 
 const rules: readonly Rule[] = [
-  { files: /./, lang: 'fr', dropped: /[Ll]a Mission\b(?! French)|(Mission|équipe) du programme/, instead: 'direction du programme' },
-  { files: /^src\/(label|council)/, lang: 'fr', dropped: /\b(la|sa|une) mission\b/i, instead: 'équipe locale' },
+  {
+    files: /./,
+    lang: 'fr',
+    dropped: /[Ll]a Mission\b(?! French)|(Mission|équipe) du programme/,
+    instead: 'direction du programme',
+  },
+  {
+    files: /^src\/(label|council)/,
+    lang: 'fr',
+    dropped: /\b(la|sa|une) mission\b/i,
+    instead: 'équipe locale',
+  },
   { files: /^src\/label/, lang: 'fr', dropped: /\b(le|du|au) jury\b/i, instead: 'comité' },
-  { files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/, lang: 'fr', dropped: /annoncé/i, instead: 'promis' },
-  { files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/, lang: 'en', dropped: /announced/i, instead: 'pledged' },
-  { files: /./, lang: 'en', dropped: /(?<![\w/-])(candidature|deliberation)s?(?![\w/-])/i, instead: 'application, resolution' },
+  {
+    files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/,
+    lang: 'fr',
+    dropped: /annoncé/i,
+    instead: 'promis',
+  },
+  {
+    files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/,
+    lang: 'en',
+    dropped: /announced/i,
+    instead: 'pledged',
+  },
+  {
+    files: /./,
+    lang: 'en',
+    dropped: /(?<![\w/-])(candidature|deliberation)s?(?![\w/-])/i,
+    instead: 'application, resolution',
+  },
   { files: /./, lang: 'en', dropped: /\bpromise[ds]\b/i, instead: 'pledge' },
 ];
 
@@ -29,12 +54,18 @@ const documents = ['**/legacy-*', '**/print.messages.ts'];
 
 function textsOf(file: string, lang: Rule['lang'], source: string): string[] {
   if (file.endsWith('.md')) return file.endsWith(`.${lang}.md`) ? source.split('\n') : [];
-  const text = new RegExp(`\\b${lang}"?:\\s+(?:\\([^)]*\\)(?:: string)? =>\\s+)?('[^'\\n]*'|"[^"\\n]*"|\`[^\`]*\`)`, 'g');
+  const text = new RegExp(
+    `\\b${lang}"?:\\s+(?:\\([^)]*\\)(?:: string)? =>\\s+)?('[^'\\n]*'|"[^"\\n]*"|\`[^\`]*\`)`,
+    'g',
+  );
   return [...source.matchAll(text)].map(([, said = '']) => said.replace(/\{[^}]*\}/g, ''));
 }
 
 test('messages, guides and call templates use the glossary’s word for each thing', () => {
-  const files = globSync(['src/**/*messages.ts', 'docs/guides/*.md', 'templates/calls/*.json'], { cwd: root, ignore: documents });
+  const files = globSync(['src/**/*messages.ts', 'docs/guides/*.md', 'templates/calls/*.json'], {
+    cwd: root,
+    ignore: documents,
+  });
   const found = files.flatMap((file) => {
     const source = readFileSync(join(root, file), 'utf8');
     return rules

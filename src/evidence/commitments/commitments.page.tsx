@@ -1,58 +1,112 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { NamedSubject, Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { type CommitmentEvent, pledgedAmount, type Sum, sumByBook } from '../core/commitment.rules.ts';
+import {
+  type Commitment,
+  type CommitmentEvent,
+  pledgedAmount,
+  type Sum,
+  sumByBook,
+} from '../core/commitment.rules.ts';
 import { commitmentPageWords } from '../core/messages.ts';
 import { Corrections } from '../corrections/list.component.tsx';
 import { correctionsOf } from '../corrections/queries.ts';
 import { Mark, MarksKey, SourceLine } from '../sources/citation.component.tsx';
-import { CommitmentCard, Worded } from './commitment.component.tsx';
+import { CommitmentCard, meansFirst, Worded } from './commitment.component.tsx';
 import { findCommitment, listCommitments } from './queries.ts';
 
-/** GET /engagements: every commitment, with two sums that are never one. */
+interface Group {
+  readonly subject: NamedSubject | undefined;
+  readonly commitments: readonly Commitment[];
+}
+
+/** By application: this site's first, then real ones before rehearsals, and last what belongs to none. */
+async function groupsOf({ ctx, site, lang }: Visit): Promise<Group[]> {
+  const named = await site.namedSubjects?.(ctx);
+  const bySubject = Map.groupBy(await listCommitments(ctx), (one) => named?.get(one.subject));
+  const rank = ({ subject }: Group): number =>
+    subject ? (subject.territoryId === ctx.territory?.id ? 0 : 2) + Number(subject.isRehearsal) : 4;
+  const name = ({ subject }: Group): string => subject?.title[lang] ?? '';
+  return [...bySubject]
+    .map(([subject, commitments]) => ({ subject, commitments }))
+    .sort((a, b) => rank(a) - rank(b) || name(a).localeCompare(name(b), lang));
+}
+
+/** GET /engagements: the commitments of each application, and two sums that are never one. */
 export const showPublicCommitments: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
-  const commitments = await listCommitments(visit.ctx);
-  const sums = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: pledgedAmount(one) })));
+  const groups = await groupsOf(visit);
+  const real = groups.filter((one) => !one.subject?.isRehearsal);
   return page(visit, {
     title: w.title,
     description: w.lead,
     heading: { kicker: w.title, text: w.headline, lead: w.lead },
-    body: (
-      <>
-        {commitments.length === 0 ? (
-          <div class="empty">
-            <p>{w.none}</p>
-            <p>{w.noneHint}</p>
-          </div>
-        ) : (
-          <>
-            <section class="stack" aria-labelledby="sommes">
-              <h2 id="sommes">{w.sums}</h2>
-              <p>{w.sumsLead}</p>
-              <ul class="figures">
-                <SumCard visit={visit} label={w.cashTotal} sum={sums.cash} />
-                <SumCard visit={visit} label={w.inKindTotal} sum={sums.inKind} />
-              </ul>
-            </section>
-            <section class="stack" aria-labelledby="liste">
-              <h2 id="liste">{w.list}</h2>
-              <div class="columns">
-                {commitments.map((commitment) => (
-                  <CommitmentCard key={commitment.id} visit={visit} commitment={commitment} />
-                ))}
-              </div>
-            </section>
+    body:
+      groups.length === 0 ? (
+        <div class="empty">
+          <p>{w.none}</p>
+          <p>{w.noneHint}</p>
+        </div>
+      ) : (
+        <div>
+          {groups.map((group, at) => (
+            <GroupFold key={group.commitments[0]?.id} visit={visit} group={group} isOpen={at === 0} />
+          ))}
+          {real.length > 0 && (
+            <Fold title={<h2 id="sommes">{w.sums}</h2>}>
+              <p>
+                {w.sumsLead} {real.length < groups.length && w.withoutRehearsals}
+              </p>
+              <Sums visit={visit} commitments={real.flatMap((one) => one.commitments)} />
+            </Fold>
+          )}
+          <Fold title={w.method}>
+            <p>{w.methodText}</p>
             <MarksKey visit={visit} />
-          </>
-        )}
-      </>
-    ),
+          </Fold>
+        </div>
+      ),
   });
 };
+
+function GroupFold({ visit, group, isOpen }: { visit: Visit; group: Group; isOpen: boolean }): VNode {
+  const w = inLang(commitmentPageWords, visit.lang);
+  const { subject, commitments } = group;
+  const kept = commitments.filter((one) => one.now.state === 'fulfilled').length;
+  const title = (
+    <>
+      <h2>{subject?.title[visit.lang] ?? w.others}</h2>{' '}
+      <span class="badge" data-tone={kept === commitments.length ? 'success' : 'info'}>
+        {w.keptCount(kept, commitments.length)}
+      </span>
+    </>
+  );
+  return (
+    <Fold title={title} open={isOpen}>
+      <div class="columns">
+        {commitments.toSorted(meansFirst).map((commitment) => (
+          <CommitmentCard key={commitment.id} visit={visit} commitment={commitment} brief />
+        ))}
+      </div>
+    </Fold>
+  );
+}
+
+function Sums({ visit, commitments }: { visit: Visit; commitments: readonly Commitment[] }): VNode {
+  const w = inLang(commitmentPageWords, visit.lang);
+  const sums = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: pledgedAmount(one) })));
+  return (
+    <ul class="figures">
+      <SumCard visit={visit} label={w.cashTotal} sum={sums.cash} />
+      <SumCard visit={visit} label={w.inKindTotal} sum={sums.inKind} />
+    </ul>
+  );
+}
 
 /** A total with what it leaves out: « non connu » as soon as one part is, the known part apart (GRE-13). */
 function SumCard({ visit, label, sum }: { visit: Visit; label: string; sum: Sum }) {

@@ -48,7 +48,7 @@ export const evidenceWords = {
   due: { fr: 'Échéance promise', en: 'Pledged due date' },
   dueNow: { fr: 'Échéance actuelle', en: 'Current due date' },
   unknownDue: { fr: 'non connue', en: 'not known' },
-  fulfilledAt: { fr: 'Tenu le', en: 'Fulfilled on' },
+  fulfilledAt: { fr: 'Tenu le', en: 'Kept on' },
   slippage: { fr: 'Écart avec l’échéance', en: 'Delay' },
   unknownSlippage: {
     fr: 'non connu : les deux dates doivent préciser le mois',
@@ -59,7 +59,7 @@ export const evidenceWords = {
     en: (months: number) => monthsEn(months),
   },
   pledged: { fr: 'Promis', en: 'Pledged' },
-  fulfilled: { fr: 'Tenu', en: 'Fulfilled' },
+  fulfilled: { fr: 'Tenu', en: 'Kept' },
   cash: { fr: 'en argent', en: 'in cash' },
   in_kind: { fr: 'en nature', en: 'in kind' },
   result: { fr: 'résultat à atteindre', en: 'target result' },
@@ -180,6 +180,16 @@ export const commitmentPageWords = {
   title: { fr: 'Les engagements', en: 'Commitments' },
   headline: { fr: 'Suivi des engagements', en: 'Progress on commitments' },
   lead: {
+    fr: 'Ce qui a été promis pour chaque territoire, et ce qui est tenu.',
+    en: 'What was pledged for each territory, and what has been delivered.',
+  },
+  keptCount: {
+    fr: (kept: number, all: number) => `${kept} ${kept > 1 ? 'tenus' : 'tenu'} sur ${all}`,
+    en: (kept: number, all: number) => `${kept} of ${all} kept`,
+  },
+  withoutRehearsals: { fr: 'Les répétitions ne sont pas comptées.', en: 'Rehearsals are not counted.' },
+  method: { fr: 'Méthode', en: 'Method' },
+  methodText: {
     fr: 'Le texte d’origine de chaque engagement est conservé. Le montant, les changements d’échéance et la réalisation sont ajoutés ensuite, avec leur date et leur source.',
     en: 'The original wording of each commitment is kept. Updates (amount, new due dates, completion) are added later, with their date and source.',
   },
@@ -201,7 +211,7 @@ export const commitmentPageWords = {
     fr: (amount: string) => `Total partiel des montants connus : ${amount}`,
     en: (amount: string) => `Subtotal of known amounts: ${amount}`,
   },
-  list: { fr: 'Tous les engagements', en: 'All commitments' },
+  others: { fr: 'Autres engagements', en: 'Other commitments' },
   none: { fr: 'Aucun engagement pour l’instant.', en: 'No commitments yet.' },
   noneHint: {
     fr: 'Un engagement apparaît ici dès qu’une candidature ou une délibération l’enregistre.',
@@ -214,7 +224,7 @@ export const commitmentPageWords = {
   noEvents: { fr: 'Aucune mise à jour.', en: 'No updates.' },
   amount_set: { fr: 'Montant fixé', en: 'Amount set' },
   due_changed: { fr: 'Échéance changée', en: 'Due date changed' },
-  fulfilled: { fr: 'Engagement tenu', en: 'Commitment fulfilled' },
+  fulfilled: { fr: 'Engagement tenu', en: 'Commitment kept' },
   slippageHow: {
     fr: 'L’écart est compté en mois entiers entre la première échéance promise et la réalisation, car le jour exact est rarement connu. Il n’est calculé que si le mois des deux dates est connu.',
     en: 'The delay is counted in whole months from the first pledged due date to fulfilment, as the exact day is often not known. It is only calculated when both dates include a month.',

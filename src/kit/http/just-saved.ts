@@ -7,8 +7,8 @@ const keptSeconds = 30;
 /** Ends the value when the form was on a working page. */
 const fromWork = '.work';
 
-/** Keys of `frameWords`. `saved` is for an edited record, `recorded` for any other form, and the last two for an upload. */
-const confirmations = ['saved', 'recorded', 'signedOut', 'pdfCut', 'pdfEncrypted'] as const;
+/** Keys of `frameWords`. `saved` is for an edited record, `answered` for an approver's answer, `recorded` for any other form, and the last two for an upload. */
+const confirmations = ['saved', 'recorded', 'answered', 'signedOut', 'pdfCut', 'pdfEncrypted'] as const;
 export type Confirmation = (typeof confirmations)[number];
 
 /** Has the page to which this redirect leads confirm the form. The first confirmation given is kept. */

@@ -46,6 +46,7 @@ export const frameWords = {
   yourRights: { fr: 'Vos droits', en: 'Your rights' },
   sources: { fr: 'Sources', en: 'Sources' },
   saved: { fr: 'Vos modifications sont enregistrées.', en: 'Your changes have been saved.' },
+  answered: { fr: 'Votre réponse est enregistrée.', en: 'Your answer has been saved.' },
   recorded: { fr: 'C’est enregistré.', en: 'Saved.' },
   signedOut: { fr: 'Votre session est fermée.', en: 'You have signed out.' },
   pdfCut: {

@@ -81,6 +81,12 @@ export interface OfficeLabelCalls {
   readonly calls: { id: string; file: Record<string, unknown> }[];
 }
 
+export interface NamedSubject {
+  readonly title: Said;
+  readonly territoryId: string;
+  readonly isRehearsal: boolean;
+}
+
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
@@ -143,6 +149,8 @@ export interface SiteFrame {
   readonly labelMention?: (ctx: Ctx, territoryId: string, by?: string) => Promise<LabelMention | null>;
   readonly officeLabelCalls?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<OfficeLabelCalls | null>;
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
+  /** The public applications, by the subject under which lower modules know them. */
+  readonly namedSubjects?: (ctx: Pick<Ctx, 'db'>) => Promise<ReadonlyMap<string, NamedSubject>>;
   /** Today's address of the site from which a dossier was imported. */
   readonly presentSiteOf?: (visit: Visit, subject: string) => Promise<string | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */

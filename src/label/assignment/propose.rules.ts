@@ -161,7 +161,9 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
       ...pair,
       standing,
       why: {
-        fr: [affinity?.fr, standing === 'by_hand' ? 'Choisi par la direction du programme.' : place.fr].join(' '),
+        fr: [affinity?.fr, standing === 'by_hand' ? 'Choisi par la direction du programme.' : place.fr].join(
+          ' ',
+        ),
         en: [affinity?.en, standing === 'by_hand' ? 'Chosen by the programme office.' : place.en].join(' '),
       },
     };

@@ -57,7 +57,8 @@ export const labelActWords = {
     en: (day: string) => `Last day of the label: ${day}.`,
   },
   opensFrom: {
-    fr: (day: string) => `La direction du programme peut ouvrir son renouvellement à partir du ${day}. Sinon, il expire.`,
+    fr: (day: string) =>
+      `La direction du programme peut ouvrir son renouvellement à partir du ${day}. Sinon, il expire.`,
     en: (day: string) => `The programme office can open its renewal from ${day}. Otherwise it expires.`,
   },
   noCall: {

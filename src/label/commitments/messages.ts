@@ -78,7 +78,7 @@ export const commitmentWords = {
   what: { fr: 'Type de mise à jour', en: 'Type of update' },
   amount_set: { fr: 'le montant est connu', en: 'the amount is known' },
   due_changed: { fr: 'la date change', en: 'the date changes' },
-  fulfilled: { fr: 'l’engagement est tenu', en: 'the commitment has been fulfilled' },
+  fulfilled: { fr: 'l’engagement est tenu', en: 'the commitment has been kept' },
   note: { fr: 'une précision', en: 'a note' },
   at: { fr: 'Date d’effet', en: 'Effective date' },
   words: { fr: 'Description', en: 'Description' },

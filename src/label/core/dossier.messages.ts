@@ -25,7 +25,12 @@ export const dossierWords = {
   team: { fr: 'L’équipe', en: 'Team' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   erased: { fr: 'personne effacée', en: 'deleted person' },
-  missing: { fr: 'Éléments manquants', en: 'Missing information' },
+  resume: { fr: 'Continuer le dossier', en: 'Continue the application' },
+  files: { fr: 'Télécharger ou importer', en: 'Download or import' },
+  settledCount: {
+    fr: (count: number) => (count === 1 ? '1 élément terminé' : `${count} éléments terminés`),
+    en: (count: number) => (count === 1 ? '1 finished item' : `${count} finished items`),
+  },
   missingCount: {
     fr: (count: number) =>
       count === 0
@@ -111,10 +116,11 @@ export const dossierWords = {
     en: (reason: string) => `Left blank: ${reason}`,
   },
   figureTitle: { fr: 'Chiffre', en: 'Figure' },
-  figureLead: {
-    fr: 'Choisissez le chiffre à présenter dans le dossier, ou laissez vide en indiquant pourquoi. Les autres chiffres sont conservés.',
-    en: 'Choose the figure to present in your application, or leave it blank and explain why. The other figures are kept.',
+  figureKnown: {
+    fr: (count: number) => (count === 0 ? 'Laisser vide' : 'Choisir un chiffre connu, ou laisser vide'),
+    en: (count: number) => (count === 0 ? 'Leave blank' : 'Choose a known figure, or leave blank'),
   },
+  figureSources: { fr: 'Sources des chiffres', en: 'Sources of the figures' },
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure to submit' },
   figureNone: { fr: 'Aucun chiffre (indiquez pourquoi)', en: 'No figure (explain why)' },
   figurePresent: {

@@ -21,7 +21,10 @@ export const instructionMails = {
     en: 'You have a new contact at the programme office.',
   },
   yours: { fr: 'Ce dossier vous est confié.', en: 'This application has been assigned to you.' },
-  asked: { fr: 'La direction du programme vous adresse une demande.', en: 'The programme office has sent you a request.' },
+  asked: {
+    fr: 'La direction du programme vous adresse une demande.',
+    en: 'The programme office has sent you a request.',
+  },
   askedAgain: {
     fr: 'La direction du programme vous relance au sujet d’une demande.',
     en: 'The programme office has followed up on a request.',

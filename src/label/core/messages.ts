@@ -172,7 +172,10 @@ export const eventNames: Readonly<Record<CandidatureEvent, Said>> = {
   round_answered: { fr: 'Réponses de l’équipe', en: 'Answers from the team' },
   visit_reported: { fr: 'Visite sur place', en: 'Site visit' },
   item_waived: { fr: 'Dispense accordée', en: 'Item waived' },
-  proposed: { fr: 'Projet proposé par la direction du programme', en: 'Project proposed by the programme office' },
+  proposed: {
+    fr: 'Projet proposé par la direction du programme',
+    en: 'Project proposed by the programme office',
+  },
   put_on_session: { fr: 'Inscription à une séance du comité', en: 'Scheduled for a committee session' },
   advice_given: { fr: 'Avis du comité', en: 'Committee’s opinion' },
   labelled: { fr: 'Label accordé', en: 'Label granted' },

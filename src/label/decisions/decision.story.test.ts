@@ -12,6 +12,7 @@ import {
 import { addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 
 const publicPage = '/candidatures/digital-grenoble-repetition';
 const act = `${publicPage}/decisions/1/acte.pdf`;
@@ -39,6 +40,7 @@ story(
     assert.match(record.text, /Avis favorable, à la majorité/);
     assert.match(record.text, /Un écosystème dense/);
     const signed = await authority.submit(record, 'Signer la décision');
+    signed.notice('success').shows(labelRequestWords.granted);
     assert.match(signed.text, /Label accordé\. .*Le label est valable jusqu’au 23 novembre 2027/);
 
     const seen = (await world.visitor().get(publicPage)).text;

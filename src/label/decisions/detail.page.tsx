@@ -3,8 +3,10 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import { confirmationOf, markSaved } from '#kit/http/just-saved.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
@@ -13,6 +15,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { StandingBadge, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { adviceWords, outcomeNames } from '../committee/advice.messages.ts';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { LabelAndRules, RulesTable } from '../dossier/governance/label-request.component.tsx';
 import { DeskRooms } from '../examination/desk.component.tsx';
@@ -26,7 +29,7 @@ import type { Notice } from './audit.queries.ts';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
 import { outcomesFrom } from './decision.rules.ts';
 import { chainStepName, DecisionDraft } from './draft.page.tsx';
-import { appealAnswer, decisionPath, fileOfVisit, suspension } from './forms.page.ts';
+import { appealAnswer, decisionPath, draftAnswer, fileOfVisit, suspension } from './forms.page.ts';
 import { limitsOf } from './label-limit.page.tsx';
 import { letterPreview } from './letter.page.tsx';
 import { decisionWords } from './messages.ts';
@@ -34,6 +37,7 @@ import { DecisionNextStep } from './next-step.page.tsx';
 import { chainFor, type Decision, type DecisionFile, presentText, writtenChains } from './queries.ts';
 import { type DecisionRecord, decisionRecord, listDecisionFiles } from './record.queries.ts';
 import { ScoreFact } from './scores.component.tsx';
+import { outcomeNames as decidedNames } from './team.messages.ts';
 
 /** The committee's final advice, for those who decide on it: what it advises, its synthesis, its reasons criterion by criterion. */
 export function DecisionAdvice({ visit, advice }: { readonly visit: Visit; readonly advice: AdviceContent }) {
@@ -239,6 +243,21 @@ function draftLetter(
   return letterPreview(visit, candidature, presentText(draft), signatory);
 }
 
+/** POST /decisions/:slug/reponse */
+export const postDraftAnswer: Screen = async (visit) => {
+  const response = await draftAnswer.postOn(showDecision)(visit);
+  return response.status === 303 ? markSaved(visit, response, 'answered') : response;
+};
+
+/** After the last signature, what was decided. */
+function signedNotice(visit: Visit, { draft, decisions }: DecisionFile): NoticeProps | null {
+  const taken = decisions.at(-1);
+  const outcome = taken?.act && presentText(taken).outcome;
+  if (draft || !outcome || confirmationOf(visit) !== 'answered') return null;
+  const name = (outcome === 'labelled' ? labelRequestWords.granted : decidedNames[outcome])[visit.lang];
+  return { kind: 'success', text: `${name.charAt(0).toUpperCase()}${name.slice(1)}.` };
+}
+
 /** GET /decisions/:slug: on one page, what a decision rests on, its draft with the approvals, the decisions taken and the appeals. */
 export async function showDecision(visit: Visit): Promise<Response> {
   const file = await fileOfVisit(visit);
@@ -270,6 +289,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
         </p>
       ),
     },
+    notice: signedNotice(visit, file),
     body: (
       <>
         <DeskRooms visit={visit} file={candidature} />

@@ -2,10 +2,10 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, signedIn } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { postChain, showChain } from './chain.page.tsx';
-import { showDecision } from './detail.page.tsx';
+import { postDraftAnswer, showDecision } from './detail.page.tsx';
 import { downloadDecision } from './document.page.ts';
 import { decisionDraft } from './edit.page.tsx';
-import { appealAnswer, draftAnswer, intention, suspension, withdrawalDrop } from './forms.page.ts';
+import { appealAnswer, intention, suspension, withdrawalDrop } from './forms.page.ts';
 import { showDecisions } from './list.page.tsx';
 import { appealForm, replyForm, showTeamDecision } from './team.page.tsx';
 
@@ -17,7 +17,7 @@ export const decisionsRoutes: readonly Route[] = [
   at('POST', '/decisions/circuit', instructionRead, postChain),
   at('GET', '/decisions/:slug', instructionRead, showDecision),
   ...form('/decisions/:slug/projet', instructionRead, decisionDraft),
-  at('POST', '/decisions/:slug/reponse', instructionRead, draftAnswer.postOn(showDecision)),
+  at('POST', '/decisions/:slug/reponse', instructionRead, postDraftAnswer),
   at('POST', '/decisions/:slug/intention', instructionRead, intention.postOn(showDecision)),
   at('POST', '/decisions/:slug/recours/:id', instructionRead, appealAnswer.postOn(showDecision)),
   at('POST', '/decisions/:slug/suspension', instructionRead, suspension.postOn(showDecision)),

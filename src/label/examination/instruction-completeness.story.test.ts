@@ -61,7 +61,10 @@ story(
     assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Chargé de mission 1/);
     assert.match((await office.get('/instruction?interlocuteur=personne')).text, /Aucun résultat/);
     const exchanges = await lead.get(`${rehearsalFile}/dossier/echanges`);
-    assert.match(exchanges.text, /Votre interlocuteur à la direction du programme : Chargé de mission 1 \(fictif\)/);
+    assert.match(
+      exchanges.text,
+      /Votre interlocuteur à la direction du programme : Chargé de mission 1 \(fictif\)/,
+    );
     assert.match((await world.visitor().get('/boite-locale')).text, /Votre dossier est complet/);
     const again = await office.post(action, { ...fields, once: 'another-time', contact: '' });
     assert.equal(again.status, 422);

@@ -200,5 +200,8 @@ story('a version filed since the office looked does not go before the jury unrea
   const stale = await office.submit(read, 'Présenter ce dossier au comité');
   assert.equal(stale.status, 422);
   assert.match(stale.text, /une nouvelle version entre-temps/);
-  assert.match((await office.submit(stale, 'Présenter ce dossier au comité')).text, /Proposée par la direction du programme/);
+  assert.match(
+    (await office.submit(stale, 'Présenter ce dossier au comité')).text,
+    /Proposée par la direction du programme/,
+  );
 });

@@ -40,7 +40,10 @@ story(
     assert.equal(twice.root.querySelectorAll('article').length, 1, 'the same form sent twice asks once');
 
     const asked = await lead.get(exchanges);
-    assert.match(asked.text, /L’équipe répond aux demandes de la direction du programme, d’ici le 30 novembre 2026/);
+    assert.match(
+      asked.text,
+      /L’équipe répond aux demandes de la direction du programme, d’ici le 30 novembre 2026/,
+    );
     assert.match(asked.text, /Les axes ont changé depuis le vote/);
     const empty = await lead.submit(asked, 'Répondre, Demande 1');
     assert.equal(empty.status, 422);

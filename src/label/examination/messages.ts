@@ -47,7 +47,10 @@ export const requestWords = {
   },
   again: { fr: 'Relancer l’équipe', en: 'Ask again' },
   // The team.
-  exchanges: { fr: 'Échanges avec la direction du programme', en: 'Messages to and from the programme office' },
+  exchanges: {
+    fr: 'Échanges avec la direction du programme',
+    en: 'Messages to and from the programme office',
+  },
   exchangesLead: {
     fr: 'Les demandes de la direction du programme, par ordre d’urgence. La direction du programme est prévenue dès que vous répondez.',
     en: 'Requests from the programme office, most urgent first. The office is notified when you reply.',

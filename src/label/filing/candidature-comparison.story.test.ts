@@ -61,7 +61,7 @@ story('what the register counts becomes a figure with its source once the team t
   const figures = `${file}/dossier/chiffres/entreprises`;
   const page = await lead.get(figures);
   const [, count = ''] =
-    /Compté dans l’annuaire (\d+) entreprises\. Compté dans l’annuaire le 23 novembre 2026/.exec(page.text) ??
+    /Compté dans l’annuaire (\d+) entreprises.*Compté dans l’annuaire le 23 novembre 2026/.exec(page.text) ??
     [];
   assert.ok(Number(count) > 0, page.text);
   assert.match(page.text, /Périmètre : Grenoble-Alpes-Métropole \(200040715\)/);
@@ -78,8 +78,7 @@ story('what the register counts becomes a figure with its source once the team t
   assert.equal(offered[0]?.querySelector('input')?.hasAttribute('checked'), false, 'known, not chosen');
   const used = await lead.submit(taken, 'Utiliser ce chiffre');
   assert.match(used.root.querySelector('.choice:has([checked])')?.text ?? '', /Annuaire/);
-  const listed =
-    page.root.querySelector('#counted')?.parentNode?.querySelector('a')?.getAttribute('href') ?? '';
+  const listed = page.root.querySelector('[aria-labelledby=counted] a')?.getAttribute('href') ?? '';
   assert.match((await world.visitor().get(listed)).text, new RegExp(`${count} `), 'the list shows as many');
 });
 

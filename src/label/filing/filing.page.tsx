@@ -5,6 +5,7 @@ import { may } from '#kit/context/viewer.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
@@ -84,6 +85,8 @@ export const showFiling: Screen = async (visit) => {
   const { draft, toFreeze } = await readFiling(ctx, candidature);
   const deposits = await listDeposits(ctx, candidature.id);
   const missing = missingFrom(call.content, draft);
+  const content = frozenPart(toFreeze);
+  const next = mayStillChange(candidature.state) && missing[0];
   const last = deposits.at(-1);
   const lastContent = last && (await findDeposit(ctx, candidature.id, last.number))?.content;
   const same =
@@ -93,7 +96,10 @@ export const showFiling: Screen = async (visit) => {
   return page(visit, {
     title: last ? w.again : w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
-    heading: { lead: w.lead },
+    heading: { lead: <strong>{dossierWords.missingCount[lang](missing.length)}</strong> },
+    actions: [
+      next && { path: `/candidatures/${slug}${next.path}`, label: dossierWords.resume[lang], main: true },
+    ],
     notice: last && same && { kind: 'info', text: w.unchanged(last.number) },
     body: (
       <>
@@ -102,21 +108,23 @@ export const showFiling: Screen = async (visit) => {
         {await voteWarnings(visit, candidature)}
         {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature)}
-        {toFreeze.summary && (
-          <dl class="facts">
-            <SummaryFact lang={lang} summary={toFreeze.summary} />
-          </dl>
-        )}
-        <VersionLabelAndRules lang={lang} call={call.content} content={frozenPart(toFreeze)} />
-        <FrozenAnswers
-          images={draftImages(slug)}
-          visit={visit}
-          slug={slug}
-          call={call.content}
-          content={frozenPart(toFreeze)}
-        />
-        <FrozenSupport visit={visit} slug={slug} content={frozenPart(toFreeze)} />
-        <FrozenGovernance visit={visit} content={frozenPart(toFreeze).governance} />
+        <Fold title={w.review}>
+          {toFreeze.summary && (
+            <dl class="facts">
+              <SummaryFact lang={lang} summary={toFreeze.summary} />
+            </dl>
+          )}
+          <VersionLabelAndRules lang={lang} call={call.content} content={content} />
+          <FrozenAnswers
+            images={draftImages(slug)}
+            visit={visit}
+            slug={slug}
+            call={call.content}
+            content={content}
+          />
+          <FrozenSupport visit={visit} slug={slug} content={content} />
+          <FrozenGovernance visit={visit} content={content.governance} />
+        </Fold>
         <FilingForm
           visit={visit}
           candidature={candidature}
@@ -151,14 +159,13 @@ function FilingForm({ visit, candidature, seen, missing, door }: FormProps) {
       <>
         <Blocked reason={w.missingFirst} label={w.button} />
         <p>
-          <a href={visit.href(file)}>{w.seeMissing}</a> (
-          {inLang(dossierWords, visit.lang).missingCount(missing)})
+          <a href={visit.href(file)}>{w.seeMissing}</a>
         </p>
       </>
     );
   }
-  const deadline = door.until !== null && doorSaid(door, visit.lang);
-  return <filing.Form visit={visit} thing={{ candidature, seen }} intro={deadline} />;
+  const intro = door.until === null ? w.lead : `${w.lead} ${doorSaid(door, visit.lang)}`;
+  return <filing.Form visit={visit} thing={{ candidature, seen }} intro={intro} />;
 }
 
 /** A refused act stays visible, with its reason. */

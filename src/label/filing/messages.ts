@@ -9,9 +9,10 @@ export const filingWords = {
   title: { fr: 'Déposer le dossier', en: 'Submit the application' },
   again: { fr: 'Déposer une nouvelle version', en: 'Submit a new version' },
   lead: {
-    fr: 'Relisez votre dossier avant de le déposer. Une copie numérotée sera conservée et ne changera plus. Votre brouillon restera modifiable.',
-    en: 'Check your application before you submit it. A numbered copy is kept and never changes. You can still edit your draft afterwards.',
+    fr: 'Une copie numérotée sera conservée et ne changera plus. Votre brouillon restera modifiable.',
+    en: 'A numbered copy is kept and never changes. You can still edit your draft afterwards.',
   },
+  review: { fr: 'Relire ce qui sera déposé', en: 'Read what will be submitted' },
   attests: {
     fr: 'J’atteste que ces réponses sont sincères et que les raisons données pour les éléments laissés vides sont exactes, à ma connaissance.',
     en: 'I certify that, to the best of my knowledge, these answers are truthful and the reasons given for blank items are accurate.',

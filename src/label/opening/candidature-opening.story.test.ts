@@ -147,7 +147,10 @@ story('a call may want a summary first: the office invites, then the team opens 
     ...{ territory: '38185', summary: 'Une ville complète.' },
   });
   assert.equal(sent.path, '/candidatures/digital-grenoble-2026/synthese');
-  assert.match(sent.text, /Synthèse reçue.*La direction du programme examine la synthèse.*Une ville complète/);
+  assert.match(
+    sent.text,
+    /Synthèse reçue.*La direction du programme examine la synthèse.*Une ville complète/,
+  );
   assert.equal((await world.visitor().get('/candidatures/digital-grenoble-2026')).status, 404);
 
   const office = await world.enter('mandate/programme-office');

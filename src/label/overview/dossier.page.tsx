@@ -5,8 +5,10 @@ import { may, roleNames } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { PageAction } from '#kit/ui/page-head.tsx';
 import { hiddenFromDemo, type TeamMember, teamOf } from '#people/public.ts';
 import { callWords } from '../calls/messages.ts';
 import { lastEdition } from '../calls/queries.ts';
@@ -15,22 +17,22 @@ import { externalCall } from '../candidatures/external.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
-import { WaiverNote } from '../candidatures/waiver.component.tsx';
-import type { Waiver } from '../candidatures/waivers.queries.ts';
+import {
+  ExpectedLine,
+  StandingBadge,
+  StandingNotice,
+  StateBadge,
+} from '../candidatures/status.component.tsx';
 import { AreaLink } from '../core/area-link.component.tsx';
 import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
-import { taskNames, taskTones } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { questionnaireWords } from '../core/questionnaire.messages.ts';
 import { noteWords } from '../council-note/messages.ts';
 import { notePath } from '../council-note/rules.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
-import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
+import { missingFrom, tasksOf } from '../dossier/tasks.rules.ts';
 import { visibleTeamwork } from '../dossier/writing/access.page.ts';
-import type { Teamwork } from '../dossier/writing/rules.ts';
-import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
 import { requestWords } from '../examination/messages.ts';
 import { externalWords } from '../external/messages.ts';
 import { askedLabelForm } from '../external/office-call.page.tsx';
@@ -47,83 +49,7 @@ import { siteVisitsOf } from '../site-visits/queries.ts';
 import { teamWords } from '../team/messages.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { CouncilSupport } from './candidature.page.tsx';
-
-type Props = {
-  readonly visit: Visit;
-  readonly slug: string;
-  readonly groups: readonly TaskGroup[];
-  readonly waivers: readonly Waiver[];
-  readonly work: Teamwork;
-};
-
-/** Everything to fill in, criterion by criterion, each with where it stands. */
-export function TaskList({ visit, slug, groups, waivers, work }: Props) {
-  const { lang } = visit;
-  const w = inLang(dossierWords, lang);
-  return (
-    <>
-      {groups.map((group) => {
-        const id = `group-${group.criterion ?? (group.name ? 'questionnaire' : 'pieces')}`;
-        const progress = progressOf(group.tasks);
-        return (
-          <section key={id} class="task-group" aria-labelledby={id}>
-            <h2 id={id}>
-              {group.criterion === null || group.name === null
-                ? (group.name?.[lang] ?? w.pieces)
-                : w.groupOf(group.criterion, group.name[lang])}
-            </h2>
-            <div class="progress">
-              <p class="progress-text" id={`${id}-progress`}>
-                {w.progressText(progress.done, progress.blank, progress.all)}
-              </p>
-              <progress
-                max={progress.all}
-                value={progress.done + progress.blank}
-                aria-labelledby={`${id}-progress`}
-              />
-            </div>
-            <ol class="tasks">
-              {group.tasks.map((task) => (
-                <TaskLine
-                  key={task.key}
-                  visit={visit}
-                  slug={slug}
-                  task={task}
-                  waivers={waivers}
-                  work={work}
-                />
-              ))}
-            </ol>
-          </section>
-        );
-      })}
-    </>
-  );
-}
-
-type LineProps = Pick<Props, 'visit' | 'slug' | 'waivers' | 'work'> & { readonly task: Task };
-
-function TaskLine({ visit, slug, task, waivers, work }: LineProps) {
-  const { lang } = visit;
-  const w = inLang(dossierWords, lang);
-  const waiver = waivers.find((one) => one.item === task.key);
-  const idle = task.state === 'to-do' && waiver !== undefined;
-  return (
-    <li class="task" data-state={idle ? 'blank' : task.state}>
-      <a class="task-name" href={visit.href(`/candidatures/${slug}${task.path}`)}>
-        {task.name[lang]}
-      </a>
-      <span class="badge" data-tone={idle ? 'blank' : taskTones[task.state]}>
-        {idle ? w.waivedTask : taskNames[task.state][lang]}
-      </span>
-      {task.reason !== null && task.state === 'blank' && <p class="task-reason">{w.reason(task.reason)}</p>}
-      {task.kind === 'question' && (
-        <TeamworkSummary visit={visit} slug={slug} question={task.key} work={work} />
-      )}
-      {waiver && <WaiverNote visit={visit} waiver={waiver} />}
-    </li>
-  );
-}
+import { TaskSection } from './task-list.component.tsx';
 
 /** GET /candidatures/:slug/dossier: the team's task list, criterion by criterion. */
 export const showDossier: Screen = async (visit) => {
@@ -141,62 +67,61 @@ export const showDossier: Screen = async (visit) => {
   const hiddenIds = await hiddenFromDemo(visit);
   const team = (await teamOf(ctx, candidature.organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
   const file = await fileNow(ctx, candidature.slug);
-  const missing = missingFrom(call.content, draft);
   const open = mayStillChange(candidature.state);
+  const mayWithdraw = eventsFor(visit.viewer.acting?.role, candidature.state).includes('withdrawn');
+  // In a draft, what is expected is what the page already says: finish it and submit it.
+  const showsExpected = candidature.standing !== 'historical' && candidature.state !== 'draft';
   return page(visit, {
     title: w.dossier,
     crumbs: publicCrumbs(lang, slug, candidature.title),
     heading: {
       kicker: call.name[lang],
       text: w.dossierOf(candidature.title[lang]),
-      lead: open && w.lead,
       details: (
-        <p>
-          <StateBadge visit={visit} candidature={candidature} />
+        <p class="row">
+          <StateBadge visit={visit} candidature={candidature} />{' '}
+          <StandingBadge visit={visit} candidature={candidature} />{' '}
+          {open && (await whatIsMissing(visit, candidature, draft))}
         </p>
       ),
     },
+    actions: [
+      ...(open ? [...nextSteps(visit, candidature, draft), ...councilLinks(visit, candidature)] : []),
+      mayWithdraw && { path: `/candidatures/${slug}/dossier/retrait`, label: requestWords.withdraw[lang] },
+    ],
     body: (
       <>
-        <StandingNotice visit={visit} candidature={candidature} />
-        {file && candidature.standing !== 'historical' && (
-          <ExpectedLine visit={visit} expected={file.expected} />
-        )}
+        {candidature.standing === 'historical' && <StandingNotice visit={visit} candidature={candidature} />}
+        {file && showsExpected && <ExpectedLine visit={visit} expected={file.expected} />}
         {await newerCall(visit, candidature)}
         <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, candidature.id)} />
         {open ? (
           <div class="with-aside">
             <div class="stack">{await taskList(visit, candidature, draft)}</div>
             <aside class="aside">
-              {await whatIsMissing(visit, candidature, missing.length)}
-              {councilLinks(visit, candidature)}
-              <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
-              {await importLinks(visit, candidature)}
-              <Team visit={visit} team={team} />
-              <p>
-                <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>
-              </p>
+              <Fold compact title={w.files}>
+                <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
+                {await importLinks(visit, candidature)}
+              </Fold>
+              <Team visit={visit} slug={slug} team={team} />
             </aside>
           </div>
         ) : (
           <Closed visit={visit} candidature={candidature} />
-        )}
-        {eventsFor(visit.viewer.acting?.role, candidature.state).includes('withdrawn') && (
-          <p>
-            <a href={visit.href(`/candidatures/${slug}/dossier/retrait`)}>{requestWords.withdraw[lang]}</a>
-          </p>
         )}
       </>
     ),
   });
 };
 
-async function taskList(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<VNode> {
-  const groups = tasksOf(candidature.call.content, draft).filter((group) => group.tasks.length > 0);
+async function taskList(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<VNode[]> {
+  const { slug, call } = candidature;
   const work = await visibleTeamwork(visit, candidature);
-  return (
-    <TaskList visit={visit} slug={candidature.slug} groups={groups} waivers={draft.waivers} work={work} />
-  );
+  return tasksOf(call.content, draft)
+    .filter((group) => group.tasks.length > 0)
+    .map((group) => (
+      <TaskSection key={group.tasks[0]?.key} {...{ visit, slug, group, work }} waivers={draft.waivers} />
+    ));
 }
 
 /** The tasks alone: an outside writer sees nothing of the examination. */
@@ -204,14 +129,18 @@ async function showToWriter(visit: Visit, candidature: Candidature, draft: Saved
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const { slug, call, title, state } = candidature;
+  const isOpen = mayStillChange(state);
   return page(visit, {
     title: w.dossierOf(title[lang]),
-    heading: { kicker: call.name[lang] },
-    body: mayStillChange(state) ? (
+    heading: {
+      kicker: call.name[lang],
+      details: isOpen && <p class="row">{await whatIsMissing(visit, candidature, draft)}</p>,
+    },
+    actions: isOpen ? nextSteps(visit, candidature, draft) : [],
+    body: isOpen ? (
       <div class="with-aside">
         <div class="stack">{await taskList(visit, candidature, draft)}</div>
         <aside class="aside">
-          {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
           <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
         </aside>
       </div>
@@ -236,10 +165,18 @@ async function showExternalDossier(
     crumbs: crumbs.slice(0, -1),
     heading: {
       kicker: call.name[lang],
-      lead: dossierWords.lead[lang],
-      details: <ExternalStatus visit={visit} record={await externalCall(ctx, candidature.id)} />,
+      details: (
+        <>
+          <ExternalStatus visit={visit} record={await externalCall(ctx, candidature.id)} />
+          <p class="row">{await whatIsMissing(visit, candidature, draft)}</p>
+        </>
+      ),
     },
-    actions: [{ path: `/candidatures/${slug}/externe/appel`, label: w.editCall }],
+    actions: [
+      ...nextSteps(visit, candidature, draft),
+      ...councilLinks(visit, candidature),
+      { path: `/candidatures/${slug}/externe/appel`, label: w.editCall },
+    ],
     notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: w.saved },
     body: (
       <div class="with-aside">
@@ -250,8 +187,6 @@ async function showExternalDossier(
           {deliberations.length > 0 && <CouncilSupport visit={visit} deliberations={deliberations} />}
         </div>
         <aside class="aside">
-          {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
-          {councilLinks(visit, candidature)}
           <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
           {await officeSteps(visit, candidature)}
         </aside>
@@ -260,49 +195,49 @@ async function showExternalDossier(
   });
 }
 
-async function whatIsMissing(visit: Visit, candidature: Candidature, count: number): Promise<VNode> {
-  const { slug } = candidature;
+async function whatIsMissing(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<VNode> {
+  const count = missingFrom(candidature.call.content, draft).length;
   const old = (await oldFigures(visit.ctx, candidature)).length;
-  const w = inLang(dossierWords, visit.lang);
   return (
     <>
-      <h2>{w.missing}</h2>
-      {(count > 0 || old === 0) && <p>{w.missingCount(count)}</p>}
-      {old > 0 && <p>{oldFigureWords.count[visit.lang](old)}</p>}
-      <p class="row">
-        <a class="button" href={visit.href(`/candidatures/${slug}/dossier/verification`)}>
-          {w.check}
-        </a>
-        {may(visit.viewer, labelPermissions, 'candidature.file') && (
-          <a href={visit.href(`/candidatures/${slug}/${candidature.isExternal ? 'externe' : 'depot'}`)}>
-            {dossierNavWords.file[visit.lang]}
-          </a>
-        )}
-      </p>
+      {(count > 0 || old === 0) && <strong>{dossierWords.missingCount[visit.lang](count)}</strong>}{' '}
+      {old > 0 && <a href={visit.href(checkPath(candidature))}>{oldFigureWords.count[visit.lang](old)}</a>}
     </>
   );
 }
 
-function councilLinks(visit: Visit, { slug }: Candidature): VNode {
-  const { lang } = visit;
-  return (
-    <>
-      <p>
-        <a href={visit.href(notePath(slug))}>{noteWords.title[lang]}</a>
-      </p>
-      <p>
-        <a href={visit.href(`/candidatures/${slug}/dossier/deliberations`)}>{outsideVoteWords.title[lang]}</a>
-      </p>
-    </>
-  );
+function checkPath({ slug }: Candidature): string {
+  return `/candidatures/${slug}/dossier/verification`;
 }
 
-function Team({ visit, team }: { visit: Visit; team: readonly TeamMember[] }) {
+/** The main one is the first missing item, and then the check before filing. */
+function nextSteps({ lang, viewer }: Visit, candidature: Candidature, draft: SavedDraft): PageAction[] {
+  const { slug, call, isExternal } = candidature;
+  const w = inLang(dossierWords, lang);
+  const [first] = missingFrom(call.content, draft);
+  return [
+    first && { path: `/candidatures/${slug}${first.path}`, label: w.resume, main: true },
+    { path: checkPath(candidature), label: w.check, main: true },
+    may(viewer, labelPermissions, 'candidature.file') && {
+      path: `/candidatures/${slug}/${isExternal ? 'externe' : 'depot'}`,
+      label: dossierNavWords.file[lang],
+    },
+  ];
+}
+
+function councilLinks({ lang }: Visit, { slug }: Candidature): PageAction[] {
+  return [
+    { path: notePath(slug), label: noteWords.title[lang] },
+    { path: `/candidatures/${slug}/dossier/deliberations`, label: outsideVoteWords.title[lang] },
+  ];
+}
+
+function Team({ visit, slug, team }: { visit: Visit; slug: string; team: readonly TeamMember[] }): VNode {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   return (
-    <>
-      <h2>{w.team}</h2>
+    <Fold compact title={w.team}>
+      <p>{w.lead}</p>
       <ul>
         {team.map((one) => (
           <li key={one.mandateId}>
@@ -311,7 +246,10 @@ function Team({ visit, team }: { visit: Visit; team: readonly TeamMember[] }) {
           </li>
         ))}
       </ul>
-    </>
+      <p>
+        <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>
+      </p>
+    </Fold>
   );
 }
 

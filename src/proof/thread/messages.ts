@@ -104,7 +104,7 @@ export const threadWords = {
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },
   unpublished: { fr: 'Pas encore publié', en: 'Not published yet' },
   pledged: { fr: 'Promis', en: 'Pledged' },
-  fulfilled: { fr: (date: string) => `Tenu : ${date}`, en: (date: string) => `Fulfilled: ${date}` },
+  fulfilled: { fr: (date: string) => `Tenu : ${date}`, en: (date: string) => `Kept: ${date}` },
   due: { fr: (date: string) => `Échéance : ${date}`, en: (date: string) => `Due: ${date}` },
   noEuros: {
     fr: 'Aucune somme promise ou attribuée n’est publiée.',

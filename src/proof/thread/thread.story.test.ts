@@ -25,7 +25,7 @@ story(
     assert.match(page.text, /The figures cited in the application are not known/);
     assert.match(step(page, 'vote'), /^Adopted Grenoble-Alpes Métropole, unanimity less 2 abstentions/);
     assert.match(step(page, 'decision'), /Label granted 12 November 2014.*Label confirmed/);
-    assert.match(step(page, 'commitment'), /Provide a totem Fulfilled: 26 August 2015/);
+    assert.match(step(page, 'commitment'), /Provide a totem Kept: 26 August 2015/);
     assert.match(step(page, 'euros'), /^Amount not known/);
     const hrefs = (selector: string) =>
       page.root.querySelectorAll(selector).map((one) => one.getAttribute('href') ?? '');

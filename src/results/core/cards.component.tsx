@@ -3,6 +3,7 @@ import { untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import {
   amountKeys,
   type Card,
@@ -101,11 +102,23 @@ function PaidShare({ visit: { lang }, card }: { readonly visit: Visit; readonly 
   );
 }
 
-function ResultCard({ visit, card }: { readonly visit: Visit; readonly card: Card }): VNode {
+function ResultCard({ visit, card, isBrief }: Omit<CardsProps, 'cards'> & { readonly card: Card }): VNode {
   const { lang } = visit;
   const [lead, ...others] = card.figures;
   const real = shownFigures(others.filter((one) => !one.isFictitious));
   const fictitious = shownFigures(others.filter((one) => one.isFictitious));
+  const count = real.length + fictitious.length;
+  const list = (
+    <>
+      <FigureList visit={visit} figures={real} />
+      {fictitious.length > 0 && (
+        <div class="result-rehearsal">
+          <p>{w.rehearsal[lang]}</p>
+          <FigureList visit={visit} figures={fictitious} />
+        </div>
+      )}
+    </>
+  );
   return (
     <section class="result-card" aria-labelledby={`card-${card.key}`}>
       <div>
@@ -120,50 +133,30 @@ function ResultCard({ visit, card }: { readonly visit: Visit; readonly card: Car
       <div>
         {lacksSpending(card) && <p class="muted">{w.spendingUnknown[lang]}</p>}
         <PaidShare visit={visit} card={card} />
-        <FigureList visit={visit} figures={real} />
-        {fictitious.length > 0 && (
-          <div class="result-rehearsal">
-            <p>{w.rehearsal[lang]}</p>
-            <FigureList visit={visit} figures={fictitious} />
-          </div>
+        {isBrief && count > 0 && lead?.value !== null ? (
+          <Fold compact title={w.otherFigures[lang]}>
+            {list}
+          </Fold>
+        ) : (
+          list
         )}
       </div>
     </section>
   );
 }
 
-/** On a phone, where the cards are one under the other: their first figures, which lead to them. */
-export function CardSummary({
-  visit: { lang },
-  cards,
-}: {
+interface CardsProps {
   readonly visit: Visit;
   readonly cards: readonly Card[];
-}): VNode | null {
-  if (!cards.some(({ figures: [lead] }) => lead?.value)) return null;
-  return (
-    <ul class="result-summary no-print">
-      {cards.map(({ key, name, figures: [lead] }) => (
-        <li key={key}>
-          <a href={`#card-${key}`}>
-            {name[lang]}{' '}
-            {lead && lead.value !== null && (
-              <span>
-                <strong>{valueText(lead, lang)}</strong> {nameText(lead, lang)}
-              </span>
-            )}
-          </a>
-        </li>
-      ))}
-    </ul>
-  );
+  /** Each card shows its first figure, and folds the others. */
+  readonly isBrief?: boolean;
 }
 
-export function Cards({ visit, cards }: { readonly visit: Visit; readonly cards: readonly Card[] }): VNode {
+export function Cards({ visit, cards, isBrief = false }: CardsProps): VNode {
   return (
     <div class="result-cards" data-count={cards.length}>
       {cards.map((card) => (
-        <ResultCard key={card.key} visit={visit} card={card} />
+        <ResultCard key={card.key} visit={visit} card={card} isBrief={isBrief} />
       ))}
     </div>
   );

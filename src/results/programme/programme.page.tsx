@@ -1,8 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { defaultAxes, type PageContent } from '#site/public.ts';
-import { CardSummary, Cards, RecordLink, SplitFigures } from '../core/cards.component.tsx';
+import { Cards, RecordLink } from '../core/cards.component.tsx';
 import { shownFigures } from '../core/figure.rules.ts';
 import { inPeriod, programmePath } from '../core/period.rules.ts';
 import { Definitions, pagePeriod, Tools } from '../core/tools.component.tsx';
@@ -22,19 +23,20 @@ function Governance({ visit: { lang }, results: { governance } }: Props): VNode 
   const w = inLang(programmeWords, lang);
   return (
     <section aria-labelledby="qui-fait-quoi">
-      <h2 id="qui-fait-quoi">{w.governance}</h2>
-      <ol class="result-chain">
-        {governance.map(({ role, holders }) => (
-          <li key={role}>
-            <h3>{w.roles[role]}</h3>
-            {holders.map(({ name, details }) => (
-              <p key={name}>
-                <span lang="fr">{name}</span> <small>{details.map((one) => one[lang]).join(', ')}</small>
-              </p>
-            ))}
-          </li>
-        ))}
-      </ol>
+      <Fold title={<h2 id="qui-fait-quoi">{w.governance}</h2>}>
+        <ol class="result-chain">
+          {governance.map(({ role, holders }) => (
+            <li key={role}>
+              <h3>{w.roles[role]}</h3>
+              {holders.map(({ name, details }) => (
+                <p key={name}>
+                  <span lang="fr">{name}</span> <small>{details.map((one) => one[lang]).join(', ')}</small>
+                </p>
+              ))}
+            </li>
+          ))}
+        </ol>
+      </Fold>
     </section>
   );
 }
@@ -78,13 +80,11 @@ export async function programmeLayout(
       <div class="result-head">{parts.head}</div>
       {fault}
       {!period.isCurrent && tools}
-      <CardSummary visit={visit} cards={results.axes} />
-      <Cards visit={visit} cards={results.axes} />
+      <Cards visit={visit} cards={results.axes} isBrief />
       <OtherMoney visit={visit} results={results} />
       {period.isCurrent && tools}
       {parts.links}
       <Territories visit={visit} results={results} />
-      <SplitFigures visit={visit} figures={results.total} />
       <Governance visit={visit} results={results} />
       {parts.photo}
       {parts.sections}

@@ -2,10 +2,11 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
-import { RecordLink, ShareBar } from '../core/cards.component.tsx';
+import { RecordLink, ShareBar, SplitFigures } from '../core/cards.component.tsx';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { labelText } from '../core/wording.component.ts';
@@ -37,24 +38,25 @@ function labelsText({ state, since }: LabelStatus, years: readonly string[], lan
   return state === 'held' ? text : `${text} (${resultWords.labelStates[lang][state]})`;
 }
 
-function TerritoryTable({ visit, results }: Props): VNode {
+function TerritoryName({ visit, row }: { readonly visit: Visit; readonly row: TerritoryRow }): VNode {
   const { lang } = visit;
-  const w = inLang(programmeWords, lang);
-  const { rows, links } = paged(visit, results.territories, {
-    label: w.byTerritory,
-    parameter: 'page',
-    anchor: 'territoires',
-    size: 20,
-  });
-  const { elsewhere, total } = closingRows(results);
-  const nameOf = ({ key, name, label, href, labelYears = [] }: TerritoryRow): VNode => (
+  const { key, name, label, href, labelYears = [] } = row;
+  return (
     <>
       <RecordLink visit={visit} href={href}>
         {name[lang]}
       </RecordLink>{' '}
-      {key !== '' && <small>{label ? labelsText(label, labelYears, lang) : w.noLabel}</small>}
+      {key !== '' && (
+        <small>{label ? labelsText(label, labelYears, lang) : programmeWords.noLabel[lang]}</small>
+      )}
     </>
   );
+}
+
+function TerritoryTable({ visit, results, rows }: Props & { readonly rows: readonly TerritoryRow[] }): VNode {
+  const { lang } = visit;
+  const w = inLang(programmeWords, lang);
+  const { elsewhere, total } = closingRows(results);
   const columns = tableColumns(results, lang).map(
     ({ head, key, cell }): Column<TerritoryRow> => ({
       head,
@@ -76,9 +78,11 @@ function TerritoryTable({ visit, results }: Props): VNode {
         dense
         rows={[...rows, ...elsewhere]}
         {...(total.figures.length > 0 && { total })}
-        columns={[{ head: w.territory, cell: nameOf }, ...columns]}
+        columns={[
+          { head: w.territory, cell: (row) => <TerritoryName visit={visit} row={row} /> },
+          ...columns,
+        ]}
       />
-      {links}
       {results.covered > 0 && <small>{w.tableNote(results.covered)}</small>}
     </div>
   );
@@ -86,9 +90,15 @@ function TerritoryTable({ visit, results }: Props): VNode {
 
 export function Territories({ visit, results }: Props): VNode {
   const w = inLang(programmeWords, visit.lang);
+  const { rows, links } = paged(visit, results.territories, {
+    label: w.byTerritory,
+    parameter: 'page',
+    anchor: 'territoires',
+    size: 20,
+  });
   const hasMap = results.network.territories.some((one) => one.departments.length > 0);
   return (
-    <section aria-labelledby="territoires">
+    <section class="stack" aria-labelledby="territoires">
       <h2 id="territoires">{w.territories}</h2>
       {results.territories.length === 0 ? (
         <p class="muted">{w.noTerritory}</p>
@@ -100,8 +110,23 @@ export function Territories({ visit, results }: Props): VNode {
               <small lang="fr">{outlinesCredit}</small>
             </div>
           )}
-          <TerritoryTable visit={visit} results={results} />
+          <div class="stack">
+            <ul class="result-places">
+              {rows.map((row) => (
+                <li key={row.key}>
+                  <TerritoryName visit={visit} row={row} />
+                </li>
+              ))}
+            </ul>
+            {links}
+          </div>
         </div>
+      )}
+      {results.territories.length > 0 && (
+        <Fold title={w.compare} open={visit.url.searchParams.has('page')}>
+          <TerritoryTable visit={visit} results={results} rows={rows} />
+          <SplitFigures visit={visit} figures={results.total} />
+        </Fold>
       )}
     </section>
   );

@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { MethodLink, privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
@@ -12,6 +12,7 @@ import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -46,28 +47,33 @@ type Props = {
 };
 
 /** A number that the register can vouch for, with what it counts, where and when; the team takes it or leaves it. */
-export function CountedInRegister({ visit, path, count, unit, isProposed }: Props) {
+function CountedInRegister({ visit, path, count, unit, isProposed }: Props): VNode {
   const { lang, ctx } = visit;
   const w = inLang(registerCountWords, lang);
   const places = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
   return (
-    <section class="panel" aria-labelledby="counted">
-      <h2 id="counted">{w.title}</h2>
+    <>
       <p>
-        <strong>{countText(count, unit, lang)}</strong>.{' '}
-        {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.
+        <strong>{countText(count, unit, lang)}</strong>
+        {count.counted === 'jobs' && ` ${w.coverage(count.known, count.all)}`}
       </p>
-      <p>{count.counted !== 'jobs' ? w[count.counted] : w.jobs(count.year, count.known, count.all)}</p>
-      <p>
-        {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
-      </p>
-      <MethodLink visit={visit} section={count.counted === 'research' ? 'origins' : 'territory'} />
       <acceptance.Form
         visit={visit}
         thing={{ path, kind: '', seen: String(count.value), isPresented: true }}
         button={{ label: w.accept, kind: isProposed ? undefined : 'secondary' }}
       />
-    </section>
+      <details>
+        <summary>{w.how}</summary>
+        <p>
+          {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.{' '}
+          {count.counted !== 'jobs' ? w[count.counted] : w.jobs(count.year, count.known, count.all)}
+        </p>
+        <p>
+          {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
+        </p>
+        <MethodLink visit={visit} section={count.counted === 'research' ? 'origins' : 'territory'} />
+      </details>
+    </>
   );
 }
 
@@ -82,8 +88,7 @@ function OtherCounts({
   const w = inLang(registerCountWords, lang);
   const said = (count: RegisterCount): string => countText(count, countUnits[count.counted], lang);
   return (
-    <details>
-      <summary>{w.others}</summary>
+    <Fold compact title={w.others}>
       <DataTable
         caption={w.title}
         rows={counts}
@@ -108,7 +113,7 @@ function OtherCounts({
           },
         ]}
       />
-    </details>
+    </Fold>
   );
 }
 
@@ -171,7 +176,9 @@ function choiceFields(visit: Visit, shown: Choices): FormField<Chosen> {
     label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
     hint: (
       <>
-        <FigureSource visit={visit} figure={saidFigure(one)} />{' '}
+        {[one.perimeter[lang], one.source?.publisher, one.asOf && formatPartialDate(one.asOf, lang)]
+          .filter(Boolean)
+          .join(' · ')}{' '}
         {one.isPrivate && (
           <a href={visit.href(`${shown.path}?saisie=${one.id}`)}>
             {privateFigureWords.correctFigure[lang]}
@@ -287,39 +294,129 @@ export const postFigureChoice: Screen = byField('act', {
 /** POST /candidatures/:slug/dossier/chiffres/:key/registre: adds the register's count to the known figures. */
 export const postCount: Screen = acceptance.postOn(showFigureChoice);
 
-interface ProposalsProps {
+interface WayProps {
   readonly visit: Visit;
-  readonly choices: Choices;
-  readonly count: RegisterCount | null;
+  readonly id: string;
+  readonly title: string;
   readonly isFirst: boolean;
+  readonly children: ComponentChildren;
 }
 
-/** The directory's count, beside a box for another number. */
-function Proposals({
-  visit,
-  choices: { path, indicator, candidature },
-  count,
-  isFirst,
-}: ProposalsProps): VNode {
+/** One way to give the figure. All but the first are folded, unless a form was just refused. */
+function Way({ visit, id, title, isFirst, children }: WayProps): VNode {
+  const heading = <h2 id={id}>{title}</h2>;
+  return isFirst ? (
+    <section class="panel" aria-labelledby={id}>
+      {heading}
+      {children}
+    </section>
+  ) : (
+    <section aria-labelledby={id}>
+      <Fold compact title={heading} open={visit.request.method === 'POST'}>
+        {children}
+      </Fold>
+    </section>
+  );
+}
+
+interface ChoicesProps {
+  readonly visit: Visit;
+  readonly choices: Choices;
+}
+
+function KnownFigures({ visit, choices, isFirst }: ChoicesProps & { readonly isFirst: boolean }): VNode {
+  const w = inLang(dossierWords, visit.lang);
+  const listed = listedFigures(visit, choices);
   return (
-    <div class="figure-proposals">
-      {count && (
-        <CountedInRegister
-          visit={visit}
-          path={path}
-          count={count}
-          unit={indicator.unit}
-          isProposed={isFirst}
-        />
-      )}
-      <ShortFigureEntry
+    <>
+      <figureChoice.Form
         visit={visit}
-        path={path}
-        indicator={indicator}
-        carrier={candidature.carrier}
-        isBesideCount={count !== null}
+        thing={choices}
+        button={{ label: w.save, kind: isFirst ? undefined : 'secondary' }}
       />
-    </div>
+      {listed.length > 0 && (
+        <details>
+          <summary>{w.figureSources}</summary>
+          <ul>
+            {listed.map((one) => (
+              <li key={one.id}>
+                {figureText(saidFigure(one), visit.lang)}.{' '}
+                <FigureSource visit={visit} figure={saidFigure(one)} />
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {listed.length < choices.offered.length + choices.others.length && (
+        <p>
+          <a href={visit.href(`${choices.path}?autres=oui`)}>{w.figureOthers}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+type WayId = 'counted' | 'typed' | 'known';
+
+/** The list of known figures comes first once there is an answer. Before that, the directory's count does. */
+function firstWay({ url }: Visit, { offered, saved }: Choices, hasCount: boolean): WayId {
+  const isAnswered =
+    saved !== null && (saved.figureId === null || offered.some(({ id }) => id === saved.figureId));
+  if (isAnswered || url.searchParams.has('autres') || url.searchParams.has('chiffre')) return 'known';
+  if (hasCount) return 'counted';
+  return offered.length > 0 ? 'known' : 'typed';
+}
+
+async function ways(visit: Visit, choices: Choices): Promise<VNode> {
+  const { candidature, indicator, path } = choices;
+  const { lang } = visit;
+  const w = inLang(registerCountWords, lang);
+  const proposed = proposedCount(evidenceSlug(indicator));
+  const { count, otherCounts } = await readCounts(visit, candidature, proposed);
+  const first = firstWay(visit, choices, count !== null);
+  const way = (id: WayId, title: string, content: VNode): VNode => (
+    <Way key={id} visit={visit} id={id} title={title} isFirst={id === first}>
+      {content}
+    </Way>
+  );
+  const { [first]: main, ...others }: Record<WayId, VNode | null> = {
+    counted:
+      count &&
+      way(
+        'counted',
+        w.title,
+        <CountedInRegister
+          {...{ visit, path, count }}
+          unit={indicator.unit}
+          isProposed={first === 'counted'}
+        />,
+      ),
+    typed: way(
+      'typed',
+      w.own,
+      <ShortFigureEntry
+        {...{ visit, path, indicator }}
+        carrier={candidature.carrier}
+        isMain={first === 'typed'}
+      />,
+    ),
+    known: way(
+      'known',
+      dossierWords.figureKnown[lang](listedFigures(visit, choices).length),
+      <KnownFigures visit={visit} choices={choices} isFirst={first === 'known'} />,
+    ),
+  };
+  return (
+    <>
+      {main}
+      <div class="figure-ways">
+        {Object.values(others)}
+        <OtherCounts visit={visit} path={path} counts={otherCounts} />
+      </div>
+      {count === null && proposed && (
+        <p class="muted">{w[proposed === 'research' ? 'noResearch' : 'nothing']}</p>
+      )}
+    </>
   );
 }
 
@@ -338,69 +435,41 @@ async function readCounts(
 }
 
 async function draw(visit: Visit, choices: Choices): Promise<Response> {
-  const { candidature, indicator, path, offered, others, saved } = choices;
+  const { candidature, indicator, offered, saved } = choices;
   const { ctx, lang } = visit;
   const w = inLang(dossierWords, lang);
-  const showsOthers = visit.url.searchParams.has('autres');
-  const proposed = proposedCount(evidenceSlug(indicator));
-  const { count, otherCounts } = await readCounts(visit, candidature, proposed);
   const waiver = (await listWaivers(ctx, candidature.id)).find((one) => one.item === indicator.key);
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
-  const proposesFirst = (saved === null || gone) && !showsOthers && (count !== null || offered.length === 0);
-  const proposals = mayStillChange(candidature.state) && (
-    <>
-      <Proposals visit={visit} choices={choices} count={count} isFirst={proposesFirst} />
-      <OtherCounts visit={visit} path={path} counts={otherCounts} />
-    </>
-  );
   return page(visit, {
     title: indicator.name[lang],
     ...dossierFrame(lang, candidature),
     heading: {
       kicker: `${indicator.criterion}. ${w.figureTitle}`,
       lead: indicator.definition[lang],
-      details: (
-        <>
-          <Cited visit={visit} sources={indicator.sources} />
-          {waiver && <WaiverNote visit={visit} waiver={waiver} />}
-        </>
-      ),
+      details: waiver && <WaiverNote visit={visit} waiver={waiver} />,
     },
     body: (
       <>
-        {!gone && (
+        {gone ? (
+          <Notice kind="warning" text={w.figureReplaced} />
+        ) : (
           <p>
             <strong>
               {saved ? `${w.figureInDossier} ${choiceText(visit, offered, saved)}` : w.figureUnchosen}
             </strong>
           </p>
         )}
-        {proposesFirst && proposals}
-        {offered.length > 0 && <p>{w.figureLead}</p>}
-        {mayStillChange(candidature.state) && (
-          <p class="row">
-            <a class="button" data-kind="secondary" href={visit.href(`${path}?saisie=nouveau`)}>
-              {w.figureNew}
-            </a>
-            {others.length > 0 && !showsOthers && (
-              <a href={visit.href(`${path}?autres=oui`)}>{w.figureOthers}</a>
-            )}
-          </p>
-        )}
-        {gone && <Notice kind="warning" text={w.figureReplaced} />}
         {mayStillChange(candidature.state) ? (
-          <figureChoice.Form
-            visit={visit}
-            thing={choices}
-            button={{ label: w.save, kind: proposesFirst ? 'secondary' : undefined }}
-          />
+          await ways(visit, choices)
         ) : (
           <Notice kind="warning" text={w.closed} />
         )}
-        {count === null && proposed && (
-          <p class="muted">{registerCountWords[proposed === 'research' ? 'noResearch' : 'nothing'][lang]}</p>
+        {indicator.sources.length > 0 && (
+          <details>
+            <summary>{registerCountWords.definitionSource[lang]}</summary>
+            <Cited visit={visit} sources={indicator.sources} />
+          </details>
         )}
-        {!proposesFirst && proposals}
         <p>
           <a href={visit.href(`/candidatures/${candidature.slug}/dossier`)}>{w.backToTasks}</a>
         </p>

@@ -21,7 +21,7 @@ export const registerCountWords = {
     fr: `${territoryWords.companiesDefinition.fr} Seules celles de type « Start-up » sont comptées.`,
     en: `${territoryWords.companiesDefinition.en} Only those of the type “Startup” are counted.`,
   },
-  others: { fr: 'Choisir un chiffre de l’annuaire', en: 'Choose a figure from the directory' },
+  others: { fr: 'Autres chiffres de l’annuaire', en: 'Other figures from the directory' },
   research: {
     fr: 'Entreprises en activité du territoire qui ont un lien public « Issu de » vers un laboratoire, une université ou une école. Ce chiffre est un minimum.',
     en: 'The territory’s active companies with a public “Spun off from” link to a laboratory, a university or a school. This figure is a minimum.',
@@ -42,8 +42,13 @@ export const registerCountWords = {
   accept: { fr: 'Utiliser ce chiffre', en: 'Use this figure' },
   action: { fr: 'Action', en: 'Action' },
   useCount: { fr: 'Choisir', en: 'Choose' },
-  another: { fr: 'Ou un autre chiffre', en: 'Or another figure' },
-  own: { fr: 'Votre chiffre', en: 'Your figure' },
+  own: { fr: 'Donner votre propre chiffre', en: 'Give your own figure' },
+  coverage: {
+    fr: (known: number, all: number) => `pour ${counted(known, 'fr', 'entreprise')} sur ${all}`,
+    en: (known: number, all: number) => `for ${known} of ${counted(all, 'en', 'company', 'companies')}`,
+  },
+  how: { fr: 'Comment il est compté', en: 'How it is calculated' },
+  definitionSource: { fr: 'Source de la définition', en: 'Source of the definition' },
   value: { fr: 'Valeur', en: 'Value' },
   source: { fr: 'Source', en: 'Source' },
   unit: {

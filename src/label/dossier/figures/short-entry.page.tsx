@@ -6,6 +6,7 @@ import { asTexts } from '#kit/forms/form-spec.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { dossierWords } from '../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { citedIndicator } from './actions.ts';
 import { registerCountWords } from './messages.ts';
@@ -15,11 +16,11 @@ interface Props {
   readonly path: string;
   readonly indicator: CallIndicator;
   readonly carrier: string;
-  readonly isBesideCount: boolean;
+  readonly isMain: boolean;
 }
 
 /** Three fields of `figureEntry`, posted to it with its other proposed values. A refusal opens that whole form. */
-export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCount }: Props): VNode {
+export function ShortFigureEntry({ visit, path, indicator, carrier, isMain }: Props): VNode {
   const { ctx, lang } = visit;
   const w = inLang(registerCountWords, lang);
   const target = { indicator: citedIndicator(indicator, ctx.now()), sources: [], corrected: undefined };
@@ -43,8 +44,7 @@ export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCoun
     ([name, text]) => text !== '' && !questions.some((one) => one.name === name),
   );
   return (
-    <section class="panel" aria-labelledby="typed">
-      <h2 id="typed">{isBesideCount ? w.another : w.own}</h2>
+    <>
       <FormView
         visit={visit}
         declaration={ShortFigureEntry}
@@ -53,9 +53,12 @@ export function ShortFigureEntry({ visit, path, indicator, carrier, isBesideCoun
           path,
           questions,
           hidden: { ...Object.fromEntries(proposed), ...percentageCheck, act: 'enter', present: 'yes' },
-          button: { label: w.useTyped, kind: 'secondary' },
+          button: { label: w.useTyped, kind: isMain ? undefined : 'secondary' },
         }}
       />
-    </section>
+      <p>
+        <a href={visit.href(`${path}?saisie=nouveau`)}>{dossierWords.figureNew[lang]}</a>
+      </p>
+    </>
   );
 }
