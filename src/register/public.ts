@@ -138,7 +138,6 @@ export {
   layers,
   relationTypes,
 } from './core/vocabulary.rules.ts';
-export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { readObservatory } from './dashboards/observatory/queries.ts';
@@ -177,9 +176,13 @@ export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export {
   receivedFacts,
   type SharedFact,
+  type SharedTotal,
   sharedDateShape,
   sharedFactShape,
   sharedFacts,
+  sharedTotal,
+  sharedTotalShape,
+  withReceivedTotal,
 } from './figure-data/shared-fact.rules.ts';
 export type { Stage } from './figure-data/stage.rules.ts';
 export {

@@ -13,6 +13,8 @@ import {
   lacksAmount,
   receivedFacts,
   type SharedFact,
+  type SharedTotal,
+  withReceivedTotal,
   type YearBracket,
 } from '#register/public.ts';
 
@@ -39,6 +41,7 @@ export interface Listing {
     readonly closedOn: string | null;
     readonly turnover: ByYear;
     readonly facts?: readonly SharedFact[];
+    readonly totalRaised?: SharedTotal;
   } | null;
 }
 
@@ -84,7 +87,11 @@ export function networkCompany(listing: Listing, source: FactSource): NetworkCom
     domains: domainCodes.filter((code) => listing.sectors.includes(code)),
     activeFrom: details?.foundedOn ?? null,
     activeUntil: details?.closedOn ?? (closedIn === null ? null : String(closedIn).padStart(4, '0')),
-    facts: receivedFacts(factsTold(listing, source.consulted), source),
+    facts: withReceivedTotal(
+      receivedFacts(factsTold(listing, source.consulted), source),
+      details?.totalRaised,
+      source,
+    ),
     brackets: Object.entries(listing.jobBrackets ?? {}).map(([year, { low, high }]) => ({
       year: Number(year),
       low,

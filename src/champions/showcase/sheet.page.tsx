@@ -35,7 +35,6 @@ import {
   sourceName,
   summaryIn,
   untilText,
-  websiteStanding,
   yearText,
   yearTotals,
 } from '#register/public.ts';
@@ -166,7 +165,7 @@ function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: She
     ],
     [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
     [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
-    [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],
+    [w.website, actor.website],
   ];
   return rows.flatMap(([label, value]) => (value ? { label, value } : []));
 }

@@ -71,7 +71,7 @@ function measured(champions: readonly Champion[], day: string): ReturnType<typeo
 
 function funds(champions: readonly Champion[], day: string): Total {
   const [raised] = measured(champions, day).funds.values();
-  const isMinimum = champions.some((one) => one.headlines.round.facts.some(lacksAmount));
+  const isMinimum = champions.some((one) => one.headlines.round.isMinimum);
   return raised ? { ...noTotal, total: raised.cents, companies: raised.known, isMinimum } : noTotal;
 }
 

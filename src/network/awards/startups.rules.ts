@@ -4,7 +4,7 @@ import type { StartupOutcome } from '#outreach/public.ts';
 import { headcountIn, isExact, measure, perimeterOf } from '#register/public.ts';
 import { type ListedEntry, organisationOf } from '../model/directory.rules.ts';
 import type { Entry } from '../model/summary.rules.ts';
-import { sumOf } from '../model/totals.rules.ts';
+import { listedTotalRaised, sumOf } from '../model/totals.rules.ts';
 import type { Support } from './published.rules.ts';
 
 export interface Listing extends Pick<Support, 'territory' | 'territoryId'> {
@@ -46,10 +46,7 @@ function measured({ since, fromYear }: FundedStartup, listing: Listing, today: s
   };
   const { companies, funds } = measure([company], perimeterOf([]), today);
   const [before, after] = [headcountIn(company.headcounts, fromYear), companies[0]?.jobs ?? null];
-  const raisedFrom = (first: number): number | null => {
-    const amounts = [...funds].filter(([year]) => year >= first).map(([, { cents }]) => Number(cents));
-    return amounts.length > 0 ? sumOf(amounts) : null;
-  };
+  const amounts = [...funds].filter(([year]) => year >= fromYear).map(([, { cents }]) => Number(cents));
   let hasGrown: boolean | null = null;
   if (companies.length === 0) hasGrown = false;
   else if (before && after && after.year > before.year) {
@@ -67,12 +64,12 @@ function measured({ since, fromYear }: FundedStartup, listing: Listing, today: s
     url,
     since,
     jobs: jobsOf(after),
-    raisedCents: raisedFrom(0),
+    raisedCents: listedTotalRaised(entry),
     outcome: {
       fromYear,
       jobsBefore: jobsOf(before),
       hasGrown,
-      raisedCents: raisedFrom(fromYear),
+      raisedCents: amounts.length > 0 ? sumOf(amounts) : null,
       isChampion,
     },
   };

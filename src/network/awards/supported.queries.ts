@@ -20,7 +20,7 @@ import { eachCompanyOnce } from '#outreach/public.ts';
 import { activeMembers } from '../members/queries.ts';
 import { yearOf } from '../model/member.rules.ts';
 import type { Entry } from '../model/summary.rules.ts';
-import { minimumJobs, sumOf } from '../model/totals.rules.ts';
+import { listedTotalRaised, minimumJobs } from '../model/totals.rules.ts';
 import { acceleratorPath, type Support } from './published.rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'now'>;
@@ -35,7 +35,7 @@ export const supportsByAccelerator: (ctx: Reader) => Promise<ReadonlyMap<string,
   load: async (ctx) => {
     const { rows } = await sql<Row>`
       select link ->> 'siren' as accelerator, link ->> 'since' as since, member_id as "memberId", slug, name, siren,
-        closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised
+        closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, details - 'facts' as details
       from network.company, jsonb_array_elements(details -> 'supportedBy') as link
       where details -> 'supportedBy' is not null order by searched collate "C", member_id, slug, 1`.execute(
       ctx.db,
@@ -44,7 +44,7 @@ export const supportsByAccelerator: (ctx: Reader) => Promise<ReadonlyMap<string,
     const year = yearOf(civilDay(ctx.now()));
     const supports = rows.flatMap((row): LinkedSupport | [] => {
       const { accelerator, name, siren, since, closedIn } = row;
-      const [member, raised] = [members.get(row.memberId), Object.values(row.raised)];
+      const member = members.get(row.memberId);
       if (!member) return [];
       return {
         accelerator,
@@ -56,7 +56,7 @@ export const supportsByAccelerator: (ctx: Reader) => Promise<ReadonlyMap<string,
         territoryId: member.remoteId,
         url: member.url === null ? null : `${member.url.replace(/\/$/, '')}/acteurs/${row.slug}`,
         jobs: minimumJobs(row, year),
-        raisedCents: raised.length > 0 ? sumOf(raised) : null,
+        raisedCents: listedTotalRaised(row),
       };
     });
     return Map.groupBy(supports, (one) => one.accelerator);

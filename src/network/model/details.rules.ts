@@ -9,6 +9,7 @@ import {
   type PublishedJobs,
   sharedDateShape,
   sharedFactShape,
+  sharedTotalShape,
 } from '#register/public.ts';
 
 const yearKey = z.string().regex(/^\d{4}$/);
@@ -81,6 +82,9 @@ export const detailsShape = countedShape.extend({
     .array(z.object({ siren: z.string().regex(/^\d{9}$/), since: sharedDateShape.nullable() }))
     .optional()
     .describe('The accelerators that incubated or accelerated it'),
+  totalRaised: sharedTotalShape
+    .optional()
+    .describe('Where a total stated since its founding gives more than the years of `raised`'),
 });
 
 export const archivedLimit = 5000;

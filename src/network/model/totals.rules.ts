@@ -238,3 +238,9 @@ export function usualYear(totals: readonly Total[], latest: number): number {
   const best = Math.max(0, ...weights.map((one) => one.weight));
   return weights.find((one) => one.weight * 2 >= best)?.year ?? latest;
 }
+
+/** All that a company raised, in cents, as its page on its territory's site gives it. */
+export function listedTotalRaised({ raised, details }: Pick<Entry, 'raised' | 'details'>): number | null {
+  const years = Object.values(raised);
+  return details?.totalRaised?.cents ?? (years.length > 0 ? sumOf(years) : null);
+}

@@ -6,7 +6,7 @@ import { Logo, Marked } from '#register/parts.tsx';
 import { type Domain, domains } from '#register/public.ts';
 import { networkPath, siteLink } from '../model/member.rules.ts';
 import { measureNames, valueText, yearSpan } from '../model/messages.ts';
-import { minimumJobs, sumOf } from '../model/totals.rules.ts';
+import { listedTotalRaised, minimumJobs } from '../model/totals.rules.ts';
 import { type Company, type Listed, logoOf } from './companies.rules.ts';
 import { companyWords } from './messages.ts';
 
@@ -91,15 +91,19 @@ export function ChampionCard({ lang, company, year, query = '' }: CardProps): VN
   const { main, listings } = company;
   const pitch = main.champion?.pitch;
   const jobs = minimumJobs(main, year);
-  const raisedYears = Object.keys(main.raised).map(Number);
+  const raised = listedTotalRaised(main);
+  // A stated total covers years that are not known.
+  const years = main.details?.totalRaised ? [] : Object.keys(main.raised).map(Number);
+  const span =
+    years.length > 0 ? ` ${yearSpan({ first: Math.min(...years), last: Math.max(...years) })}` : '';
   const figures = [
     jobs && {
       name: `${measureNames.jobs[lang]} ${jobs.year}`,
       text: (jobs.isLowerBound ? '≥\u00a0' : '') + valueText('jobs', jobs.value, lang),
     },
-    raisedYears.length > 0 && {
-      name: `${measureNames.raised[lang]} ${yearSpan({ first: Math.min(...raisedYears), last: Math.max(...raisedYears) })}`,
-      text: valueText('raised', sumOf(Object.values(main.raised)), lang),
+    raised !== null && {
+      name: measureNames.raised[lang] + span,
+      text: valueText('raised', raised, lang),
     },
   ].filter((one) => !!one);
   return (

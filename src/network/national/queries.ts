@@ -68,7 +68,8 @@ export function readNetwork(
 }
 
 export const companyColumns = sql`member_id as "memberId", slug, name, is_company as "isCompany", siren, commune, sectors,
-  closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, champion, searched, summary`;
+  closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, champion, searched, summary,
+  details - 'facts' as details`;
 
 const championRows = cached({
   dependsOn: directories,

@@ -23,6 +23,7 @@ import {
   publicDirectory,
   publicSupportLinks,
   sharedFacts,
+  sharedTotal,
   territoryAbroad,
   territoryPerimeter,
   totalledIndicators,
@@ -112,7 +113,8 @@ export async function publicEntries(
   slugs: ReadonlySet<string>,
 ): Promise<Map<string, Entry>> {
   const rows = (await publicDirectory(ctx)).filter((row) => slugs.has(row.slug));
-  return new Map(rows.map((row) => [row.slug, entryOf(row)]));
+  const entries = await withFacts(ctx, rows.map(entryOf));
+  return new Map(entries.map((entry) => [entry.slug, entry]));
 }
 
 async function withFacts(ctx: TerritoryCtx, entries: readonly Entry[]): Promise<Entry[]> {
@@ -121,10 +123,16 @@ async function withFacts(ctx: TerritoryCtx, entries: readonly Entry[]): Promise<
   return entries.map((entry) => {
     const [own, supportedBy] = [companies.get(entry.slug), links.get(entry.slug)];
     const facts = own && entry.isCompany ? sharedFacts(own) : [];
-    if (!entry.details || (facts.length === 0 && !supportedBy)) return entry;
+    const totalRaised = own && entry.isCompany ? sharedTotal(own) : null;
+    if (!entry.details || (facts.length === 0 && !supportedBy && !totalRaised)) return entry;
     return {
       ...entry,
-      details: { ...entry.details, ...(facts.length > 0 && { facts }), ...(supportedBy && { supportedBy }) },
+      details: {
+        ...entry.details,
+        ...(facts.length > 0 && { facts }),
+        ...(supportedBy && { supportedBy }),
+        ...(totalRaised && { totalRaised }),
+      },
     };
   });
 }

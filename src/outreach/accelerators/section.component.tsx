@@ -10,7 +10,14 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { type Actor, factKinds, factText, isClosedOn, latestHeadcount, totalOf } from '#register/public.ts';
+import {
+  type Actor,
+  factKinds,
+  factText,
+  isClosedOn,
+  latestHeadcount,
+  totalRaised,
+} from '#register/public.ts';
 import { cohortLinks, noted } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { raisedText } from '../core/raised.rules.ts';
@@ -169,9 +176,10 @@ function Companies({
   const w = inLang(all, lang);
   const texts = showsLinks ? linkedWords : all;
   const day = civilDay(visit.ctx.now());
-  const known = companies.filter((one) => totalOf(one.facts.round).euroCents !== null).length;
+  const known = companies.filter((one) => totalRaised(one.facts, day).euroCents !== null).length;
   const raised = raisedText(
-    companies.flatMap((one) => one.facts.round),
+    companies.map((one) => one.facts),
+    day,
     lang,
   );
   const selected = companies.filter((one) => one.cohorts.length > 0).length;
@@ -202,7 +210,7 @@ function Companies({
                 showsLinks ? null : since && w.since(formatPartialDate(since, lang)),
               ),
           },
-          { head: w.raised, cell: (one) => shown(raisedText(one.facts.round, lang)) },
+          { head: w.raised, cell: (one) => shown(raisedText([one.facts], day, lang)) },
           { head: w.headcount, num: true, cell: (one) => shown(headcount(one)) },
           { head: w.outcome, cell: (one) => shown(outcomeText(one, lang)) },
           { head: w.cohorts, text: true, cell: (one) => cohortLinks(visit, one.cohorts) },

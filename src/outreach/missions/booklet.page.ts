@@ -8,14 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Brochure, Picture, Profile } from '#kit/pdf/brochure.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
 import { programmeLetterhead } from '#people/public.ts';
-import {
-  brochureLetterhead,
-  logoBytes,
-  monogramOf,
-  needText,
-  summaryIn,
-  websiteStanding,
-} from '#register/public.ts';
+import { brochureLetterhead, logoBytes, monogramOf, needText, summaryIn } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -34,7 +27,7 @@ async function profileOf(
 ): Promise<Profile> {
   const { actor, name, logo, stand, needs, cohorts } = card;
   const pitch = actor && summaryIn(actor, lang);
-  const website = actor?.website && websiteStanding(actor.website) === 'linked' ? actor.website : '';
+  const website = actor?.website ?? '';
   return {
     name,
     logo: logo ? await logoBytes(ctx, logo.sha256) : null,

@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { formatSiren } from '#kit/base/siren.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
@@ -35,7 +35,7 @@ export function everyPortrait(
 
 function portraitBlocks(
   visit: Visit,
-  { actor, figures, cohorts, rounds, raised }: PressFacts['portraits'][number],
+  { actor, figures, cohorts, companyFacts, raised }: PressFacts['portraits'][number],
   mission: PressFacts['mission'],
 ): PdfBlock[] {
   const { lang } = visit;
@@ -50,8 +50,8 @@ function portraitBlocks(
       ].join(' — '),
     ),
   );
-  const amount = raised.stated ? formatAmount(raised.quantity, lang) : raisedText(rounds, lang);
-  const cited = raised.stated ? [raised.stated, ...rounds] : rounds;
+  const amount = raisedText([companyFacts], civilDay(visit.ctx.now()), lang);
+  const cited = raised.stated ? [raised.stated, ...raised.facts] : raised.facts;
   const roundSources = [...new Set(cited.map((one) => one.source.publisher))];
   return [
     heading(2, actor.name),

@@ -81,10 +81,10 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
   const portraits = [];
   for (const actor of shown) {
     const { slug } = actor;
-    const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
-    const raised = headlineOf(facts.get(slug) ?? noFacts, 'round', civilDay(ctx.now()));
+    const [cohorts, companyFacts] = [places.get(slug) ?? [], facts.get(slug) ?? noFacts];
+    const raised = headlineOf(companyFacts, 'round', civilDay(ctx.now()));
     const figures = (bySlug.get(slug) ?? []).filter((one) => one.indicator.code !== raisedToDateCode);
-    portraits.push({ actor, cohorts, rounds, raised, figures });
+    portraits.push({ actor, cohorts, companyFacts, raised, figures });
   }
   return {
     mission,

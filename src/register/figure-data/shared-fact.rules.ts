@@ -12,6 +12,8 @@ import {
   factTypes,
   measures,
 } from './fact.rules.ts';
+import { type FactsWithWords, type Figure, raisedToDate, raisedToDateCode } from './figures.rules.ts';
+import { totalOf, totalRaised } from './summary.rules.ts';
 
 export const sharedDateShape = z.union([z.iso.date(), z.string().regex(/^\d{4}(-(0[1-9]|1[0-2]))?$/)]);
 const amount = z.int().min(0).optional();
@@ -57,6 +59,45 @@ export function sharedFacts(facts: FactsByType): SharedFact[] {
       ...(country && { country }),
       ...(inYearTotal && { inYearTotal }),
     }));
+}
+
+export const sharedTotalShape = z.object({
+  cents: z.int().min(0).describe('All that it raised, as its page gives it'),
+  statedCents: z.int().min(0).describe('The stated total, without the later rounds'),
+  period: sharedDateShape,
+  readOn: z.iso.date(),
+});
+export type SharedTotal = z.output<typeof sharedTotalShape>;
+
+/** Null unless a stated total gives more than the rounds. */
+export function sharedTotal(facts: FactsWithWords): SharedTotal | null {
+  const [stated, cents] = [facts[raisedToDate], totalRaised(facts).euroCents];
+  if (stated?.content.is !== 'money' || cents === totalOf(facts.round).euroCents) return null;
+  const { period, readOn } = stated;
+  const total = { cents: Number(cents), statedCents: Number(stated.content.cents), period, readOn };
+  return sharedTotalShape.safeParse(total).data ?? null;
+}
+
+/** Adds another site's stated total to its facts, for `totalRaised`. */
+export function withReceivedTotal(
+  facts: FactsByType,
+  total: SharedTotal | undefined,
+  source: FactSource,
+): FactsWithWords {
+  if (!total) return facts;
+  const stated: Figure = {
+    id: raisedToDateCode,
+    code: raisedToDateCode,
+    period: total.period,
+    content: { is: 'money', cents: BigInt(total.statedCents) },
+    note: null,
+    source,
+    mark: 'S',
+    readOn: total.readOn,
+    rank: 0,
+    confidential: false,
+  };
+  return { ...facts, [raisedToDate]: stated };
 }
 
 function receivedFact(fact: SharedFact, rank: number, source: FactSource): CompanyFact {

@@ -69,16 +69,18 @@ export interface Headline {
   readonly stale: boolean;
   /** A total raised to date, where it gives more than the rounds. */
   readonly stated?: Figure;
+  /** The funds raised lack a round whose amount is not known in euros. */
+  readonly isMinimum?: boolean;
 }
 
 /** The sum of a company's rounds, or its latest yearly figure, on this day. Give it public facts only. */
 export function headlineOf(all: FactsWithWords, type: HeadlineType, day: string): Headline {
   if (type === 'round') {
     const facts = all.round.filter((one) => earliestDay(one.date) <= day);
-    const ofRounds = totalOf(facts).euroCents;
-    const quantity = all[raisedToDate] ? totalRaised(all, day).euroCents : ofRounds;
-    const stated = quantity !== ofRounds && all[raisedToDate];
-    return { type, facts, basis: facts, quantity, growth: null, stale: false, ...(stated && { stated }) };
+    const { euroCents: quantity, undisclosed, foreign } = totalRaised(all, day);
+    const stated = quantity !== totalOf(facts).euroCents && all[raisedToDate];
+    const headline = { type, facts, basis: facts, quantity, growth: null, stale: false };
+    return { ...headline, isMinimum: undisclosed + foreign > 0, ...(stated && { stated }) };
   }
   const latest = type === 'headcount' ? latestHeadcount(all, day) : latestFact(all, type, day);
   if (latest === null) return { type, facts: [], basis: [], quantity: null, growth: null, stale: false };
@@ -99,12 +101,12 @@ export interface HeadlineText {
 }
 
 export function headlineText(
-  { type, facts, quantity, growth, stale, stated }: Headline,
+  { type, facts, quantity, growth, stale, stated, isMinimum }: Headline,
   lang: Lang,
 ): HeadlineText {
   const w = inLang(headlineWords, lang);
   const last = facts.at(-1);
-  const atLeast = facts.some(lacksAmount) ? '≥\u00a0' : '';
+  const atLeast = (isMinimum ?? facts.some(lacksAmount)) ? '≥\u00a0' : '';
   if (stated && quantity !== null)
     return {
       label: w[type],
