@@ -19,13 +19,21 @@ function roundYears({ lists }: LocalFigures): Map<string, number[]> {
   return new Map([...byCompany].map(([name, own]) => [name, own.map(({ month }) => Math.floor(month / 12))]));
 }
 
+/** Whether a stage of its first year, or a stated total above its rounds, shows that earlier rounds are missing. */
+function lacksFirstRound({ lists }: LocalFigures, name: string, firstYear: number): boolean {
+  const rounds = countedRounds(lists).filter(({ company }) => company === name);
+  const stages = rounds.flatMap(({ month, stage }) => (Math.floor(month / 12) === firstYear && stage) || []);
+  const isLate = stages.length > 0 && !stages.some((stage) => /^(?:seed|a)$/i.test(stage));
+  return isLate || sum(rounds.map(({ euros }) => euros)) < 0.95 * totalRaised(lists, name);
+}
+
 export async function observatoryComparisons(
   reader: Visitor,
   local: LocalFigures,
 ): Promise<[what: string, published: number, expected: number][]> {
   const { root } = await reader.get(`/en/acteurs/tableau?depuis=${since}`);
   const shown = (key: string, part: 'number' | 'perimeter', at = 0): number =>
-    Number(root.querySelector(`[data-answer=${key}] .figure-${part}`)?.text.match(/[\d.]+/g)?.[at]);
+    Number(root.querySelector(`[data-answer=${key}] .figure-${part}`)?.text.match(/[\d.]+/g)?.[at] ?? 0);
   const founded = new Map<string, number>();
   for (const { rows, name } of local.lists)
     for (const row of rows) {
@@ -33,9 +41,12 @@ export async function observatoryComparisons(
       if (year) founded.set(letters(row[name] ?? ''), Number(year));
     }
   const rounds = roundYears(local);
-  const ages = [...rounds]
+  const known = [...rounds]
+    .filter(([name, years]) => !lacksFirstRound(local, name, Math.min(...years)))
     .map(([name, years]) => years.map((year) => year - (founded.get(name) ?? Infinity)))
     .filter((own) => own.every((age) => age >= 0));
+  // Under five companies, nothing is published, which counts as 0 on both sides.
+  const ages = known.length < 5 ? [] : known;
   const first = ages.map((own) => Math.min(...own)).sort((a, b) => a - b);
   const middle = first.slice(Math.floor((first.length - 1) / 2), Math.floor(first.length / 2) + 1);
   const amounts = local.bestFunded.map((name) => totalRaised(local.lists, name));
@@ -51,7 +62,7 @@ export async function observatoryComparisons(
       0,
     ],
     ['Raised funds', shown('financees', 'perimeter'), new Set([...local.bestFunded, ...rounds.keys()]).size],
-    ['Median age at the first round', shown('age', 'number'), sum(middle) / middle.length],
+    ['Median age at the first round', shown('age', 'number'), sum(middle) / (middle.length || 1)],
     ['Rounds at a known age', shown('levees-precoces', 'perimeter', 1), ages.flat().length],
     [
       'Rounds within three years',

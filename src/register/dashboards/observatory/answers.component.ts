@@ -55,25 +55,26 @@ function originsAnswer({ origins, active, withOrigin }: Observatory, lang: Lang)
 }
 
 function outcomesAnswer(
-  { outcomes, since, recordsClosures, dated, followed }: Observatory,
+  { outcomes, since, recordsClosures, lacksOutcomes, dated, followed }: Observatory,
   lang: Lang,
 ): Answer {
   const w = inLang(observatoryWords, lang);
   const number = (count: number): string => formatNumber(count, lang);
   const founded = outcomeKeys.reduce((sum, key) => sum + outcomes[key].length, 0);
+  const hasRates = recordsClosures && !lacksOutcomes;
   const parts = outcomeKeys.flatMap((key) => {
     const { length } = outcomes[key];
-    const isKnown = key === 'actives' || key === 'fermees' ? recordsClosures : length > 0;
-    return isKnown
-      ? figure(key, number(length), recordsClosures ? share(length, founded || 1, lang) : '', lang)
-      : [];
+    const isKnown = key === 'actives' ? hasRates : length > 0 || (key === 'fermees' && hasRates);
+    if (!isKnown) return [];
+    const part = figure(key, number(length), hasRates ? share(length, founded || 1, lang) : '', lang);
+    return { ...part, isMinimum: lacksOutcomes && key !== 'parties' };
   });
   const total = figure('creees', number(founded), w.datedNote(number(dated), number(followed)), lang);
   const coverage = w.dated(number(dated), number(followed));
   return {
     title: w.outcomes(since),
     figures: founded === 0 ? [] : [total, ...parts],
-    coverage: recordsClosures ? coverage : `${coverage} ${w.noClosure}`,
+    coverage: hasRates ? coverage : `${coverage} ${recordsClosures ? w.undatedOutcomes : w.noClosure}`,
     definition: observatoryDefinitions.outcomes[lang],
   };
 }

@@ -49,7 +49,7 @@ function linesOf({ origins, outcomes, funding }: Observatory, key: FigureKey): [
   if (origin) return ['origins', [...origins[origin]].map(([id, linked]) => ({ id, linked }))];
   if (key === 'concentration') return ['funding', funding.companies.slice(0, funding.topCount)];
   if (fundingKeys.some((one) => one === key))
-    return ['funding', funding.companies.filter(({ ages }) => key === 'financees' || ages.length > 0)];
+    return ['funding', funding.companies.filter((one) => key === 'financees' || one.hasFirstRound)];
   const ids = outcomeKeys.flatMap((one) => (key === one || key === 'creees' ? outcomes[one] : []));
   return ['outcomes', ids.map((id) => ({ id }))];
 }

@@ -29,6 +29,10 @@ export const observatoryWords = {
     fr: 'L’annuaire ne contient aucune fermeture : le taux de survie n’est pas connu.',
     en: 'The directory records no closure, so the survival rate is not known.',
   },
+  undatedOutcomes: {
+    fr: 'Des fermetures ou des rachats n’ont pas de date, et ne sont pas comptés : le taux de survie n’est pas connu.',
+    en: 'Some closures or acquisitions have no date and are not counted, so the survival rate is not known.',
+  },
   outOf: {
     fr: (count: string, all: string) => `${count} sur ${all}`,
     en: (count: string, all: string) => `${count} of ${all}`,
@@ -114,7 +118,7 @@ export const observatoryDefinitions = {
     en: 'Each company counts once, in the first case that applies: bought (a public acquisition, or a subsidiary), closed, left (its first town or a former location was in the perimeter, and its address no longer is), active. Elsewhere on the dashboard, a bought company counts as active until it closes. Those that the directory does not list are not counted.',
   },
   funding: {
-    fr: 'Entreprises en activité du territoire, hors sites locaux, selon leurs levées publiques de toutes les années ou leur total déclaré. La part de celles qui ont levé est un minimum. L’âge est l’année de la levée moins celle de la création.',
-    en: 'The territory’s active companies, without local sites, by their public rounds of all years or their stated total. The share that raised funds is a minimum. Age is the year of the round less the year of founding.',
+    fr: 'Entreprises en activité du territoire, hors sites locaux, selon leurs levées publiques de toutes les années ou leur total déclaré. La part de celles qui ont levé est un minimum. L’âge est l’année de la levée moins celle de la création ; il écarte les entreprises dont les premières levées manquent.',
+    en: 'The territory’s active companies, without local sites, by their public rounds of all years or their stated total. The share that raised funds is a minimum. Age is the year of the round less the year of founding, without the companies whose first rounds are missing.',
   },
 } as const;

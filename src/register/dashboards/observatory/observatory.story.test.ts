@@ -1,16 +1,25 @@
 import assert from 'node:assert/strict';
 import { loadExampleYear } from '#app/example-year/example.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { directoryPageShape, summaryPath } from '#network/model/summary.rules.ts';
+import { listedTotalRaised } from '#network/model/totals.rules.ts';
 import { linkedWords } from '#outreach/accelerators/linked.messages.ts';
 import { listedNames } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
 import { sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { importLines, observed } from '../../../../test/harness/link-steps.ts';
-import { applied, leadInGrenoble, previewed } from '../../../../test/harness/list-versions.ts';
+import {
+  applied,
+  leadInGrenoble,
+  previewed,
+  undo as undoImport,
+} from '../../../../test/harness/list-versions.ts';
 import { mergeProfiles, separateProfile } from '../../../../test/harness/merge-steps.ts';
 import { rowsOf, save, undo } from '../../../../test/harness/table-steps.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { directoryBlock } from '../../data-blocks/blocks.component.ts';
+import { selectedFigureWords } from '../../table/visibility/figures.messages.ts';
 import { figureNames, observatoryWords } from './messages.ts';
 import { readObservatory } from './queries.ts';
 
@@ -49,7 +58,7 @@ onPeople('the dashboard counts origins, outcomes and public funding', async (wor
   assert.deepEqual(await observed(world), {
     ...{ recherche: 2, incubateurs: 1 },
     ...{ creees: 4, actives: 1, rachetees: 1, fermees: 1, parties: 1 },
-    ...{ financees: 50, age: 2.5, 'levees-precoces': 33, concentration: 75 },
+    ...{ financees: 50, concentration: 75 },
   });
   const funded = async (places: string): Promise<string> =>
     (await world.visitor().get(`/acteurs/tableau/parcours/financees?lieux=${places}`)).withStatus(200).text;
@@ -118,6 +127,87 @@ onPeople('imported closures and acquisitions count, and visitors find the figure
   assert.partialDeepStrictEqual(await observed(world), { actives: 1, fermees: 1, rachetees: 2 });
   for (const path of ['/chiffres', '/recherche?q=survie', '/recherche?q=laboratoire'])
     assert.ok((await visitor.get(path)).root.querySelector('main a[href^="/acteurs/tableau"]'), path);
+});
+
+onPeople(
+  'the age at the first round leaves out companies whose earlier rounds are missing',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const names = ['Alvea', 'Borel', 'Cirra', 'Dunea', 'Elmis', 'Fovea', 'Gavot'];
+    const stated: Partial<Record<string, string>> = { Alvea: '1 M€', Gavot: '9 M€' };
+    await importLines(lead, [
+      'Nom;Type;Ville;Date de création;Total levé',
+      ...names.map((name) => `${name};Start-up;Grenoble;2010;${stated[name] ?? ''}`),
+    ]);
+    const api = await apiAs(world, 'territory-lead');
+    const raise = (actorId: string, date: string, kind?: string) =>
+      api.done('POST', '/facts', { actorId, type: 'round', date, kind, amountCents: 1e8 });
+    await raise('alvea', '2011', 'seed');
+    await raise('borel', '2012', 'series_a');
+    await raise('cirra', '2013');
+    await raise('dunea', '2015', 'seed');
+    await raise('elmis', '2024', 'series_b');
+    await raise('fovea', '2025', 'late_stage');
+    await raise('gavot', '2025');
+    assert.deepEqual(Object.keys(await observed(world)), ['financees', 'concentration']);
+    await raise('elmis', '2016', 'seed');
+    assert.partialDeepStrictEqual(await observed(world), { age: 3, 'levees-precoces': 50 });
+  },
+);
+
+onPeople('there is no survival rate while closures or acquisitions lack their date', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const heading = 'Startup;Ville;Année de création;Statut;Date de cessation';
+  const first = [heading, 'Moucherix;Grenoble;2019;En activité;', 'Uriagel;Eybens;2019;Liquidée;14/03/2024'];
+  await importLines(lead, first);
+  const rate = async () => (await observed(world))['actives'];
+  assert.equal(await rate(), 1);
+  const undated = await importLines(
+    lead,
+    [heading, 'Ancia;Meylan;1990;En activité;', 'Sapéo;Meylan;2019;Liquidée;'],
+    'sapeo.csv',
+  );
+  assert.equal(await rate(), undefined);
+  await undoImport(lead, undated);
+  assert.equal(await rate(), 1);
+  await importLines(
+    lead,
+    [heading, 'Vetula;Meylan;1990;En activité;', 'Taillefa;Meylan;2019;Liquidée;'],
+    'taillefa.csv',
+  );
+  assert.equal(await rate(), undefined);
+  await importLines(lead, [heading, 'Taillefa;Meylan;2019;Liquidée;25/05/2023'], 'dates.csv');
+  assert.equal(await rate(), 1);
+  await importLines(lead, [...first, 'Rachaline;Grenoble;2019;Rachetée;'], 'rachaline.csv');
+  assert.equal(await rate(), undefined);
+  const api = await apiAs(world, 'territory-lead');
+  await api.done('POST', '/facts', { actorId: 'rachaline', type: 'exit', kind: 'acquisition', date: '2025' });
+  assert.partialDeepStrictEqual(await observed(world), { creees: 4, actives: 1, rachetees: 1, fermees: 2 });
+});
+
+onPeople('a laboratory and the network add the public totals that companies’ pages give', async (world) => {
+  const [lead, visitor] = [await leadInGrenoble(world), world.visitor()];
+  await importLines(lead, [
+    'Nom;Type;Ville;Total levé;Issu de',
+    'Orbaline;PME;Grenoble;90 M€;Institut Fictif',
+    'Néronde;PME;Grenoble;12 M€;Institut Fictif',
+  ]);
+  const api = await apiAs(world, 'territory-lead');
+  await api.done('POST', '/facts', { actorId: 'orbaline', type: 'round', date: '2025', amountCents: 20e8 });
+  const expect = async (cents: bigint, known: number, shared: readonly (number | null)[]) => {
+    const page = await visitor.get('/acteurs/institut-fictif');
+    page.shows(filled(linkedWords.summary, 2, known, formatAmount(cents, 'fr'), 0));
+    const { organisations } = directoryPageShape.parse(
+      JSON.parse((await visitor.get(`${summaryPath}?page=1`)).body),
+    );
+    assert.deepEqual(organisations.filter((one) => one.isCompany).map(listedTotalRaised), shared);
+  };
+  await expect(102_000_000_00n, 2, [12e8, 90e8]);
+  const [neronde] = await rowsOf(lead, 'q=Néronde');
+  const selection = await lead.get(`/territoire/acteurs/selection/chiffres?ligne=${neronde?.key}`);
+  const { action, fields } = selection.form(selectedFigureWords.save);
+  (await lead.post(action, { ...fields, visibility: 'confidential', figures: 'funding' })).withStatus(200);
+  await expect(90_000_000_00n, 1, [null, 90e8]);
 });
 
 story('the example’s dossier leads to its companies from public research', async (world) => {

@@ -21,6 +21,7 @@ import { withoutLocal } from '../../model/local-filter.rules.ts';
 import { townSide } from '../../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../../places/local-rows.queries.ts';
 import { type CompanyLink, type Observatory, observe, usualSince } from './rules.ts';
+import { unrecordedOutcomes } from './unrecorded.queries.ts';
 
 async function readLinks(ctx: Reader, those: Those): Promise<readonly CompanyLink[]> {
   const { rows } = await sql<CompanyLink>`
@@ -90,22 +91,33 @@ export async function readObservatory(
   }: { readonly filters?: ActorFilters; readonly since?: number | undefined } = {},
 ): Promise<Observatory> {
   const ctx = publicReader(reader);
-  const [directory, perimeter, links, sites] = await Promise.all([
+  const [directory, perimeter, links, sites, unrecorded] = await Promise.all([
     measuredActors(ctx),
     countedPerimeter(ctx),
     companyLinks(ctx),
     endedSites(ctx),
+    unrecordedOutcomes(ctx),
   ]);
   const others = withoutLocal(filters);
   const organisations = countFilters(others) === 0 ? directory : await measuredActors(ctx, others);
-  const inputs = [directory, perimeter, links, sites, day, since];
+  const inputs = [directory, perimeter, links, sites, day, since, JSON.stringify(unrecorded)];
   const last = lastResult(organisations);
   if (last.value && inputs.every((input, at) => input === last.inputs?.[at])) return last.value;
   const mayHaveLeft = organisations.some((one) => townSide(one, perimeter) === 'outside');
   const towns = mayHaveLeft ? [...sites, ...(await replacedTowns(ctx))] : [];
   const onceHere = new Set(towns.filter((one) => townSide(one, perimeter) === 'inside').map(({ id }) => id));
   const facts = factsById(await publicFigureRows(ctx));
-  const value = observe({ organisations, directory, links, facts, onceHere, perimeter, day, since });
+  const value = observe({
+    organisations,
+    directory,
+    links,
+    facts,
+    onceHere,
+    unrecorded,
+    perimeter,
+    day,
+    since,
+  });
   Object.assign(last, { inputs, value });
   return value;
 }

@@ -7,6 +7,7 @@ import { totalRaised } from '../../figure-data/summary.rules.ts';
 import { countsAsCompany, isActiveOn, isBasedHere, standingOf } from '../../figures/measure.rules.ts';
 import type { MeasuredActor } from '../../figures/measured-figures.rules.ts';
 import type { CountedPerimeter } from '../../places/in-perimeter.rules.ts';
+import { startsAtFirstRound } from './first-round.rules.ts';
 
 export const observatoryPath = '/acteurs/tableau/parcours';
 export const sinceParameter = 'depuis';
@@ -27,6 +28,13 @@ export interface CompanyLink {
   readonly untilDate: string | null;
 }
 
+/** Companies said to be closed or bought, without the date that would record it. */
+export interface UnrecordedOutcomes {
+  readonly ids: readonly string[];
+  /** The founding year of each one that the directory lacks, if it is known. */
+  readonly unlisted: readonly (number | null)[];
+}
+
 export interface ObservatoryData {
   readonly organisations: readonly MeasuredActor[];
   /** Every public organisation. A link to any other is ignored. */
@@ -36,6 +44,7 @@ export interface ObservatoryData {
   readonly facts: ReadonlyMap<string, FactsByType>;
   /** The ids of those that were once in the perimeter. */
   readonly onceHere: ReadonlySet<string>;
+  readonly unrecorded: UnrecordedOutcomes;
   readonly perimeter: CountedPerimeter;
   readonly day: string;
   readonly since: number;
@@ -47,6 +56,8 @@ interface FundedCompany {
   readonly cents: bigint | null;
   /** Its age in years at each round, the first round first. */
   readonly ages: readonly number[];
+  /** Its age is known, and nothing shows a round before its earliest known one. */
+  readonly hasFirstRound: boolean;
 }
 
 interface Funding {
@@ -76,10 +87,14 @@ export interface Observatory extends Pick<ObservatoryData, 'perimeter' | 'day' |
   readonly followed: number;
   readonly dated: number;
   readonly recordsClosures: boolean;
+  /** So many closures or acquisitions are unrecorded that a survival rate would mislead. */
+  readonly lacksOutcomes: boolean;
   readonly funding: Funding;
 }
 
 export const earlyAgeMax = 3;
+/** With fewer companies, no age at the first round is published. */
+const agesMin = 5;
 const topCounts = [10, 3, 1];
 
 function yearOf(date: string): number {
@@ -138,7 +153,13 @@ function fundedCompany(
   const cents = totalRaised(facts, day).euroCents || null;
   if (cents === null && rounds.length === 0) return null;
   const ages = foundedOn === null ? [] : rounds.map(({ date }) => yearOf(date) - yearOf(foundedOn));
-  return { id, cents, ages: ages.some((age) => age < 0) ? [] : ages.sort((a, b) => a - b) };
+  if (ages.length === 0 || ages.some((age) => age < 0)) return { id, cents, ages: [], hasFirstRound: false };
+  return {
+    id,
+    cents,
+    ages: ages.sort((a, b) => a - b),
+    hasFirstRound: startsAtFirstRound(facts, rounds, day),
+  };
 }
 
 function median(values: readonly number[]): number | null {
@@ -151,13 +172,14 @@ function median(values: readonly number[]): number | null {
 function fundingOf(funded: readonly FundedCompany[]): Funding {
   const companies = funded.toSorted((a, b) => Number(b.cents) - Number(a.cents));
   const amounts = companies.flatMap(({ cents }) => cents ?? []);
-  const firstAges = companies.flatMap(({ ages }) => ages[0] ?? []);
-  const ages = companies.flatMap((one) => one.ages);
+  const fromFirstRound = companies.filter((one) => one.hasFirstRound);
+  const firstAges = fromFirstRound.flatMap(({ ages }) => ages[0] ?? []);
+  const ages = fromFirstRound.flatMap((one) => one.ages);
   const topCount = topCounts.find((count) => count < amounts.length) ?? 0;
   return {
     companies,
     withAge: firstAges.length,
-    medianAge: median(firstAges),
+    medianAge: firstAges.length < agesMin ? null : median(firstAges),
     datedRounds: ages.length,
     earlyRounds: ages.filter((age) => age <= earlyAgeMax).length,
     withAmount: amounts.length,
@@ -179,6 +201,14 @@ function outcomeOf(
   if (wasSold || isSubsidiary) return 'rachetees';
   if (isClosedOn(one.closedOn, day)) return 'fermees';
   return isHere ? 'actives' : 'parties';
+}
+
+/** Up to one company in twenty moves a rate by five points at most. */
+function lacksOutcomes({ unrecorded, since }: ObservatoryData, outcomes: Observatory['outcomes']): boolean {
+  const ended = new Set(unrecorded.ids);
+  const misplaced = outcomes.actives.filter((id) => ended.has(id)).length;
+  const absent = unrecorded.unlisted.filter((year) => year === null || year >= since).length;
+  return (misplaced + absent) * 20 > outcomeKeys.reduce((sum, key) => sum + outcomes[key].length, 0);
 }
 
 export function observe(data: ObservatoryData): Observatory {
@@ -205,5 +235,15 @@ export function observe(data: ObservatoryData): Observatory {
     if (company) funded.push(company);
   }
   const withOrigin = new Set(originKeys.flatMap((key) => [...origins[key].keys()])).size;
-  return { perimeter, day, since, ...counts, origins, withOrigin, outcomes, funding: fundingOf(funded) };
+  return {
+    perimeter,
+    day,
+    since,
+    ...counts,
+    origins,
+    withOrigin,
+    outcomes,
+    lacksOutcomes: lacksOutcomes(data, outcomes),
+    funding: fundingOf(funded),
+  };
 }

@@ -7,6 +7,7 @@ import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
+import { bought, closed, otherStatus, statusHeading } from '../../core/status.rules.ts';
 import { isCompanyKind } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { namesAcademic } from './words.rules.ts';
@@ -37,14 +38,9 @@ const words = {
   companies: { fr: 'Non : leur donner le type par défaut', en: 'No: give them the default type' },
 } as const;
 
-const closed =
-  /^(?:(?:entreprise|societe|activite|definitivement|permanently|en|is|est) )?(?:(?:ferme|cesse|radie|liquide|disparu)e?s?|dissou(?:s|te)|cessation(?: d activite)?|liquidation(?: judiciaire)?|faillite|closed(?: down)?|dead|defunct|dissolved|ceased(?: trading)?|bankrupt|liquidated|shut ?down|out of business)(?: (?:en|in|le|depuis))?[\d ]*$/;
 /** These may also describe a membership. */
 const inactive = /^(?:inacti(?:f|ve)s?|en sommeil|dormante?|arretee?)$/;
 const active = /^(?:is |est )?(?:acti(?:f|ve)|en activite|operating)$/;
-const otherStatus =
-  /\b(?:dossier|adhesion|membership|deal|levee|round|tour|ticket|candidature|lead|opportun\w+)\b/;
-const bought = /^(?:rachetee?s?|rachat|acquise|acquired|bought)(?: (?:par|by|en|in) .*|[\d ]*)$/;
 const statusesMax = 30;
 
 type Column = Pick<MappedColumn, 'index' | 'heading'>;
@@ -59,7 +55,7 @@ export function acquisitionNotes({ choices, rows }: Review): Said[] {
   const column = choices.columns.find(
     ({ field, index, heading }) =>
       (field === null || field.startsWith('column:')) &&
-      /\b(?:statut|status|situation|etat|state|devenir|outcome|sortie|exit)\b/.test(plainWords(heading)) &&
+      statusHeading.test(plainWords(heading)) &&
       firstDistinct(rows.filled(index), statusesMax).some((cell) => bought.test(plainWords(cell))),
   );
   return column ? [words.bought(columnName(column))] : [];
