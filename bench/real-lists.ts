@@ -28,6 +28,7 @@ import {
   readLists,
   townFinder,
 } from './real-lists-expected.ts';
+import { layerLines } from './real-lists-layers.ts';
 import { observatoryComparisons } from './real-lists-observatory.ts';
 import { localFigures, territories } from './real-lists-territories.ts';
 
@@ -271,6 +272,7 @@ async function compareTerritory(
   say(
     `Of the fifteen best funded, Totem has ${found.length}. Totem: ${names.slice(0, 15).join(', ')}. Calculation: ${best.join(', ')}.`,
   );
+  say(await layerLines(lead, url));
   say(`${organisations} organisations are listed. Questions in each file: ${questions.join(', ')}.`);
   say(
     `Only in Totem: ${names.filter((one, at) => !expected.names.has(one) || names.indexOf(one) < at).join(', ')}`,

@@ -1160,6 +1160,18 @@ CREATE TABLE register.introduction_refusal (
   FOREIGN KEY (actor_id) REFERENCES register.actor(id)
 );
 
+CREATE TABLE register.layer_tag (
+  id uuid NOT NULL,
+  territory_id uuid NOT NULL,
+  tag text NOT NULL,
+  layer text,
+  PRIMARY KEY (id),
+  CONSTRAINT layer_tag_once UNIQUE (territory_id, tag),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (layer IN ('hardware', 'software', 'domain', 'transversal')),
+  CHECK (length(tag) >= 1 AND length(tag) <= 100)
+);
+
 CREATE TABLE register.link_proposal (
   id uuid NOT NULL,
   actor_id uuid NOT NULL,
@@ -1468,6 +1480,7 @@ CREATE TABLE register.own_column (
   "position" integer NOT NULL,
   removed_at timestamptz,
   same_in_english text,
+  hidden boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   UNIQUE (territory_id, key),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),

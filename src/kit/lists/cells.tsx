@@ -19,11 +19,15 @@ export function defaultCell<Row>(column: DataColumn<Row>, lang: Lang): (row: Row
   if (column.type === 'choice' || column.type === 'choices') {
     const ranks = new Map(column.choices.map((one, rank) => [one.value, rank]));
     return (row) =>
-      [column.value(row) ?? []].flat().map((value, place) => {
+      [column.value(row) ?? []].flat().map((value, place, values) => {
         const rank = ranks.get(value) ?? -1;
+        const colour = colourOf(column, rank);
+        // Coloured tags stand apart without it.
+        const isBetweenTags =
+          colour !== null && colourOf(column, ranks.get(values[place - 1] ?? '') ?? -1) !== null;
         return [
-          place > 0 && <span class="visually-hidden">{valueSeparator}</span>,
-          <ChoiceTag label={column.choices[rank]?.label ?? value} colour={colourOf(column, rank)} />,
+          place > 0 && <span class={isBetweenTags ? 'visually-hidden' : undefined}>{valueSeparator}</span>,
+          <ChoiceTag label={column.choices[rank]?.label ?? value} colour={colour} />,
         ];
       });
   }

@@ -41,6 +41,8 @@ interface ColumnBase<Row> {
   readonly wraps?: boolean;
   /** Not in the table unless the reader chooses it, but exported, searched and filtered. */
   readonly exportOnly?: boolean;
+  /** The page puts it after the other columns. It keeps its place in exports. */
+  readonly isLast?: boolean;
   /** Exported only when the reader chooses it. */
   readonly pageOnly?: boolean;
   /** In every export and never on the page: it finds the row again when the file is imported. */

@@ -109,9 +109,14 @@ export function canGroup<Row>(filter: Filter<Row>): boolean {
   return filter.type !== 'money';
 }
 
+export function inPageOrder<Column extends object | false>(columns: readonly Column[]): Column[] {
+  const isLast = (one: object | false): number => Number(one && 'isLast' in one && one.isLast === true);
+  return columns.toSorted((a, b) => isLast(a) - isLast(b));
+}
+
 /** The columns that a reader may show or hide. The first one names the row, and stays. */
 export function offeredColumns<Row>(list: List<Row>): DataColumn<Row>[] {
-  return dataColumns(list).filter((one) => !one.isId);
+  return inPageOrder(dataColumns(list).filter((one) => !one.isId));
 }
 
 function chosenColumns<Row>(list: List<Row>, asked: readonly string[]): string[] | null {

@@ -9,7 +9,7 @@ import { ChoiceTag, defaultCell } from './cells.tsx';
 import { listWords } from './messages.ts';
 import { panelFrame, selectionForm } from './names.ts';
 import { addressWith, type ListProps } from './props.ts';
-import { isShown, queryParameters, withParameters } from './query.ts';
+import { inPageOrder, isShown, queryParameters, withParameters } from './query.ts';
 import { pageSizeOf, type ShownGroup, type ShownSection } from './rows.ts';
 import { bulkActions } from './selection-bar.tsx';
 
@@ -86,7 +86,7 @@ export function SectionPages<Row>(props: TableProps<Row> & { section: ShownSecti
 function tableColumns<Row>(props: TableProps<Row>, rows: readonly Row[]): ShownColumn<Row>[] {
   const { visit, list, query } = props;
   const current = query.sort ?? { id: list.sortedBy, descending: false };
-  const [first, ...others] = list.columns.flatMap((column): ShownColumn<Row>[] => {
+  const [first, ...others] = inPageOrder(list.columns).flatMap((column): ShownColumn<Row>[] => {
     if (column === false) return [];
     if (column.type === 'links') return rows.some((row) => column.cell(row)) ? [column] : [];
     if (!isShown(column, query)) return [];

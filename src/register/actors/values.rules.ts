@@ -59,7 +59,9 @@ function isBetterName(name: ValueContent, other: ValueContent): boolean {
   return typeof name === 'string' && typeof other === 'string' && isBetterCased(name, other);
 }
 
-function mergeOrder({ mergedFrom }: FieldValue): number {
+function mergeOrder({ mergedFrom, field, mark }: FieldValue): number {
+  // A layer that was only inferred gives way to a merged profile's known one.
+  if (field === 'layer' && mark === 'I' && !mergedFrom) return 1;
   return mergedFrom ? ['duplicate', 'other_siren'].indexOf(mergedFrom) + 1 : 0;
 }
 

@@ -9,6 +9,7 @@ import { monogramOf, pngAddress, type StoredLogo } from '../logos/rules.ts';
 import { type FacetNames, facetLabel, inReadingOrder, mainSectors } from '../model/facet-label.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { domainOfOwn, isOwnSector } from '../model/subdomain.rules.ts';
+import { FillLayersLink } from '../settings/layers.component.tsx';
 import type { Drawing, Href, Sketch } from './drawing.component.tsx';
 import { type LandscapeCell, type LandscapeCells, landscapeCells } from './landscape.queries.ts';
 import { landscapeWords, lookingWords } from './messages.ts';
@@ -189,7 +190,7 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
     lead: lookingWords.landscapeLead[lang]((await registerTexts(visit.ctx, lang)).heading),
     notices: [],
     extra: [],
-    controls: null,
+    controls: <FillLayersLink visit={visit} />,
     sketch: landscapeSketch({ layers, domains, cellAt, logos, names, filters, lang, href }),
     facts: [`${w.several} ${w.order}`, ...(domains.length < all.length ? [w.largestSectors] : [])],
     legend: null,

@@ -11,7 +11,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { ownedActor, type Reader } from '../core/territory.queries.ts';
+import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import { createColumn } from '../fields/create.actions.ts';
 import { choiceColour } from '../fields/describe.rules.ts';
 import type { OwnChoice, OwnColumn } from '../fields/field.rules.ts';
@@ -76,6 +76,7 @@ async function store(tx: Tx, reader: Reader, column: OwnColumn, at: Date): Promi
   const { label } = column;
   await sql`update register.own_column set name_fr = ${label.fr}, name_en = ${label.en || label.fr}, name_key = ${headingKey(label.fr)},
       type = ${column.type}, choices = ${JSON.stringify(column.choices)}::jsonb, public = ${column.public},
+      hidden = ${column.hidden ?? false},
       removed_at = ${column.removed ? at : null}
     where id = ${column.id}`.execute(tx);
   await sql`select register.note_actors(array(select actor_id from register.own_value
@@ -142,9 +143,30 @@ export function editColumn(request: ColumnRequest, key: string, form: Form): Pro
 }
 
 export function setPublic(request: ColumnRequest, key: string, isPublic: boolean): Promise<Outcome> {
-  return change(request, isPublic ? 'column.published' : 'column.made_private', async (tx, reader, { at }) =>
-    store(tx, reader, { ...(await columnOf(reader, key)), public: isPublic }, at),
+  return change(
+    request,
+    isPublic ? 'column.published' : 'column.made_private',
+    async (tx, reader, { at }) => {
+      const column = await columnOf(reader, key);
+      return store(
+        tx,
+        reader,
+        { ...column, public: isPublic, hidden: column.hidden === true && !isPublic },
+        at,
+      );
+    },
   );
+}
+
+/** The table shows the own columns with these keys, and hides the others. */
+export function chooseShownColumns(request: ColumnRequest, keys: readonly string[]): Promise<Outcome> {
+  return change(request, 'columns.chosen', async (tx, reader) => {
+    const isHidden = sql`(key <> all(${keys}::text[]))`;
+    const { rows } = await sql<{ key: string }>`update register.own_column set hidden = ${isHidden}
+      where ${owned(reader)} and removed_at is null and hidden <> ${isHidden} returning key`.execute(tx);
+    if (rows.length === 0) return refuse({ field: null, code: 'ALREADY_DONE' });
+    return ok(rows.map(({ key }) => key).join(' '));
+  });
 }
 
 /** A removed column keeps its values. It comes back private, so that restoring publishes nothing. */

@@ -145,6 +145,7 @@ export async function showColumns(visit: Visit): Promise<Response> {
     heading: { lead: w.lead },
     actions: [
       { path: '/territoire/acteurs', label: w.openTable },
+      ...(shown.length > 0 ? [{ path: `${listPath}/affichage`, label: w.chooseShown }] : []),
       { path: `${listPath}/nouvelle`, label: w.add, main: true },
     ],
     body: (
@@ -173,6 +174,7 @@ export async function showColumns(visit: Visit): Promise<Response> {
             },
             { head: w.type, cell: ({ type }) => typeNames[type][lang] },
             { head: w.visibility, cell: (one) => (one.public ? w.public : w.private) },
+            { head: w.inTable, cell: (one) => (one.hidden ? w.hidden : w.shown) },
             { head: w.filled, num: true, cell: filled },
             shown.length > 1 && {
               head: w.order,

@@ -3,6 +3,7 @@ import { at, form, those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { columnForms, type FindRuleSets } from './column.page.tsx';
 import { moveForm, newColumnForm, restoreForm, showColumns } from './list.page.tsx';
+import { shownColumnsForm } from './shown.page.ts';
 
 const configure = those(registerPermissions, 'register.configure');
 
@@ -11,6 +12,7 @@ export function columnRoutes(findRuleSets: FindRuleSets): Route[] {
   return [
     at('GET', '/territoire/colonnes', configure, showColumns),
     ...form('/territoire/colonnes/nouvelle', configure, newColumnForm),
+    ...form('/territoire/colonnes/affichage', configure, shownColumnsForm),
     ...form('/territoire/colonnes/:number', configure, forms.edit),
     ...form('/territoire/colonnes/:number/type', configure, forms.type),
     ...form('/territoire/colonnes/:number/visibilite', configure, forms.visibility),

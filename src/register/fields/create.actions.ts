@@ -70,13 +70,14 @@ export interface NewColumn {
   /** The names of the choices. */
   readonly choices?: readonly string[];
   readonly public?: boolean;
+  readonly hidden?: boolean;
 }
 
 /** Adds an own column, last and private by default, in the caller's transaction. Returns its key. */
 export async function createColumn(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
-  { label, type, choices = [], public: isPublic = false }: NewColumn,
+  { label, type, choices = [], public: isPublic = false, hidden = false }: NewColumn,
   { at }: Pick<FieldAuthor, 'at'>,
 ): Promise<Result<string, NameFault>> {
   await holdValues(tx);
@@ -84,9 +85,10 @@ export async function createColumn(
   const fault = nameFault(label, await actorFields(reader));
   if (fault) return refuse(fault);
   const { rows } = await sql<{ key: string }>`
-    insert into register.own_column (id, territory_id, key, name_fr, name_en, name_key, type, choices, public, position)
+    insert into register.own_column (id, territory_id, key, name_fr, name_en, name_key, type, choices, public, hidden, position)
     select ${newId(at)}::uuid, ${territoryOf(reader)}, 'col_' || (count(*) + 1), ${label.fr}, ${label.en || label.fr},
-      ${headingKey(label.fr)}, ${type}, ${JSON.stringify(withChoices([], choices))}::jsonb, ${isPublic}::boolean, count(*) + 1
+      ${headingKey(label.fr)}, ${type}, ${JSON.stringify(withChoices([], choices))}::jsonb, ${isPublic}::boolean, ${hidden}::boolean,
+      count(*) + 1
     from register.own_column where ${owned(reader)} returning key`.execute(tx);
   return ok(rows[0]?.key ?? '');
 }

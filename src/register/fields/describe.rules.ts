@@ -100,7 +100,7 @@ export function ownField(column: Omit<OwnColumn, 'id' | 'removed'>): Field {
       colour: choiceColour(one),
     }));
   const many = type === 'choices';
-  return describe({
+  const field = describe({
     key,
     label,
     type,
@@ -111,6 +111,7 @@ export function ownField(column: Omit<OwnColumn, 'id' | 'removed'>): Field {
     own: true,
     public: column.public,
   });
+  return column.hidden ? { ...field, hidden: true } : field;
 }
 
 /** A private column of the team's table whose values are stored elsewhere: a figure, a contact, a membership. */

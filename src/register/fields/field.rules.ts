@@ -24,6 +24,8 @@ export interface Field extends BaseField {
   readonly cityAbroad?: (text: string) => PlaceAbroad | null;
   readonly type: FieldType;
   readonly own: boolean;
+  /** An own column that the table shows only when asked. */
+  readonly hidden?: boolean;
   readonly editable: boolean;
   read(actor: Pick<StoredActor, 'values'> & Partial<StoredActor>): CellValue;
   /** What the table shows in place of a missing value, such as Sirene's bracket for a headcount. */
@@ -48,5 +50,6 @@ export interface OwnColumn {
   readonly type: FieldType;
   readonly choices: readonly OwnChoice[];
   readonly public: boolean;
+  readonly hidden?: boolean;
   readonly removed: boolean;
 }

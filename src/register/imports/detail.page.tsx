@@ -23,6 +23,7 @@ import { Closed } from './changes/closed.component.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
 import { appliedHeadings, isExport } from './changes/edits.queries.ts';
 import { remarkHeadings } from './changes/export-names.rules.ts';
+import { NextSteps } from './changes/next-steps.component.tsx';
 import { departures, undatedClosures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, doubtfulCodes, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
@@ -281,6 +282,7 @@ async function drawSummary(
           <a href={visit.href(`${path}?voir=doubtful#lignes`)}>{summaryWords.seeDoubtful[visit.lang]}</a>
         </p>
       )}
+      {one.state === 'applied' && <NextSteps visit={visit} columns={judged.columns} />}
       <FileLeftOut lang={visit.lang} one={one} choices={choices} />
       {draft && judged.columns.some(isContactColumn) && <p>{summaryWords.contactsToRemove[visit.lang]}</p>}
       {one.seen.sheets.length === 0 && <p>{summaryWords.contactsRemoved[visit.lang]}</p>}

@@ -101,7 +101,7 @@ export async function createOwn(
       const created = await createColumn(
         tx,
         scope,
-        { label: field.label, type: field.type, choices: newChoices },
+        { label: field.label, type: field.type, choices: newChoices, hidden: true },
         author,
       );
       assert(created.ok, 'a new column was given a free name');

@@ -125,6 +125,12 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
   },
 };
 
+/** Under the question that asks a company for its layer. */
+export const layerHint: Said = {
+  fr: 'Ce que vous vendez : du matériel, du logiciel, les deux pour un secteur (« Domaines d’application »), ou des services à tous (« Transversal »).',
+  en: 'What you sell: hardware, software, both for one industry (“Application areas”), or services to all (“Cross-cutting”).',
+};
+
 /** What each field of use takes in. */
 export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   energy: {

@@ -11,6 +11,7 @@ export const settingsData: DataDeclaration = {
       text: 'lead_fr lead_en notes_fr notes_en heading_fr heading_en',
     },
     'register.geocoding': { text: 'asked matched', merge: { actor_id: 'stays' } },
+    'register.layer_tag': { plain: 'layer', text: 'tag' },
     'register.map_setting': { plain: 'country', text: 'city' },
     'register.perimeter': { plain: 'codes' },
     'register.subdomain_name': { plain: 'same_in_english', text: 'name_fr name_en' },

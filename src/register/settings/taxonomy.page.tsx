@@ -15,6 +15,7 @@ import { codesOf, domains, layers, unknownValue } from '../core/vocabulary.rules
 import { addressOf, everyActor, type Facet } from '../model/filters.rules.ts';
 import { domainDefinitions, layerDefinitions } from '../model/taxonomy.rules.ts';
 import { type ActorCounts, countActors } from '../search/filters.queries.ts';
+import { FillLayersLink } from './layers.component.tsx';
 import { OwnSectorList } from './sector-list.page.tsx';
 import { readSectorList } from './sector-list.queries.ts';
 import { addSubdomain, withdrawSubdomain } from './taxonomy.actions.ts';
@@ -32,6 +33,7 @@ export function LayerTable({ visit, counts }: Props) {
     <section class="stack">
       <h2 id="layers">{w.layers}</h2>
       <p>{w.layersWhy}</p>
+      <FillLayersLink visit={visit} />
       <DataTable
         caption={w.layers}
         hideCaption

@@ -55,6 +55,21 @@ function exportHeading(field: Field, lang: Lang): string {
   return exportedColumns([column], answerExportNames, lang)[0]?.head ?? column.head;
 }
 
+function headings(fields: readonly Field[], values: object, lang: Lang): string[] {
+  return fields.filter(({ key }) => key in values).map((one) => exportHeading(one, lang));
+}
+
+/** The layer comes last in an export, after the columns of earlier releases. */
+function profileColumns(
+  profile: readonly Field[],
+  lang: Lang,
+  place: 'earlier' | 'last',
+): DataColumn<Answer>[] {
+  return profile
+    .filter(({ key }) => (key === 'layer') === (place === 'last'))
+    .map((one) => valueColumn(one, lang, true));
+}
+
 function tableColumn(field: Field, lang: Lang): DataColumn<Answer> {
   const { key } = field;
   const value = (row: Answer): string | null =>
@@ -73,8 +88,6 @@ export async function answerList(
   const asked = surveyFields(campaign);
   const labels = (fields: readonly Field[], values: object): string[] =>
     fields.filter(({ key }) => key in values).map((one) => one.label[lang]);
-  const headings = (fields: readonly Field[], values: object): string[] =>
-    fields.filter(({ key }) => key in values).map((one) => exportHeading(one, lang));
   const changes = (row: Answer): string[] => [
     ...labels([...profile, ...needFields], allValues(row)),
     ...(row.logo ? [questionnaireWords.logo[lang]] : []),
@@ -122,7 +135,7 @@ export async function answerList(
         head: questionnaireWords.confidential[lang],
         type: 'text',
         value: (row) => labels(asked, row.confidential).join(', ') || null,
-        exported: (row) => headings(asked, row.confidential).join(', ') || null,
+        exported: (row) => headings(asked, row.confidential, lang).join(', ') || null,
       },
       {
         id: 'fiche',
@@ -131,11 +144,11 @@ export async function answerList(
         value: (row) => changes(row).join(', ') || null,
         exported: (row) =>
           [
-            ...headings([...profile, ...needFields], allValues(row)),
+            ...headings([...profile, ...needFields], allValues(row), lang),
             ...(row.logo ? [answerExportNames.fiche.values.logo[lang]] : []),
           ].join(', ') || null,
       },
-      ...profile.map((field) => valueColumn(field, lang, true)),
+      ...profileColumns(profile, lang, 'earlier'),
       {
         id: 'corrections',
         head: w.originals,
@@ -147,6 +160,7 @@ export async function answerList(
             .join(' | ') || null,
       },
       ...needFields.map((field) => ({ ...tableColumn(field, lang), exportName: field.exportName })),
+      ...profileColumns(profile, lang, 'last'),
     ],
     empty: { title: w.empty, text: w.emptyHint },
     actions: [{ path: `${path}/decision`, label: w.decide }],

@@ -1,6 +1,6 @@
 // The page behind a personal link. The link may have been forwarded: it shows no address, private column or confidential value.
 
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -38,6 +38,7 @@ import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { logoLimits } from '../logos/rules.ts';
+import { layerHint } from '../model/taxonomy.rules.ts';
 import { needRefusals } from '../needs/messages.ts';
 import { waitingTexts } from '../own-page/answers.queries.ts';
 import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
@@ -144,8 +145,11 @@ export function profileQuestions(fields: readonly Field[], lang: Lang): Question
 
 /** The long list of sectors is folded, so that the page stays short on a phone. */
 function profileQuestion(field: Field, lang: Lang): Question {
-  const hint = field.key === 'active_from' ? questionnaireWords.activeFromHint[lang] : '';
-  const question = fieldQuestion(field, lang, hint);
+  const hints: Partial<Record<string, Said>> = {
+    active_from: questionnaireWords.activeFromHint,
+    layer: layerHint,
+  };
+  const question = fieldQuestion(field, lang, hints[field.key]?.[lang] ?? '');
   if (field.key !== 'domains') return question;
   return {
     kind: 'group',

@@ -105,6 +105,7 @@ export const profileKeys: readonly string[] = [
   'summary_fr',
   'summary_en',
   'domains',
+  'layer',
   ...abroadKeys,
 ];
 

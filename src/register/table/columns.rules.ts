@@ -153,6 +153,22 @@ export function listChoices(field: Field, lang: Lang): ListChoice[] {
   }));
 }
 
+function isShownByDefault({ key, own, hidden }: Field, years: TableYears): boolean {
+  if (own) return !hidden;
+  const keys = [...usualKeys(years), 'website', needsKey, visibilityKey, ...shownFigureKeys(years)];
+  return keys.includes(key) || isGroupKey(key) || isContactKey(key);
+}
+
+/** More own columns than this would push the website, the funds and the contact out of sight. */
+const leadingOwnMax = 6;
+
+/** The own columns that the page puts after all the others. */
+export function trailingKeys(fields: readonly Field[]): ReadonlySet<string> {
+  const own = fields.filter((one) => one.own);
+  const areMany = own.filter((one) => !one.hidden).length > leadingOwnMax;
+  return new Set(own.filter((one) => areMany || one.hidden).map((one) => one.key));
+}
+
 export function listColumn(field: Field, lang: Lang, years: TableYears): DataColumn<StoredActor> {
   const { key, type } = field;
   const base = {
@@ -163,12 +179,7 @@ export function listColumn(field: Field, lang: Lang, years: TableYears): DataCol
     ...(field.choices.length > 0 && {
       exported: (actor: StoredActor) => exportedText(field, field.read(actor), lang) || null,
     }),
-    exportOnly:
-      !field.own &&
-      ![...usualKeys(years), 'website', needsKey, visibilityKey].includes(key) &&
-      !shownFigureKeys(years).includes(key) &&
-      !isGroupKey(key) &&
-      !isContactKey(key),
+    exportOnly: !isShownByDefault(field, years),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };
   const as =

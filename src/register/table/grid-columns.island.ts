@@ -87,9 +87,12 @@ function padlock(label: string): HTMLElement {
 function shownText(text: string, column: GridColumn): (Node | string)[] {
   if (column.isNumber) return [groupedText(text, column, document.documentElement.lang)];
   if (!column.choices) return [text.replace(/^https?:\/\/(www\.)?/, '')];
-  return labelsOf(column, text).flatMap((label, rank) => {
-    const tag = choiceTag(column.choices?.find((one) => one.label === label) ?? { label, colour: null });
-    return rank === 0 ? [tag] : [hiddenText(' ; '), tag];
+  const choices = labelsOf(column, text).map(
+    (label) => column.choices?.find((one) => one.label === label) ?? { label, colour: null },
+  );
+  return choices.flatMap((choice, rank) => {
+    if (rank === 0) return choiceTag(choice);
+    return [choice.colour && choices[rank - 1]?.colour ? hiddenText(' ; ') : ' ; ', choiceTag(choice)];
   });
 }
 

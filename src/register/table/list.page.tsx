@@ -40,7 +40,14 @@ import { actorsAbroad } from '../places/abroad.queries.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
-import { fieldsByKey, isExportedByDefault, listChoices, listId, tableFields } from './columns.rules.ts';
+import {
+  fieldsByKey,
+  isExportedByDefault,
+  listChoices,
+  listId,
+  tableFields,
+  trailingKeys,
+} from './columns.rules.ts';
 import { tableExportNames } from './export-names.rules.ts';
 import { closureOf, type GridSource, pageColumn } from './grid-data.component.tsx';
 import { groupFields, isGroupKey } from './groups/rules.ts';
@@ -366,10 +373,12 @@ function fieldColumns(
 ): DataColumn<StoredActor>[] {
   const { lang } = visit;
   const link = (actor: StoredActor) => <NameCell visit={visit} actor={actor} />;
+  const trailing = trailingKeys(fields);
   return fields
     .filter(({ key }) => !abroadKeys.includes(key) && !linkKeyType(key))
     .map((field) => ({
       ...pageColumn(field, lang, years),
+      isLast: trailing.has(field.key),
       ...(field.key === 'name' && { cell: link }),
       ...(isFollowUpKey(field.key) && { exportOnly: hidden, pageOnly: hidden }),
     }));

@@ -148,7 +148,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
         ...pageColumn(field, lang, years),
         exportOnly:
           ![reminderColumn.key, ...shownShipped, 'contact', 'contact_email'].includes(field.key) &&
-          !field.own,
+          (!field.own || field.hidden === true),
         pageOnly: true,
       })),
       { ...(await mailStatusColumn(visit, rows, shownAddress)), exportOnly: true },

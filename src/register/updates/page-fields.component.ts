@@ -7,6 +7,7 @@ import { contentText } from '../actors/values.component.tsx';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import type { OwnField } from '../core/actor.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
+import { layerHint } from '../model/taxonomy.rules.ts';
 import { claimWords } from './claims.messages.ts';
 import { type CorrectableField, correctableFields, mayBeRemoved, removalOf } from './corrections.rules.ts';
 import type { PageAnswers } from './page-answers.rules.ts';
@@ -61,7 +62,9 @@ export function pageFields(
   use: 'claim' | 'company',
   ownSectors: readonly OwnField[] = [],
 ): FormField<PageAnswers> {
-  const others = correctableFields.filter((field) => field !== 'domains' && !mainFields.includes(field));
+  const others = correctableFields.filter(
+    (field) => field !== 'domains' && field !== 'layer' && !mainFields.includes(field),
+  );
   const folded: Fields = Object.assign(
     {
       postcode: ask
@@ -80,6 +83,7 @@ export function pageFields(
     links: ask.long(claimWords.links, { hint: claimWords.linksHint, lines: 2 }).optional().asText(),
     commune: valueQuestion('commune'),
     ...otherField('domains', shown, lang, sectors && claimWords.ownSectors[lang](sectors)),
+    ...otherField('layer', shown, lang, layerHint[lang]),
     ...ask.section(claimWords.more, folded, { kind: 'group', folded: 'always' }),
     ...Object.fromEntries(mainFields.map((field) => [`remove-${field}`, removalBoxes(field, shown)])),
     ...(use === 'claim' && { reason: reasonField(claimWords.reason) }),

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { NafCode } from '#sirene/public.ts';
 import { cachedCounts, cachedRows, type Those } from '../core/cache.queries.ts';
+import { isInferredLayer } from '../core/inferred-layer.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { oldestFresh } from './review.rules.ts';
@@ -14,7 +15,8 @@ function isStale(ctx: Reader, today: string): RawBuilder<boolean> {
   const limit = sql`case a.kind ${sql.join(limits, sql` `)} end`;
   // One recent value is enough, so an actor's others are not read.
   return sql`a.state = 'listed' and ${owned(ctx, 'a')} and coalesce(
-    (select false from register.standing_value where actor_id = a.id and read_on >= ${limit} limit 1),
+    (select false from register.standing_value as v
+      where actor_id = a.id and read_on >= ${limit} and not ${isInferredLayer('v')} limit 1),
     a.id not in (select a.id from register.standing_confirmation as c join register.actor as a on a.id = c.actor_id
       where c.confirmed_on >= ${limit}))`;
 }
@@ -23,8 +25,8 @@ async function readStale(ctx: Reader, those: Those, today: string): Promise<Stal
   const { rows } = await sql<StaleActor>`
     select a.id, a.slug, a.name, a.kind, greatest(v.day, c.day)::text as day
     from register.actor as a
-    left join (select actor_id, max(read_on) as day from register.standing_value
-      where ${those('actor_id')} group by actor_id) as v on v.actor_id = a.id
+    left join (select actor_id, max(read_on) as day from register.standing_value as one
+      where ${those('actor_id')} and not ${isInferredLayer('one')} group by actor_id) as v on v.actor_id = a.id
     left join (select actor_id, max(confirmed_on) as day from register.standing_confirmation
       where ${those('actor_id')} group by actor_id) as c on c.actor_id = a.id
     where ${isStale(ctx, today)} and ${those('a.id')}`.execute(ctx.db);
@@ -35,7 +37,7 @@ async function readStale(ctx: Reader, those: Those, today: string): Promise<Stal
 export async function lastConfirmed(ctx: Reader, slug: string): Promise<string | null> {
   const { rows } = await sql<{ day: string | null }>`
     select greatest(
-      (select max(v.read_on) from register.standing_value as v where v.actor_id = a.id),
+      (select max(v.read_on) from register.standing_value as v where v.actor_id = a.id and not ${isInferredLayer('v')}),
       (select max(c.confirmed_on) from register.standing_confirmation as c where c.actor_id = a.id))::text as day
     from register.actor as a where a.slug = ${slug}`.execute(ctx.db);
   return rows[0]?.day ?? null;

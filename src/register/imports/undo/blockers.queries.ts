@@ -3,6 +3,7 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
+import { isInferredLayer } from '../../core/inferred-layer.queries.ts';
 import { mergeBlockers } from '../../duplicates/merges.queries.ts';
 import { localJobsCode } from '../../figures/measured-figures.rules.ts';
 import { createdTargets } from '../links/queries.ts';
@@ -86,7 +87,7 @@ export async function undoBlockers(
         and v.bearer_id = v.actor_id and (v.import_id is not null or (a.archive_reason is null and (v.field <> 'commune' or (select true
           from (select field, import_id from register.field_value where actor_id = v.actor_id offset 0) as own
           where own.field = 'commune' and own.import_id = ${importId}::uuid limit 1))))
-        and not exists (select from register.unit_decision as d where d.value_id = v.id)
+        and not exists (select from register.unit_decision as d where d.value_id = v.id) and not ${isInferredLayer('v')}
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, f.import_id
       from register.standing_figure as f join register.actor as a on a.id = f.actor_id

@@ -4,6 +4,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
+import { isInferredLayer } from '../../core/inferred-layer.queries.ts';
 import { type ContentColumns, contentOf, type FigureContent, sameFigure } from '../../model/figure.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
@@ -146,8 +147,8 @@ export async function companiesWithoutFacts(
         select (select actor_id from register.company_fact where id = w.fact_id)
         from register.company_fact_withdrawal as w where w.import_id = ${importId}::uuid))
       and not exists (select from register.standing_company_fact where actor_id = a.id)
-      and not exists (select from register.standing_value
-        where actor_id = a.id and (import_id is null or import_id <> all(${idArray(earlier)})))
+      and not exists (select from register.standing_value as v
+        where actor_id = a.id and not ${isInferredLayer('v')} and (import_id is null or import_id <> all(${idArray(earlier)})))
     order by sort_name collate "C"`.execute(db);
   return rows;
 }
