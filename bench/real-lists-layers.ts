@@ -7,9 +7,16 @@ import { saveForm } from '../test/harness/actor-steps.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import { letters } from './real-lists-expected.ts';
 
-/** LABELS */
+/**
+ * By `keyOf`: the fifty first keys among Grenoble's companies that got a layer. Model-labelled from their names and descriptions,
+ * without seeing that layer. Medical devices and biotechnology are application areas.
+ */
 const labels: Readonly<Record<string, string>> = {
-  hardware: '',
+  hardware: `062952 069547 10ccab 19ec8c 1c6e26 23826a 26b954 3154b2 3346e6 3e84e2 3fd428 40a166
+    40ab93 44fba4 469183 4eb105 52d1b2 541827 5c2a6d 6666c1 666a9f 69fe80`,
+  software: `07a336 12a068 2f7135 368641 3b0bf2 48146d 49179b 4d90b0 618f18 6492d3 653cad 68461b`,
+  domain: `150c20 280efc 317b42 32b05f 3439b1 34accd 370096 3daed6 468498 513a59 53e934 57a908
+    59f8a8 6709b5 6a336f 6b462d`,
 };
 
 function keyOf(name: string): string {

@@ -46,6 +46,11 @@ const knownTags: readonly (TagMeaning & { readonly pattern: RegExp })[] = [
     pattern: /^(?:applications?|android|ios|health platform|(?:fin|ad|legal) ?tech)$/,
   },
   { layer: 'domain', isHint: false, pattern: /^(?:medical devices?|dispositifs? medica(?:l|ux)|med ?tech)$/ },
+  {
+    layer: 'domain',
+    isHint: false,
+    pattern: /^(?:biotech(?:nolog(?:y|ies?))?|pharma(?:ceuti(?:cals?|que))?)$/,
+  },
 ];
 
 /** The team's corrections, by tag. Null takes a tag's layer away. */

@@ -6,7 +6,7 @@ import { listedTotalRaised } from '#network/model/totals.rules.ts';
 import { linkedWords } from '#outreach/accelerators/linked.messages.ts';
 import { listedNames } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
-import { sendOwnFile } from '../../../../test/harness/import-steps.ts';
+import { confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { importLines, observed } from '../../../../test/harness/link-steps.ts';
 import {
   applied,
@@ -178,7 +178,10 @@ onPeople('there is no survival rate while closures or acquisitions lack their da
   assert.equal(await rate(), undefined);
   await importLines(lead, [heading, 'Taillefa;Meylan;2019;Liquidée;25/05/2023'], 'dates.csv');
   assert.equal(await rate(), 1);
-  await importLines(lead, [...first, 'Rachaline;Grenoble;2019;Rachetée;'], 'rachaline.csv');
+  const bought = [...first, 'Rachaline;Grenoble;2019;Rachetée;'].join('\n');
+  (
+    await confirmImport(lead, await previewed(lead, bought, 'rachaline.csv', { visibility: 'public' }))
+  ).withStatus(200);
   assert.equal(await rate(), undefined);
   const api = await apiAs(world, 'territory-lead');
   await api.done('POST', '/facts', { actorId: 'rachaline', type: 'exit', kind: 'acquisition', date: '2025' });
