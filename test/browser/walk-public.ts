@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { programmeWords } from '#results/programme/messages.ts';
 import { type Street, type Walker, wordsOf } from './walk.ts';
 
 // Parts 2 to 4 of the journey: what anybody reads, the way in, the register.
@@ -22,6 +23,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
 
   await citizen.follows('Le programme', menuOf(citizen));
   await citizen.heading('Le programme et ses résultats');
+  await citizen.unfolds(programmeWords.governance);
   await citizen.reads('Mission French Tech', 'Accélération');
   await citizen.follows('Le territoire', menuOf(citizen));
   await citizen.follows('La candidature', citizen.page.getByRole('main'));
