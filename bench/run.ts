@@ -32,6 +32,7 @@ import { benchPageViews } from './page-views.ts';
 import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
+import { benchPeopleList } from './people-list.ts';
 import { benchPhotos } from './photos.ts';
 import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
@@ -77,6 +78,7 @@ const benches = {
   house: benchHouse,
   matching: benchMatching,
   'actor-list': benchActorList,
+  'people-list': benchPeopleList,
   'actor-table': benchActorTable,
   'table-browser': benchTableBrowser,
   'table-first-use': benchTableFirstUse,

@@ -16,7 +16,7 @@ const exempt: Readonly<Record<string, string>> = {
   addContacts: 'it lists people who have just been given an account',
   upsertSubscribers:
     '`storeSubscribers` calls it for the team; otherwise the owner has confirmed the address, or it follows them',
-  changeOwnAddress: 'the owner has confirmed the address, and it calls `recordSamePerson`',
+  followPerson: 'the person or the team said that the address is theirs, and it calls `recordSamePerson`',
   clearInherited: 'it only clears a phone number and a job title',
 };
 

@@ -65,6 +65,7 @@ async function teamPages(lead: Visitor): Promise<string[]> {
   assert.deepEqual(linksOf(table, '.shell-tabs ul'), [
     '/territoire/acteurs',
     '/territoire/contacts',
+    '/territoire/personnes',
     '/acteurs',
   ]);
   const paths = new Set(teamMenu);
@@ -101,7 +102,7 @@ const rarePages = [
 ];
 
 story(
-  'a team has ten entries and three tabs under Organisations, and still reaches its rare pages',
+  'a team has ten entries and four tabs under Organisations, and still reaches its rare pages',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const listed = await teamPages(lead);

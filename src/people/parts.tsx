@@ -1,4 +1,4 @@
-export { MailStatusNote, mailStatusColumn } from './mail-status/status.component.tsx';
+export { MailStatusNote, mailStatusColumn, statusColumnOf } from './mail-status/status.component.tsx';
 export { leaverNotice } from './mandates/departure-notice.component.tsx';
 export { organisationKindName, organisationKindQuestion } from './mandates/organisations.component.ts';
 export { closedField, closedQuestion, skipsClosed } from './outbox/closed.component.ts';

@@ -110,6 +110,7 @@ export {
 } from './company-facts/facts.queries.ts';
 export { otherPlaces, readPresentations } from './completion/queries.ts';
 export { completionAddress, type PresentationGap, presentationGaps } from './completion/rules.ts';
+export { subscribedAmong } from './contacts/subscribed.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
 export { closedAmong } from './core/closure.queries.ts';
@@ -262,6 +263,7 @@ export {
   type HistorySubject,
   withOlderEntries,
 } from './panel/history.rules.ts';
+export { withoutConsentAmong } from './persons/list.queries.ts';
 export type { Registrants } from './persons/queries.ts';
 export { territoryAbroad } from './places/abroad.queries.ts';
 export type { PlaceAbroad } from './places/abroad.rules.ts';
@@ -337,6 +339,7 @@ export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
 export { territoriesTakingSubscribers } from './subscribers/queries.ts';
+export type { SubscriberValues } from './subscribers/rules.ts';
 export { consentWording, subscribePath, subscribersSubject, subscribeTopic } from './subscribers/rules.ts';
 export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
 export { openSurveysOf } from './survey/company.queries.ts';

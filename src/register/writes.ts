@@ -22,6 +22,7 @@ export {
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
 export { endAddresses } from './contacts/access.writes.ts';
 export { proposeOwnCorrection } from './own-page/correction.writes.ts';
+export { storeImportedSubscribers, undoImportedSubscribers } from './subscribers/imported.writes.ts';
 export {
   noteSubscriberActive,
   storeOwnSubscription,

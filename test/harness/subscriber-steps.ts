@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import { uploadWords } from '#kit/imports/messages.ts';
+import { personsPath } from '#register/contacts/paths.rules.ts';
 import { subscribeWords } from '#register/subscribers/messages.ts';
 import { subscribePath } from '#register/subscribers/rules.ts';
+import { mailedTo, sendMail } from './list-steps.ts';
 import { outbox } from './stored.ts';
-import type { SeenPage } from './visitor.ts';
+import type { SeenPage, Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
 export async function askToJoin(world: World, answers: Record<string, string>): Promise<SeenPage> {
@@ -33,4 +36,35 @@ export async function join(
 ): Promise<SeenPage> {
   await askToJoin(world, answers);
   return confirmAddress(world, answers.email);
+}
+
+/** Uploads a file with the page's own hidden fields, and answers the next page. */
+export async function uploadPeople(
+  team: Visitor,
+  path: string,
+  file: string | Uint8Array,
+  answers: Record<string, string> = {},
+): Promise<SeenPage> {
+  const { action, fields } = (await team.get(path)).form(uploadWords.next);
+  const body = new FormData();
+  for (const [name, value] of Object.entries({ ...fields, ...answers }))
+    if (name !== 'files') body.append(name, value);
+  body.append(
+    'files',
+    new File([file], typeof file !== 'string' && file[0] === 0x50 ? 'liste.zip' : 'liste.csv'),
+  );
+  return team.navigate(action, body);
+}
+
+/** Presses the button that imports. Answers null if the preview has none. */
+export async function applyPreview(team: Visitor, preview: SeenPage): Promise<SeenPage | null> {
+  const button = preview.root.querySelector('main button[value=import]');
+  return button && team.send(preview.form(button.text.replace(/\s+/g, ' ').trim()));
+}
+
+/** Writes to everybody in « Personnes », and answers the recipients. */
+export async function mailEverybody(world: World, team: Visitor, subject: string): Promise<string[]> {
+  const form = await team.get(`${personsPath}/selection/courriel?selection=tout`);
+  if (form.root.querySelector('[name=subject]')) await sendMail(team, form, subject);
+  return mailedTo(world, subject);
 }

@@ -8,6 +8,7 @@ import { eraseAddress, publishEvent } from '../harness/community-steps.ts';
 import { editContact, mailAllContacts, unsubscribeAddress } from '../harness/person-steps.ts';
 import { waitAMinute } from '../harness/publishing-steps.ts';
 import { storedRow, storedRows } from '../harness/stored.ts';
+import { join } from '../harness/subscriber-steps.ts';
 import { tablesWith } from '../harness/tables-with.ts';
 import { onPeople, type World } from '../harness/world.ts';
 import { changes, entries, imports, type Office, type Person } from './people/paths.ts';
@@ -39,13 +40,14 @@ async function statusOf({ world, company }: Office, email: string): Promise<stri
   );
 }
 
-/** Registers a contact for the event, and has them refuse mailings. Answers the registration's id. */
+/** Registers a contact for the event, subscribes them, and has them refuse mailings. Answers the registration's id. */
 async function giveHistory(
   { world, api, team, eventId }: Office,
   person: Person,
   byTeam = false,
 ): Promise<string> {
   const { id } = await api.done('POST', '/registrations', { eventId, ...person });
+  await join(world, { email: person.email });
   await mailAllContacts(world, team, 'Lettre');
   if (byTeam) await saveForm(team, `/territoire/personnes/${id}`, { status: 'objected' });
   else await unsubscribeAddress(world, person.email);
@@ -145,6 +147,16 @@ onPeople(`a correction loses nothing, and a successor inherits nothing (seed ${s
     check((await statusOf(office, person.email)) === status, 'the former address lost its refusal');
     if (isSame)
       check((await addressOf(world, registration)) === next.email, 'the registration stayed behind');
+    const subscribes = async ({ email }: Person): Promise<boolean> =>
+      (await storedRows(world, 'register.subscriber', { email })).length > 0;
+    check(
+      (await subscribes(next)) === isSame,
+      `the consent ${isSame ? 'stayed behind' : 'went to the successor'}`,
+    );
+    check(
+      (await subscribes(person)) !== isSame,
+      `the former address ${isSame ? 'keeps' : 'lost'} its consent`,
+    );
     person = next;
     if (!isSame && later === 'allowed' && (await addressOf(world, registration)) !== next.email)
       registration = await giveHistory(office, person, byTeam);
@@ -155,7 +167,7 @@ onPeople(`a correction loses nothing, and a successor inherits nothing (seed ${s
 onPeople(`an erased person stays out of imports and mailings (seed ${seed})`, async (world) => {
   const office = await openOffice(world);
   const problems: string[] = [];
-  const lists = ['register.contact', 'register.membership', 'events.registration'];
+  const lists = ['register.contact', 'register.membership', 'events.registration', 'register.subscriber'];
   const rowsWith = async (where: Partial<Person>): Promise<number> =>
     (await Promise.all(lists.map((table) => storedRows(world, table, where)))).flat().length;
   for (const [rank, [path, add]] of shuffled(Object.entries({ ...imports, ...entries })).entries()) {

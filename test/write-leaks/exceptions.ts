@@ -11,6 +11,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/territoire/adherents/import': 'previews a file',
   '/territoire/evenements/:id/import': 'previews a file',
   '/territoire/personnes/refus': 'previews a file',
+  '/territoire/personnes/import': 'previews a file',
   '/reseau/territoires/import': 'previews a file',
   '/financements/dossiers/:id/start-up': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',

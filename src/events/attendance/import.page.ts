@@ -6,6 +6,7 @@ import { mailConditions } from '#kit/forms/mailed.ts';
 import { notifies, notifyQuestion } from '#kit/forms/notify-question.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
+import { isFromProgram } from '#kit/imports/questions.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { readErasedPeople } from '#people/public.ts';
 import { actorFinder, askWhichName } from '#register/public.ts';
@@ -16,12 +17,12 @@ import { importRegistrations, storeImported } from '../registrations/actions.ts'
 import { toWaitingList } from '../registrations/mailed.component.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { readRegistrations } from '../registrations/queries.ts';
-import type { ImportedRegistration } from '../registrations/rules.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { newPrefix, planImport } from './import.rules.ts';
 import { attendeesTarget } from './import-target.rules.ts';
-import { importedRefusals } from './mail-refusals.actions.ts';
+import { importedRefusals, importedSubscribers } from './mail-refusals.actions.ts';
 import { attendanceWords } from './messages.ts';
+import { type Attendee, withSubscriptions } from './subscriptions.page.ts';
 
 interface Place {
   readonly event: TerritoryEvent;
@@ -29,7 +30,7 @@ interface Place {
   readonly site: Sender['site'];
 }
 
-export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, never> = {
+export const attendeesImport: UnstoredImportSpec<Place, Attendee, never> = {
   names: { file: 'files', post: 'apercu' },
   refusals: registrationRefusals,
   mailRefusals: importedRefusals,
@@ -51,14 +52,16 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   },
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => attendeesTarget,
-  plan: async ({ ctx }, { place }, file) => {
+  plan: async ({ ctx }, { place, sent }, file) => {
     const find = await actorFinder(ctx);
-    return planImport(
+    const plan = planImport(
       await readRegistrations(ctx, place.event.id),
       file,
       await readErasedPeople(ctx),
       (name) => askWhichName(file.ask, name, find({ name, withDoubts: true })),
     );
+    // A program of an earlier release subscribed nobody.
+    return isFromProgram(sent) ? plan : withSubscriptions(ctx, plan, file, place.event.title);
   },
   preview: (visit, rows, { event }) => {
     const freed = rows.filter((row) => row.state === 'cancelled').length;
@@ -67,7 +70,15 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   },
   write: ({ ctx }, write, { event }) => importRegistrations(ctx, event.id, write),
   apply: async (tx, { ctx }, { id, sent, place: { event, site } }, items) => {
-    const rows = items.map((row) => (row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row));
+    await importedSubscribers.store(
+      tx,
+      ctx,
+      id,
+      items.flatMap((row) => row.subscriber ?? []),
+    );
+    const rows = items.map(({ subscriber: _stored, ...row }) =>
+      row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row,
+    );
     await storeImported(
       { ctx, site, isSilent: !notifies(sent) },
       tx,

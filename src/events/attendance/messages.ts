@@ -50,6 +50,10 @@ export const attendanceWords = {
   undo: { fr: 'Annuler', en: 'Undo' },
   walkIn: { fr: 'Ajouter une personne non inscrite', en: 'Add a walk-in' },
   addPresent: { fr: 'Ajouter aux présents', en: 'Add as present' },
+  subscribing: {
+    fr: (count: number) => `Nouveaux abonnés à vos actualités, d’après leur réponse\u00a0: ${count}.`,
+    en: (count: number) => `New subscribers to your news, from their answers: ${count}.`,
+  },
   importCount: {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'inscription')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'registration')}`,

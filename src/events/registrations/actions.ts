@@ -24,7 +24,7 @@ import {
   undoImportedRefusals,
 } from '#people/writes.ts';
 import { consentWording } from '#register/public.ts';
-import { noteSubscriberActive, storeSubscriptionRequest } from '#register/writes.ts';
+import { noteSubscriberActive, storeSubscriptionRequest, undoImportedSubscribers } from '#register/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
@@ -330,6 +330,7 @@ export function undoChange(sender: Sender, eventId: string, changeId: string, on
       if (changed.length > 0) await forgetChoices(locked.tx, changeId);
       const { territory } = sender.ctx;
       if (changed.length > 0 && territory) await undoImportedRefusals(locked.tx, territory.id, changeId);
+      if (changed.length > 0 && territory) await undoImportedSubscribers(locked.tx, sender.ctx, changeId);
       const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
       await store(

@@ -7,8 +7,10 @@ import { inviteAction, type List } from '#kit/lists/list.ts';
 import { stateChoices } from '#kit/lists/states.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { mailStatusColumn } from '#people/parts.tsx';
+import { withoutConsentAmong } from '#register/public.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
+import { registrants } from '../core/registrants.queries.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { questionColumns } from '../questions/columns.component.ts';
 import { undoChange } from './actions.ts';
@@ -86,8 +88,11 @@ export function listOf(
       inviteAction(path, lang),
       { path: `${path}/selection/retrait`, label: w.remove },
     ],
-    recipients: async (rows) =>
-      rows.map((row) => ({
+    recipients: async (rows) => {
+      const emails = rows.flatMap((row) => row.email ?? []);
+      const unwilling = await withoutConsentAmong(visit.ctx, registrants, emails);
+      return rows.map((row) => ({
+        hasNotAgreed: unwilling.has(row.email ?? ''),
         name: personName(row, lang),
         addresses: row.email === null ? [] : [row.email],
         personName: () => row.name,
@@ -95,7 +100,8 @@ export function listOf(
         showAddresses: true,
         lang: row.lang,
         excluded: row.state === 'cancelled' ? w.states.cancelled : undefined,
-      })),
+      }));
+    },
   };
 }
 

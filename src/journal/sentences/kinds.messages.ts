@@ -141,6 +141,7 @@ export const kinds: Phrases = {
     'a activé ou désactivé le courriel des relances',
     'turned follow-up emails on or off',
   ],
+  'subscribers.import_undone': ['a annulé un import de personnes', 'undid an import of people'],
   'followed_search.mailed': ['a envoyé les nouveautés d’une recherche', 'sent a search’s new results'],
   'funding_call.draft_deleted': ['a supprimé un brouillon d’appel à projets', 'deleted a draft funding call'],
   'funding_call.questionnaire_edited': [

@@ -5,6 +5,7 @@ import { sha256 } from '../base/ids.ts';
 import { ok, present, refuse } from '../base/result.ts';
 import { plainWords } from '../base/text.ts';
 import { type ActionContext, actionContextOf } from '../context/action-context.ts';
+import type { Ctx } from '../context/ctx.ts';
 import { readOnly, type Tx } from '../db/database.ts';
 import type { Form } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
@@ -13,8 +14,9 @@ import { isSummaryRow } from '../tables/layout.ts';
 import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
 import { isAboutHeader, sentColumns } from './answers.ts';
 import { importRows, whyUnread } from './cells.ts';
+import { settledRefusals } from './mail-refusals/consent.ts';
 import { refusalWords } from './mail-refusals/messages.ts';
-import { type MailRefusal, refusalsOfRow } from './mail-refusals/rows.ts';
+import type { MailRefusal } from './mail-refusals/rows.ts';
 import { rememberChoices, rememberedChoices } from './memory.ts';
 import { unreadRowWords } from './messages.ts';
 import type { PreviewRow } from './preview-rows.tsx';
@@ -104,15 +106,22 @@ export async function planDraft<Place, Open extends { readonly place: Place }, I
 ): Promise<ImportPlan<Item>> {
   reportProgress(hand.ctx, 'checking');
   const plan = await planRows(review, lang, (file) => spec.plan(hand, open, file));
-  const mailRefusals = (await spec.mailRefusals?.unrecorded(hand.ctx, refusalsOfFile(review))) ?? [];
+  const refusals = await refusalsOfFile(spec.mailRefusals, hand.ctx, review);
+  const mailRefusals = (await spec.mailRefusals?.unrecorded(hand.ctx, refusals)) ?? [];
   if (mailRefusals.length === 0 || plan.blocked) return plan;
   const note = refusalWords.note[lang](new Set(mailRefusals.map((one) => one.email)).size);
   return { ...plan, mailRefusals, notes: [...(plan.notes ?? []), note] };
 }
 
 /** A row that the plan leaves out still says that its address refuses mail. */
-function refusalsOfFile({ rows, choices }: Review): MailRefusal[] {
-  return [...rows].flatMap((row) => (row.ragged ? [] : refusalsOfRow(row.cells, choices.columns)));
+async function refusalsOfFile(
+  store: ImportSpec<never, never, never, never>['mailRefusals'],
+  ctx: Ctx,
+  { rows, choices, questions }: Review,
+): Promise<MailRefusal[]> {
+  if (!store) return [];
+  const cells = [...rows].flatMap((row) => (row.ragged ? [] : [row.cells]));
+  return settledRefusals(cells, { choices, ask: questions.ask }, (emails) => store.subscribed(ctx, emails));
 }
 
 /** Gives the readable rows to `planFile`, and accounts for the others. */
@@ -177,7 +186,8 @@ export async function applyDraft<Place, Open extends { readonly place: Place }, 
   if (isEmpty || openFaults(review).length > 0 || planHash(plan) !== seen) return refuse('IMPORT_CHANGED');
   await rememberChoices(tx, id, spec.owner(hand, open.place), review);
   reportProgress(visit.ctx, 'writing');
-  await spec.mailRefusals?.store(tx, hand.ctx, refusalsOfFile(review), id);
+  const refusals = await refusalsOfFile(spec.mailRefusals, reader.hand.ctx, review);
+  await spec.mailRefusals?.store(tx, hand.ctx, refusals, id);
   return plan.items.length === 0
     ? ok({ added: [], events: [], isOnlyRefusals: true })
     : spec.apply(tx, hand, open, plan.items);

@@ -71,6 +71,8 @@ export interface ImportSpec<Place, Open extends { readonly place: Place }, Item,
   /** For a target that has `mailRefusalField`. */
   readonly mailRefusals?: {
     unrecorded(ctx: Ctx, refusals: readonly MailRefusal[]): Promise<MailRefusal[]>;
+    /** By address, the names of those who subscribe. */
+    subscribed(ctx: Ctx, emails: readonly string[]): Promise<ReadonlyMap<string, string>>;
     store(tx: Tx, ctx: Ctx, refusals: readonly MailRefusal[], importId: string): Promise<void>;
   };
   /** Throws `Stop` for whoever may not. */

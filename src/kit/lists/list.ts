@@ -197,6 +197,8 @@ export interface Recipient {
   readonly about?: MailAbout | undefined;
   /** Their language, if the row knows it. That of an account comes first. */
   readonly lang?: Lang;
+  /** They only registered for an event, which is no consent to other mail. An invitation's page names them. */
+  readonly hasNotAgreed?: boolean;
   /** Why the sender may not write to this row. */
   readonly excluded?: string | undefined;
 }

@@ -22,6 +22,7 @@ export interface Audience {
 export interface MailedList {
   readonly path: string;
   readonly writers: Gate;
+  readonly invitesOnce?: boolean | undefined;
   audience(visit: Visit): Promise<Audience>;
 }
 
@@ -30,6 +31,8 @@ interface Options<Row> {
   readonly readers: Gate;
   /** Who may write to a selection. */
   readonly writers?: Gate;
+  /** An invitation leaves out those who were invited before, unless the sender includes them. */
+  readonly invitesOnce?: boolean;
   /** The function that the page calls too. */
   readonly load: (visit: Visit) => Promise<List<Row>>;
 }
@@ -41,7 +44,10 @@ interface ListRoute extends Route {
 }
 
 /** `<path>.xlsx` and `<path>.csv`. With `writers`, the application also mounts the form that writes to a selection. */
-export function listRoutes<Row>(path: string, { readers, writers, load }: Options<Row>): Route[] {
+export function listRoutes<Row>(
+  path: string,
+  { readers, writers, invitesOnce, load }: Options<Row>,
+): Route[] {
   const audience = async (visit: Visit): Promise<Audience> => {
     const list = await load(visit);
     if (!list.recipients) throw new Stop('FORBIDDEN');
@@ -60,7 +66,7 @@ export function listRoutes<Row>(path: string, { readers, writers, load }: Option
       exportList(visit, await load(visit), format),
     );
     if (rank > 0) return route;
-    return { ...route, listPath: path, ...(writers && { mailed: { path, writers, audience } }) };
+    return { ...route, listPath: path, ...(writers && { mailed: { path, writers, invitesOnce, audience } }) };
   });
 }
 

@@ -136,7 +136,7 @@ function verdictOn(write: Write, former: Details, later: Details): Verdict {
     .filter((one) => compareNames(one.name, later.name) === 'other');
   if (strangers.some((one) => one.kind === 'contact')) return 'other';
   const verdict = comparePeople(former, later);
-  if (verdict === 'same') return strangers.some((one) => one.kind === 'registrant') ? 'unsure' : 'same';
+  if (verdict === 'same') return strangers.some((one) => one.kind !== 'member') ? 'unsure' : 'same';
   // The successor was listed under an address such as contact@, so its refusal may be theirs.
   const { name, email } = write.before;
   const wasShared = email === former.email && name !== null && !spellsName(email, former.name);

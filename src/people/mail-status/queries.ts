@@ -69,6 +69,16 @@ async function hasRefusals({ db }: Reader): Promise<boolean> {
   return rows.length > 0;
 }
 
+/** Changes when a refusal is added or removed, also without a journal entry. */
+export async function refusalsVersion({ db, territory }: Reader): Promise<string> {
+  const { rows } = await sql<{ version: string }>`select concat_ws(' ',
+    (select sum(hashtext(mailbox_hash)) from people.unsubscription),
+    (select sum(hashtext(address_hash || status)) from people.mail_refusal where organisation_id = ${territory?.id ?? null})) as version`.execute(
+    db,
+  );
+  return rows[0]?.version ?? '';
+}
+
 /** By address as it was given. One that gets mailings is absent. */
 export async function mailStatusesOf(
   ctx: Reader,

@@ -14,7 +14,15 @@ export async function mailStatusColumn<Row extends { readonly email: string | nu
   rows: readonly Row[],
   addressOf: (row: Row) => string | null = (row) => row.email,
 ): Promise<DataColumn<Row>> {
-  const statuses = await mailStatusesOf(ctx, rows.map(addressOf));
+  return statusColumnOf(lang, await mailStatusesOf(ctx, rows.map(addressOf)), addressOf);
+}
+
+/** The same, for a list that has read the statuses. */
+export function statusColumnOf<Row>(
+  lang: Lang,
+  statuses: ReadonlyMap<string, MailStatus>,
+  addressOf: (row: Row) => string | null,
+): DataColumn<Row> {
   return {
     id: 'envois',
     head: mailStatusTitle[lang],

@@ -3,9 +3,10 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eventParameter } from '#kit/lists/list.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import type { InvitedEvent, OfferedEvent } from './invitation.rules.ts';
+import { againParameter, type InvitedEvent, type OfferedEvent } from './invitation.rules.ts';
+import { FoldedList } from './mailing.component.tsx';
 import { invitationWords } from './mailing.messages.ts';
-import { formAddress } from './mailing.rules.ts';
+import { formAddress, type Mailing } from './mailing.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -40,12 +41,13 @@ export function EventChoice({ visit, query, events }: Props & { events: readonly
 
 interface ChosenProps extends Props {
   readonly event: InvitedEvent;
-  readonly addresses: readonly string[];
+  readonly mailing: Mailing;
 }
 
-export function ChosenEvent({ visit, query, event, addresses }: ChosenProps): VNode {
+export function ChosenEvent({ visit, query, event, mailing }: ChosenProps): VNode {
   const w = inLang(invitationWords, visit.lang);
-  const again = addresses.filter((address) => event.invited.has(address)).length;
+  const unwilling = mailing.reached.filter((one) => one.hasNotAgreed);
+  const again = mailing.addresses.filter((address) => event.invited.has(address)).length;
   return (
     <>
       <p>
@@ -53,6 +55,23 @@ export function ChosenEvent({ visit, query, event, addresses }: ChosenProps): VN
         <a href={visit.href(formAddress(visit.path, query, eventParameter, null))}>{w.change}</a>
       </p>
       {again > 0 && <Notice kind="info" text={w.invitedBefore(again)} />}
+      {mailing.missed.some((one) => one.excluded === w.invited) && (
+        <p>
+          <a href={visit.href(formAddress(visit.path, query, againParameter, 'oui'))}>{w.inviteAgain}</a>
+        </p>
+      )}
+      {unwilling.length > 0 && (
+        <Notice kind="warning" text={w.notAgreed}>
+          <FoldedList
+            lang={visit.lang}
+            items={unwilling.map((one, rank) => (
+              <li key={rank}>
+                <bdi>{one.name}</bdi>
+              </li>
+            ))}
+          />
+        </Notice>
+      )}
     </>
   );
 }

@@ -49,3 +49,6 @@ export interface EventSource {
 }
 
 export const linkFieldNames = { fr: 'Lien inscription', en: 'Registration link' } as const;
+
+/** In the selection's query: those who were invited before are invited again. */
+export const againParameter = 'reinviter';

@@ -20,6 +20,7 @@ import { addressesOf } from '../core/persons.queries.ts';
 import { type DraftValues, draftFields } from './draft.component.tsx';
 import { findPause, type Pause } from './failures.queries.ts';
 import {
+  againParameter,
   type EventSource,
   type InvitedEvent,
   linkFieldNames,
@@ -114,7 +115,13 @@ async function reachable(
       ? withoutSettled(recipients, reminderWords.owesNothing[visit.lang])
       : withoutUnsubscribed(visit, recipients);
   const reason = invitationWords.registered[visit.lang];
-  return withoutUnsubscribed(visit, withoutAddresses(recipients, event.registered, reason));
+  const unregistered = withoutAddresses(recipients, event.registered, reason);
+  const skipsInvited = list.invitesOnce && !(await withSelection(visit)).url.searchParams.has(againParameter);
+  const skipped = skipsInvited ? event.invited : new Set<string>();
+  return withoutUnsubscribed(
+    visit,
+    withoutAddresses(unregistered, skipped, invitationWords.invited[visit.lang]),
+  );
 }
 
 /** The recipients depend on whether the mailing is a dues reminder, which the page proposes under a filter on unpaid dues. */

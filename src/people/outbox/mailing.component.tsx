@@ -5,7 +5,7 @@ import { markdownHtml } from '#kit/formats/markdown.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { mailingWords } from './mailing.messages.ts';
-import type { Mailing } from './mailing.rules.ts';
+import { type Mailing, recipientsMax } from './mailing.rules.ts';
 import { type Merged, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 const namesShown = 10;
@@ -67,7 +67,7 @@ function MessageBody({ body, format }: MergedMessage): VNode {
 }
 
 /** The first items, then the others behind a line that counts them. */
-function FoldedList({ lang, items }: { lang: Lang; items: readonly VNode[] }): VNode {
+export function FoldedList({ lang, items }: { lang: Lang; items: readonly VNode[] }): VNode {
   const rest = items.slice(namesShown);
   return (
     <>
@@ -111,7 +111,7 @@ export function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }):
           <p>{[...reasons].map(([reason, rows]) => w.missedFor(reason, rows.length)).join(' · ')}</p>
           <FoldedList
             lang={lang}
-            items={missed.map((one, rank) => (
+            items={missed.slice(0, recipientsMax).map((one, rank) => (
               <li key={rank}>
                 <bdi>{one.name}</bdi> ({one.excluded ?? w.noAddress})
               </li>

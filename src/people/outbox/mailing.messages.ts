@@ -190,6 +190,12 @@ export const invitationWords = {
   },
   events: { fr: 'Ouvrir les événements', en: 'Open the events' },
   registered: { fr: 'déjà inscrit', en: 'already registered' },
+  invited: { fr: 'déjà invité', en: 'already invited' },
+  inviteAgain: { fr: 'Inclure les personnes déjà invitées', en: 'Include those already invited' },
+  notAgreed: {
+    fr: 'Ces personnes n’ont pas accepté de recevoir vos invitations : elles se sont seulement inscrites à un événement. Pour les écarter, invitez depuis « Personnes ».',
+    en: 'These people have not agreed to get your invitations: they only registered for an event. To leave them out, invite from “People”.',
+  },
   invitedBefore: {
     fr: (count: number) => `Destinataires déjà invités, qui le seront de nouveau\u00a0: ${count}.`,
     en: (count: number) => `Recipients already invited, who will be invited again: ${count}.`,

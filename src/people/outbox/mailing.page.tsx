@@ -126,7 +126,7 @@ function mailingPage(
         )}
         <PauseNotice lang={lang} pause={pause} />
         {invitation?.event && (
-          <ChosenEvent visit={visit} query={query} event={invitation.event} addresses={mailing.addresses} />
+          <ChosenEvent visit={visit} query={query} event={invitation.event} mailing={mailing} />
         )}
         {tried && <Preview lang={lang} merged={tried.merged} />}
         {obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}

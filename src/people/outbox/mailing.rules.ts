@@ -2,7 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Recipient } from '#kit/lists/list.ts';
 
-/** Most addresses, and most names, in one mailing: all are shown before it is sent. */
+/** Most addresses, and most names, that one mailing reaches: all are shown before it is sent. */
 export const recipientsMax = 2000;
 
 /** One address of one selected row. */
@@ -85,7 +85,7 @@ export function mailingObstacle(
 ): MailingObstacle | null {
   if (!canSend) return 'NO_MAIL_SERVER';
   if (reached.length + missed.length === 0) return 'NONE_SELECTED';
-  if (Math.max(addresses.length, reached.length + missed.length) > recipientsMax) return 'TOO_MANY';
+  if (Math.max(addresses.length, reached.length) > recipientsMax) return 'TOO_MANY';
   return addresses.length === 0 ? 'NO_ADDRESS' : null;
 }
 

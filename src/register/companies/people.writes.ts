@@ -59,7 +59,7 @@ export async function clearMemberAddress(tx: Tx, { ids }: Profiles, email: strin
 export async function removeContact(
   tx: Tx,
   company: Profiles,
-  { contactId, email }: CompanyPerson,
+  { contactId, email }: Pick<CompanyPerson, 'contactId' | 'email'>,
   successor: { readonly contactId: string; readonly email: string } | null,
   { at, data }: Revocation,
 ): Promise<JournalEvent[]> {

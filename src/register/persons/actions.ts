@@ -1,21 +1,27 @@
 import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import type { MailRefusal } from '#kit/imports/mail-refusals/rows.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { type HashedAddress, readAddressQuestions, withMailStatus } from '#people/public.ts';
 import {
   answerAddressQuestion,
   removeMailRefusals,
+  storeImportedRefusals,
   storeMailRefusals,
   undoImportedRefusals,
 } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { clearInherited } from '../contacts/successor.actions.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { storeImportedSubscribers, undoImportedSubscribers } from '../subscribers/imported.writes.ts';
+import { type SubscriberValues, subscribersSubject } from '../subscribers/rules.ts';
+import { lockSubscribers } from '../subscribers/writes.ts';
 import type { StatusChange } from './rules.ts';
 
 const allowed = those(registerPermissions, 'actor.edit');
@@ -58,15 +64,45 @@ export function importRefusals(ctx: Ctx, { once, work }: ImportWrite<never>): Im
   return runAction<unknown, FormRefusal<string>>(ctx, { allowed, once, events: recorded, work });
 }
 
-export function undoRefusalsImport(ctx: Ctx, importId: string): Promise<Result<number, Repeated>> {
-  return runAction<number, never>(ctx, {
+export function importPeople(ctx: Ctx, { once, work }: ImportWrite<never>): ImportResult<unknown> {
+  return runAction<unknown, FormRefusal<string>>(ctx, {
+    allowed,
+    once,
+    events: { event: 'subscribers.imported', subject: subscribersSubject },
+    work: async (tx) => {
+      await lockSubscribers(tx);
+      return work(tx);
+    },
+  });
+}
+
+interface ImportedPeople {
+  readonly people: readonly SubscriberValues[];
+  readonly refusals: readonly MailRefusal[];
+}
+
+export async function storePeopleImport(
+  tx: Tx,
+  ctx: Ctx,
+  id: string,
+  { people, refusals }: ImportedPeople,
+): Promise<void> {
+  await storeImportedRefusals(tx, ctx, refusals, id);
+  await storeImportedSubscribers(tx, ctx, id, people);
+}
+
+/** For an import of people, or of refusals alone. */
+export function undoPeopleImport(ctx: Ctx, importId: string): Promise<Result<unknown, Repeated>> {
+  const undone = { event: 'subscribers.import_undone', subject: subscribersSubject };
+  return runAction<{ people: number; refusals: number }, never>(ctx, {
     allowed,
     once: null,
-    events: (count) => (count > 0 ? removed : []),
+    events: ({ people, refusals }) => [...(people > 0 ? [undone] : []), ...(refusals > 0 ? [removed] : [])],
     work: async (tx) => {
-      const count = await undoImportedRefusals(tx, found(ctx.territory).id, importId);
-      if (count > 0) await forgetChoices(tx, importId);
-      return ok(count);
+      const people = await undoImportedSubscribers(tx, ctx, importId);
+      const refusals = await undoImportedRefusals(tx, found(ctx.territory).id, importId);
+      if (people + refusals > 0) await forgetChoices(tx, importId);
+      return ok({ people, refusals });
     },
   });
 }

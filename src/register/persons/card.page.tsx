@@ -16,12 +16,15 @@ import { hashedAddress, type MailStatus, mailStatusesOf, readAddressQuestions } 
 import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { contactWords } from '../contacts/messages.ts';
-import { addressQuestionsPath, personsPath } from '../contacts/paths.rules.ts';
+import { addressQuestionsPath, personPath, personsPath } from '../contacts/paths.rules.ts';
 import type { Contact } from '../contacts/queries.ts';
 import { membersPath } from '../memberships/rules.ts';
 import { SentCopies } from '../panel/sent-copies.component.tsx';
 import { setMailStatus } from './actions.ts';
 import { contactsById, type PersonDues, type PersonMail, readDues, readPersonMail } from './card.queries.ts';
+import { ConsentLine, Tags } from './consent.component.tsx';
+import { editWords } from './edit.messages.ts';
+import { readPeople } from './list.queries.ts';
 import { personWords, statusRefusals } from './messages.ts';
 import { type PersonEvent, type Registrants, readPerson } from './queries.ts';
 import type { PersonRow } from './rules.ts';
@@ -58,7 +61,7 @@ function statusForm(registrants: Registrants): DeclaredForm<Person> {
   });
 }
 
-/** /territoire/personnes/:id, where the id is that of any of the person's contacts, memberships or registrations. */
+/** /territoire/personnes/:id, where the id is that of any of the person's records. */
 export function personCard(registrants: Registrants): ActScreens {
   const form = statusForm(registrants);
   const show: Screen = async (visit) => {
@@ -68,6 +71,7 @@ export function personCard(registrants: Registrants): ActScreens {
     const { rows, email, status } = person;
     const ids = rows.map((row) => row.id);
     const contacts = await contactsById(ctx, ids);
+    const [listed] = email === null ? [] : await readPeople(ctx, registrants, [email]);
     const actorIds = contacts.map((one) => one.actorId);
     return page(visit, {
       title: rows.find((row) => row.name)?.name ?? email ?? w.unnamed,
@@ -75,6 +79,7 @@ export function personCard(registrants: Registrants): ActScreens {
         lead: contacts[0]?.actorName ?? rows.find((row) => row.organisation)?.organisation ?? undefined,
       },
       crumbs: [{ path: personsPath, label: w.title }],
+      actions: listed ? [{ path: `${personPath(listed.id)}/modifier`, label: editWords.edit[lang] }] : [],
       body: (
         <div class="stack">
           {email !== null && (
@@ -87,7 +92,9 @@ export function personCard(registrants: Registrants): ActScreens {
                   <a href={visit.href(addressQuestionsPath)}>{addressQuestionWords.open[lang]}</a>
                 </p>
               )}
+              {listed && <Tags visit={visit} person={listed} />}
               <h2 id="mailings">{w.mailings}</h2>
+              {listed && <ConsentLine visit={visit} person={listed} />}
               <MailStatusNote lang={lang} status={status} />
               {!status && (
                 <p>
@@ -131,7 +138,15 @@ function Organisations({ visit, rows }: Rows<Contact>): VNode {
         { head: w.organisation, cell: (one) => (one.isListed ? link(one, one.actorName) : one.actorName) },
         { head: w.jobTitle, cell: (one) => one.jobTitle },
         { head: w.phone, cell: (one) => one.phone },
-        { head: w.contact, cell: (one) => one.isListed && link(one, edit, `/contacts/${one.id}`) },
+        {
+          head: w.contact,
+          cell: (one) => (
+            <span class="row">
+              {one.isListed && link(one, edit, `/contacts/${one.id}`)}
+              <a href={visit.href(`${personPath(one.id)}/organisation`)}>{editWords.move[visit.lang]}</a>
+            </span>
+          ),
+        },
       ]}
     />
   );

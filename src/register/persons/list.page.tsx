@@ -5,77 +5,127 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { inviteAction, type List, type Recipient } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { showContacts } from '../contacts/list.page.tsx';
 import { contactWords } from '../contacts/messages.ts';
 import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
+import { closedAmong } from '../core/closure.queries.ts';
 import type { OpenPanel } from '../core/panel.page.ts';
-import { undoRefusalsImport } from './actions.ts';
-import { personWords, statusWords } from './messages.ts';
-import { type Registrants, searchPersons } from './queries.ts';
-import { personResults, personsTable } from './results.component.tsx';
+import { subscribeSettingsWords } from '../subscribers/messages.ts';
+import { subscribeSettingsPath } from '../subscribers/rules.ts';
+import { undoPeopleImport } from './actions.ts';
+import { personColumns, personLabel } from './columns.component.tsx';
+import { editWords } from './edit.messages.ts';
+import { personExportNames } from './export-names.rules.ts';
+import { readPersonList } from './list.queries.ts';
+import { type ListedPerson, personMatcher, whyNotMailed } from './list.rules.ts';
+import { leftOutWords, personWords, statusWords } from './messages.ts';
+import type { Registrants } from './queries.ts';
+import { personResults } from './results.component.tsx';
+import { personPaths } from './rules.ts';
 
-const size = 50;
-
-const undoForm: DeclaredForm<string> = fieldForm({
+export const undoImportForm: DeclaredForm<string> = fieldForm({
   load: async (visit) => found(isTeam(visit) ? await hiddenField(visit, 'import') : null),
   form: ({ lang }, id) => ({
     path: personsPath,
     hidden: { import: id },
     button: { label: statusWords.undo[lang], kind: 'secondary' },
   }),
-  act: ({ ctx }, id) => undoRefusalsImport(ctx, id),
+  act: ({ ctx }, id) => undoPeopleImport(ctx, id),
   refusals: {},
   back: () => personsPath,
 });
 
-/** /territoire/personnes?q=…&contacts=non. It offers no mailing: a registration is no consent to one. */
+/** A subscriber or a member is written to even if their organisation has closed. */
+async function recipientsOf(visit: Visit, rows: readonly ListedPerson[]): Promise<Recipient[]> {
+  const hasOwnTie = (row: ListedPerson): boolean => row.consent !== null || row.isRecentMember;
+  const closed = await closedAmong(
+    visit.ctx,
+    rows.flatMap((row) => (hasOwnTie(row) ? (row.actorId ?? []) : [])),
+  );
+  return rows.map((row) => {
+    const reason = row.email === null ? null : whyNotMailed(row);
+    return {
+      name: personLabel(row, visit),
+      addresses: row.email === null ? [] : [row.email],
+      showAddresses: true,
+      personName: () => row.name,
+      organisation: row.organisation,
+      actorId: hasOwnTie(row) && closed.has(row.actorId ?? '') ? null : row.actorId,
+      ...(row.lang && { lang: row.lang }),
+      excluded: reason ? leftOutWords[reason][visit.lang] : undefined,
+    };
+  });
+}
+
+const isOthersOnly = ({ url }: Visit): boolean => url.searchParams.get('contacts') === 'non';
+
+export async function personList(
+  visit: Visit,
+  registrants: Registrants,
+): Promise<List<ListedPerson> & { readonly rows: readonly ListedPerson[] }> {
+  if (!isTeam(visit)) throw new Stop('NOT_FOUND');
+  const { ctx, lang } = visit;
+  const w = inLang(personWords, lang);
+  const people = await readPersonList(ctx, registrants);
+  return {
+    path: personsPath,
+    title: w.title,
+    fileName: 'personnes',
+    exportNames: personExportNames,
+    count: w.count,
+    rows: isOthersOnly(visit) ? people.rows.filter((row) => !row.kinds.includes('contact')) : people.rows,
+    keptParameters: ['contacts'],
+    key: (row) => row.id,
+    name: (row) => personLabel(row, visit),
+    search: personMatcher(),
+    columns: personColumns(visit, people),
+    empty: { title: w.empty, text: w.emptyHint, action: { path: personPaths.import, label: w.import } },
+    actions: [
+      inviteAction(personsPath, lang),
+      { path: personPaths.tags, label: editWords.changeTags[lang] },
+      { path: personPaths.status, label: contactWords.mailStatus[lang], isRare: true },
+      { path: personPaths.removal, label: editWords.remove[lang], isRare: true },
+    ],
+    notMerged: ['prenom', 'relation', 'destinataire', 'accord', 'texte_accord', 'envois', 'langue'],
+    recipients: (rows) => recipientsOf(visit, rows),
+  };
+}
+
+/** /territoire/personnes */
 export function personsPage(registrants: Registrants): ActScreens {
   const show: Screen = async (visit) => {
-    if (!isTeam(visit)) throw new Stop('NOT_FOUND');
-    const { ctx, lang, url } = visit;
+    const list = await personList(visit, registrants);
+    const { lang, url } = visit;
     const w = inLang(personWords, lang);
-    const query = (url.searchParams.get('q') ?? '').slice(0, 254).toWellFormed();
-    const othersOnly = url.searchParams.get('contacts') === 'non';
     const importId = url.searchParams.get('import') ?? '';
-    const offset = (askedPage(visit) - 1) * size;
-    const { total, persons } = await searchPersons(ctx, registrants, {
-      query,
-      othersOnly,
-      offset,
-      limit: size,
-    });
+    const imported = url.searchParams.has('personnes') ? w.imported : statusWords.imported[lang];
     return page(visit, {
       title: w.title,
-      heading: { lead: othersOnly ? w.others : w.lead },
-      crumbs: [{ path: '/territoire/contacts', label: contactWords.title[lang] }],
-      actions: [{ path: refusalsImportPath, label: contactWords.importRefusals[lang] }],
+      heading: { lead: isOthersOnly(visit) ? w.others : w.lead },
+      actions: [
+        { path: personPaths.add, label: editWords.add[lang] },
+        { path: personPaths.import, label: w.import },
+        { path: refusalsImportPath, label: contactWords.importRefusals[lang] },
+        { path: subscribeSettingsPath, label: subscribeSettingsWords.title[lang] },
+      ],
       body: (
         <>
           {isId(importId) && (
-            <Notice kind="success" text={statusWords.imported[lang]}>
-              <undoForm.Form visit={visit} thing={importId} />
+            <Notice kind="success" text={imported}>
+              <undoImportForm.Form visit={visit} thing={importId} />
             </Notice>
           )}
-          <form class="search-box" method="get" action={visit.href(personsPath)}>
-            <div class="field">
-              <label for="person">{w.search}</label>
-              <input type="search" id="person" name="q" value={query} />
-            </div>
-            <button type="submit" class="button" data-kind="secondary">
-              {w.submit}
-            </button>
-          </form>
-          {await personsTable(visit, persons, w.title)}
-          {pageLinks(visit, total, { label: w.title, size })}
+          {await listView(visit, list)}
         </>
       ),
     });
   };
-  return { upload: false, show, post: undoForm.postOn(show) };
+  return { upload: false, show, post: undoImportForm.postOn(show) };
 }
 
 /** GET /territoire/contacts. The others are below the list and not in it, so its mailings and its export leave them out. */

@@ -1,15 +1,41 @@
+import { counted } from '#kit/base/grammar.ts';
+
 export const personWords = {
   title: { fr: 'Personnes', en: 'People' },
   lead: {
-    fr: 'Vos contacts, vos adhérents et les inscrits à vos événements. Seule l’équipe les voit.',
-    en: 'Your contacts, your members and those who registered for your events. Only the team sees them.',
+    fr: 'Vos contacts, vos abonnés, vos adhérents et les inscrits à vos événements. Seule l’équipe les voit.',
+    en: 'Your contacts, your subscribers, your members and those who registered for your events. Only the team sees them.',
   },
   others: {
     fr: 'Adhérents et inscrits qui ne sont pas des contacts',
     en: 'Members and registrants who are not contacts',
   },
-  search: { fr: 'Nom ou adresse électronique', en: 'Name or e-mail address' },
-  submit: { fr: 'Rechercher', en: 'Search' },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'personne'),
+    en: (count: number) => counted(count, 'en', 'person', 'people'),
+  },
+  empty: { fr: 'Aucune personne pour l’instant', en: 'Nobody yet' },
+  emptyHint: {
+    fr: 'Vos contacts, vos abonnés, vos adhérents et les inscrits à vos événements apparaîtront ici.',
+    en: 'Your contacts, subscribers, members and event registrants will appear here.',
+  },
+  import: { fr: 'Importer des personnes', en: 'Import people' },
+  imported: { fr: 'La liste est importée.', en: 'The list has been imported.' },
+  firstName: { fr: 'Prénom', en: 'First name' },
+  other: { fr: 'Autre', en: 'Other' },
+  tags: { fr: 'Étiquettes', en: 'Tags' },
+  attended: { fr: 'Présences', en: 'Events attended' },
+  recipient: { fr: 'Reçoit vos envois', en: 'Gets your mailings' },
+  yes: { fr: 'Oui', en: 'Yes' },
+  no: { fr: 'Non', en: 'No' },
+  consent: { fr: 'Accord', en: 'Consent' },
+  consentDay: { fr: 'Date de l’accord', en: 'Consent date' },
+  consentText: { fr: 'Texte de l’accord', en: 'Consent wording' },
+  lang: { fr: 'Langue', en: 'Language' },
+  noConsent: {
+    fr: 'Sans son accord, cette personne ne reçoit pas les envois faits depuis « Personnes ».',
+    en: 'Without their consent, this person does not get the mailings sent from “People”.',
+  },
   none: { fr: 'Aucune personne trouvée.', en: 'Nobody found.' },
   unnamed: { fr: 'Sans nom', en: 'No name' },
   name: { fr: 'Nom', en: 'Name' },
@@ -54,6 +80,21 @@ export const personWords = {
     fr: (count: string) => `Voir les ${count} personnes`,
     en: (count: string) => `See all ${count} people`,
   },
+} as const;
+
+export const consentSourceNames = {
+  form: { fr: 'Formulaire du site', en: 'Site’s form' },
+  event: { fr: 'Inscription à un événement', en: 'Event registration' },
+  support: { fr: 'Soutien à la candidature', en: 'Support for the application' },
+  import: { fr: 'Fichier importé', en: 'Imported file' },
+  team: { fr: 'Saisi par l’équipe', en: 'Entered by the team' },
+} as const;
+
+/** Why a mailing leaves somebody out. */
+export const leftOutWords = {
+  noConsent: { fr: 'n’a pas donné son accord', en: 'has not agreed' },
+  formerMember: { fr: 'ancien adhérent, sans accord', en: 'former member, has not agreed' },
+  archived: { fr: 'organisation archivée', en: 'archived organisation' },
 } as const;
 
 export const statusWords = {
@@ -101,8 +142,8 @@ export const statusRefusals = {
 export const statusApiWords = {
   title: { fr: 'Refus des envois groupés', en: 'Mail statuses' },
   description: {
-    fr: 'Les adresses qui ne reçoivent pas les envois groupés, pour l’équipe du territoire. « email » est nul si l’adresse n’est pas celle d’un contact, d’un adhérent ou d’un inscrit : seule son empreinte est gardée. Envoyer deux fois un refus ne change rien.',
-    en: 'The addresses that get no mailings, for the territory’s team. “email” is null unless the address is that of a contact, a member or a registrant: only its hash is kept. Sending a refusal twice changes nothing.',
+    fr: 'Les adresses qui ne reçoivent pas les envois groupés, pour l’équipe du territoire. « email » est nul si l’adresse n’est pas celle d’un contact, d’un abonné, d’un adhérent ou d’un inscrit : seule son empreinte est gardée. Envoyer deux fois un refus ne change rien.',
+    en: 'The addresses that get no mailings, for the territory’s team. “email” is null unless the address is that of a contact, a subscriber, a member or a registrant: only its hash is kept. Sending a refusal twice changes nothing.',
   },
   email: { fr: 'Cette adresse seulement.', en: 'Only this address.' },
   status: { fr: 'Cet état seulement.', en: 'Only this status.' },

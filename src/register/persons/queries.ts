@@ -5,6 +5,7 @@ import { isId } from '#kit/base/ids.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
+import { consentColumn } from '../subscribers/tables.ts';
 import type { FoundPerson, PersonRow } from './rules.ts';
 
 export interface PersonEvent {
@@ -18,28 +19,36 @@ export interface PersonEvent {
 
 /** The registrations, which are in a higher module. */
 export interface Registrants {
-  /** Selects the `id`, `email`, `name` and `organisation` of each. */
+  /** Selects the `id`, `email`, `name`, `organisation` and `attended` of each. */
   rows(territoryId: RawBuilder<string>): RawBuilder<unknown>;
   eventsOf(ctx: Pick<Ctx, 'db'>, ids: readonly string[]): Promise<PersonEvent[]>;
 }
 
 type PersonReader = Reader & Pick<Ctx, 'areasOff'>;
 
-/** `key` is the address; without one, the row or its member. */
-function personRows(ctx: PersonReader, registrants: Registrants): RawBuilder<unknown> {
+/** `key` is the address; without one, the row or its member. The columns after it are those of a `PersonRecord`. */
+export function personRows(ctx: PersonReader, registrants: Registrants): RawBuilder<unknown> {
   return sql`(
     select c.id, 'contact' as kind, c.email, coalesce(c.name, c.first_name) as name, coalesce(kept.name, a.name) as organisation,
-      coalesce(c.email, c.id::text) as key
+      coalesce(c.email, c.id::text) as key,
+      case when coalesce(kept.state, a.state) = 'listed' then coalesce(kept.id, a.id) end as actor_id,
+      null::int as year, false as attended, null::text as lang, c.first_name, null::jsonb as tags, null::jsonb as consent
     from register.contact as c join register.actor as a on a.id = c.actor_id
     left join register.actor as kept on kept.id = a.survivor_id where ${owned(ctx, 'a')} and c.deleted_at is null
-    union all select id, 'member', email, name, organisation, coalesce(email, holder::text) from register.membership
+    union all select id, 'member', email, name, organisation, coalesce(email, holder::text), null, year, false, null, null, null, null
+    from register.membership
     where ${owned(ctx)} and deleted_at is null and coalesce(email, name) is not null and ${hasArea(ctx, 'members')}
-    union all select id, 'subscriber', email, name, organisation, email from register.subscriber where ${owned(ctx)} and state = 'listed'
-    union all select id, 'registrant', email, name, organisation, coalesce(email, id::text)
+    union all select id, 'subscriber', email, name, organisation, email, null, null, false, lang, first_name, to_jsonb(tags),
+      ${sql.raw(consentColumn)}
+    from register.subscriber where ${owned(ctx)} and state = 'listed'
+    union all select id, 'registrant', email, name, organisation, coalesce(email, id::text), null, null, attended, null, null, null, null
     from (${registrants.rows(territoryOf(ctx))}) as registrant where ${hasArea(ctx, 'events')}) as person`;
 }
 
-/** Every row of the person who has this one: contacts first, then the latest. */
+/** The order in which a person's records give their name: contacts, what they or the team typed, then the latest. */
+export const preferredFirst: RawBuilder<unknown> = sql`kind <> 'contact', kind <> 'subscriber', kind, id desc`;
+
+/** Every row of the person who has this one. */
 export async function readPerson(
   ctx: PersonReader,
   registrants: Registrants,
@@ -48,7 +57,7 @@ export async function readPerson(
   if (!isId(id)) return [];
   const from = personRows(ctx, registrants);
   const { rows } = await sql<PersonRow>`select id, kind, email, name, organisation from ${from}
-    where key = (select key from ${from} where id = ${id}) order by kind, id desc`.execute(ctx.db);
+    where key = (select key from ${from} where id = ${id}) order by ${preferredFirst}`.execute(ctx.db);
   return rows;
 }
 
@@ -72,7 +81,6 @@ function matching(query: string): RawBuilder<unknown> {
 interface Search {
   /** Each word must be in the name or the address. */
   readonly query: string;
-  readonly offset?: number;
   readonly limit: number;
   /** Leaves out those who are contacts. */
   readonly othersOnly?: boolean;
@@ -81,7 +89,7 @@ interface Search {
 export async function searchPersons(
   ctx: PersonReader,
   registrants: Registrants,
-  { query, offset = 0, limit, othersOnly = false }: Search,
+  { query, limit, othersOnly = false }: Search,
 ): Promise<{ total: number; persons: FoundPerson[] }> {
   const from = personRows(ctx, registrants);
   const isOther = sql`kind <> 'contact' and not exists (select from (select key from ${from} where kind = 'contact') as contact
@@ -89,18 +97,19 @@ export async function searchPersons(
   const { rows: found } = await sql<{ key: string; total: number }>`
     select key,  count(*) over ()::int as total from ${from}
     where ${matching(query)} and ${othersOnly ? isOther : sql`true`}
-    group by key order by normalize(lower(coalesce(min(name) filter (where kind = 'contact'), min(name), key)), NFD), key limit ${limit} offset ${offset}`.execute(
+    group by key order by normalize(lower(coalesce(min(name) filter (where kind = 'contact'), min(name), key)), NFD), key limit ${limit}`.execute(
     ctx.db,
   );
   if (found.length === 0) return { total: 0, persons: [] };
-  const { rows } = await sql<PersonRow & { key: string }>`select * from ${from}
-    where key = any(${found.map((one) => one.key)}::text[]) order by kind, id desc`.execute(ctx.db);
+  const { rows } = await sql<PersonRow & { key: string; consent: unknown }>`select * from ${from}
+    where key = any(${found.map((one) => one.key)}::text[]) order by ${preferredFirst}`.execute(ctx.db);
   const byKey = Map.groupBy(rows, (row) => row.key);
   const persons = found.flatMap(({ key }) => {
     const own = byKey.get(key) ?? [];
     const name = own.find((row) => row.name)?.name ?? null;
     const organisation = own.find((row) => row.organisation)?.organisation ?? null;
-    const kinds = [...new Set(own.map((row) => row.kind))];
+    const related = own.filter((row) => row.kind !== 'subscriber' || row.consent !== null);
+    const kinds = [...new Set(related.map((row) => row.kind))];
     return own.slice(0, 1).map(({ id, email }) => ({ id, email, name, organisation, kinds }));
   });
   return { total: found[0]?.total ?? 0, persons };

@@ -12,11 +12,7 @@ import { personWords } from './messages.ts';
 import { type Registrants, searchPersons } from './queries.ts';
 import type { FoundPerson } from './rules.ts';
 
-export async function personsTable(
-  visit: Visit,
-  persons: readonly FoundPerson[],
-  caption: string,
-): Promise<VNode> {
+async function personsTable(visit: Visit, persons: readonly FoundPerson[], caption: string): Promise<VNode> {
   const { ctx, lang } = visit;
   const w = inLang(personWords, lang);
   const statuses = await mailStatusesOf(

@@ -1,3 +1,13 @@
+import { personsPath } from '../contacts/paths.rules.ts';
+
+export const personPaths = {
+  add: `${personsPath}/nouvelle`,
+  import: `${personsPath}/import`,
+  tags: `${personsPath}/selection/etiquettes`,
+  status: `${personsPath}/selection/envois`,
+  removal: `${personsPath}/selection/retrait`,
+} as const;
+
 /** A contact, a membership, a registration or a subscriber. Those of one address are one person's. */
 export interface PersonRow {
   readonly id: string;

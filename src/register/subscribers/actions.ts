@@ -1,6 +1,6 @@
 // What a person does for themselves. The journal is public: its entries name nobody.
 
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
@@ -11,9 +11,9 @@ import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { isDemoAddress } from '#people/public.ts';
-import { addMessage, countMailboxRequest, recordSamePerson, unsubscribeAddress } from '#people/writes.ts';
+import { addMessage, countMailboxRequest, eraseMessages, unsubscribeAddress } from '#people/writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { owned, ownedActor, territoryOf } from '../core/territory.queries.ts';
+import { owned, territoryOf } from '../core/territory.queries.ts';
 import { subscribeMailWords as w } from './messages.ts';
 import { type LinkedSubscriber, territoryRetryAt } from './queries.ts';
 import {
@@ -25,7 +25,7 @@ import {
   subscribeTopic,
 } from './rules.ts';
 import {
-  deleteSubscribers,
+  followPerson,
   listedWhere,
   lockSubscribers,
   moveSubscriber,
@@ -85,7 +85,7 @@ export function requestConfirmation(
       return { subject: words.subject[lang], body: `${words.text[lang]}\n${url}\n\n${ignore}` };
     }, request.lang);
     const from = { role: 'territory_lead', organisationId: territory.id } as const;
-    const envelope = { recipient: request.email, from, usefulUntil: link.expiresAt };
+    const envelope = { recipient: request.email, from, usefulUntil: link.expiresAt, about: link.about };
     await addMessage(tx, { ...mail, ...envelope, confidential: !isDemoAddress(request.email) }, at);
     return ok(null);
   });
@@ -95,16 +95,13 @@ export function requestConfirmation(
 async function changeOwnAddress(tx: Tx, ctx: Ctx, id: string, to: string): Promise<string> {
   const row = found((await listedWhere(tx, sql`id = ${id}`))[0]);
   if (row.email === to) return id;
-  const { rows: contacts } = await sql`select 1 from register.contact
-    where email = ${row.email} and deleted_at is null and ${ownedActor(ctx, 'actor_id')} limit 1`.execute(tx);
-  const movesRecords = contacts.length === 0;
   await moveSubscriber(tx, row, to, ctx.now());
-  if (movesRecords)
-    await sql`update register.membership set email = ${to}
-      where ${owned(ctx)} and email = ${row.email} and actor_id is null`.execute(tx);
-  const names = row.name === null ? [] : [row.name];
-  const move = { recordId: id, territoryId: row.territoryId, from: row.email, to, names, movesRecords };
-  await recordSamePerson(tx, move, { at: ctx.now(), data: ctx.data });
+  await followPerson(tx, ctx, {
+    recordId: id,
+    from: row.email,
+    to,
+    names: row.name === null ? [] : [row.name],
+  });
   await noteSubscriberActive(tx, ctx, to);
   return id;
 }
@@ -154,13 +151,25 @@ export function saveOwnDetails(
   });
 }
 
+/** Also erases the mail that carried their links. Answers how many rows went. */
+async function deleteWithMail(tx: Tx, which: RawBuilder<unknown>, at: Date): Promise<number> {
+  const { rows } = await sql<{ email: string; hash: string | null }>`
+    delete from register.subscriber where ${which} returning email, token_hash as hash`.execute(tx);
+  const [emails, hashes] = [rows.map((row) => row.email), rows.flatMap((row) => row.hash ?? [])];
+  await eraseMessages(
+    tx,
+    sql`lower(recipient) = any(${emails}::text[]) and about -> 0 ->> 'id' = any(${hashes}::text[])`,
+    at,
+  );
+  return rows.length;
+}
+
 /** Deletes a request, or a person and their requests. A person also unsubscribes, so that no old file brings them back. */
 export function leave(ctx: Ctx, { id, email, state }: LinkedSubscriber): Done {
   return change(ctx, 'subscription.stopped', null, async (tx) => {
-    await deleteSubscribers(tx, [id]);
-    if (state === 'requested') return ok(null);
-    await sql`delete from register.subscriber where ${owned(ctx)} and email = ${email}`.execute(tx);
-    await unsubscribeAddress(tx, email, ctx.now());
+    const which = state === 'requested' ? sql`id = ${id}` : sql`${owned(ctx)} and email = ${email}`;
+    await deleteWithMail(tx, which, ctx.now());
+    if (state === 'listed') await unsubscribeAddress(tx, email, ctx.now());
     return ok(null);
   });
 }
@@ -189,10 +198,7 @@ export async function deleteExpiredRequests(ctx: Ctx): Promise<void> {
     once: null,
     events: (count) =>
       count === 0 ? [] : { event: 'subscription.expired', subject: subscribersSubject, data: { count } },
-    work: async (tx) => {
-      const { numAffectedRows } = await sql`delete from register.subscriber
-        where state = 'requested' and expires_at <= ${ctx.now()}`.execute(tx);
-      return ok(Number(numAffectedRows));
-    },
+    work: async (tx) =>
+      ok(await deleteWithMail(tx, sql`state = 'requested' and expires_at <= ${ctx.now()}`, ctx.now())),
   });
 }

@@ -19,7 +19,7 @@ export function detailsFields(
 }
 
 /** Separated by commas. It refuses with `TAGS_INVALID`. */
-export function tagsField(label: Said, hint: Said | string): FormField<readonly string[]> {
+export function tagsField(label: Said, hint?: Said): FormField<readonly string[]> {
   return ask
     .text(label, { hint, max: 2000, autocomplete: 'off' })
     .map<readonly string[]>(tagsIn, (tags) => tags.join(', '))

@@ -1,4 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
+import { timeOfId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import { plainText } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { predates } from '#kit/context/releases.ts';
 import { hasSecret } from '#people/public.ts';
@@ -44,6 +47,33 @@ export async function readSubscribers(
   const { rows } = await sql<Subscriber>`select ${sql.raw(subscriberColumns)} from register.subscriber
     where ${owned(ctx)} and state = 'listed' and email in (select unnest(${emails}::text[]))`.execute(ctx.db);
   return new Map(rows.map((row) => [row.email, row]));
+}
+
+/** Gives a tag the spelling that the territory already uses for it, or the first that it was given. */
+export async function readTagSpelling(ctx: Reader): Promise<(tag: string) => string> {
+  const { rows } = await sql<{ tag: string }>`select distinct unnest(tags) as tag from register.subscriber
+    where ${owned(ctx)} and state = 'listed' order by tag`.execute(ctx.db);
+  const known = new Map(rows.map(({ tag }) => [plainText(tag), tag]));
+  return (tag) => {
+    const spelt = known.get(plainText(tag)) ?? tag;
+    known.set(plainText(tag), spelt);
+    return spelt;
+  };
+}
+
+export interface PeopleImport {
+  readonly id: string;
+  readonly at: Date;
+  /** The people whom undoing it would change. */
+  readonly count: number;
+}
+
+/** The last ten that can be undone. */
+export async function readPeopleImports(ctx: Reader): Promise<PeopleImport[]> {
+  const { rows } = await sql<Omit<PeopleImport, 'at'>>`select import.id, count(*)::int as count
+    from register.subscriber, jsonb_object_keys(imported) as import (id)
+    where ${owned(ctx)} group by import.id order by import.id desc limit 10`.execute(ctx.db);
+  return rows.map((row) => ({ ...row, at: present(timeOfId(row.id), 'an import’s id has its time') }));
 }
 
 export interface LinkedSubscriber extends Subscriber {

@@ -53,7 +53,7 @@ export interface SubscriberValues extends SubscriberDetails {
 /** What one import added to a person. */
 export interface ImportedPart {
   readonly isNew: boolean;
-  readonly filled: readonly (keyof SubscriberDetails | 'consent' | 'consentDay')[];
+  readonly filled: readonly (keyof SubscriberDetails | 'lang' | 'consent' | 'consentDay')[];
   readonly tags: readonly string[];
 }
 

@@ -84,8 +84,10 @@ onPeople('a stranger’s requests change nothing, are limited, and expire like s
   assert.equal(refused.status, 429);
   (await world.visitor().get(own.path)).shows('Tarvel');
 
+  await askToJoin(world, { email: later });
   world.at('2026-12-01T12:00:00Z');
   await runTask(world, 'retention.subscription-requests');
+  assert.deepEqual(await tablesWith(world, later), []);
   await storedRow(world, table, {});
   world.at('2029-11-24T12:00:00Z');
   await runTask(world, 'retention.register.subscriber');

@@ -3,12 +3,20 @@ import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { AddressMove } from '#kit/context/declaration-shape.ts';
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import { found } from '#kit/http/stop.ts';
 import { isAnotherPerson } from '#kit/imports/person-names.ts';
-import { liftRefusals, newLink, recordAddresses, storeLinks } from '#people/writes.ts';
+import {
+  aboutLink,
+  liftRefusals,
+  newLink,
+  recordAddresses,
+  recordSamePerson,
+  storeLinks,
+} from '#people/writes.ts';
 import { subscriberLinkKind } from './link-kind.rules.ts';
 import {
   mergedSubscriber,
@@ -110,6 +118,8 @@ export interface RequestLink {
   /** Without the territory's prefix. */
   readonly path: string;
   readonly expiresAt: Date;
+  /** For a mail that only carries the link. It is erased with an unconfirmed request. */
+  readonly about: MailAbout;
 }
 
 /** A subscription or a change of address, which waits until its link is confirmed. The caller mails the link. */
@@ -139,7 +149,7 @@ export async function storeSubscriptionRequest(
     email: given.email,
   };
   await storeLinks(tx, [{ link, ...row, ...asked, created_at: at, active_at: at }]);
-  return { path: `${subscribePath}/${link.secret}`, expiresAt: link.expiresAt };
+  return { path: `${subscribePath}/${link.secret}`, expiresAt: link.expiresAt, about: aboutLink(link) };
 }
 
 /** A row follows its person to a new address, and is merged with the one that is there. One under another name stays. */
@@ -169,4 +179,27 @@ export async function moveSubscriber(tx: Tx, { id, email }: Subscriber, to: stri
   await sql`update register.subscriber
     set token_hash = null, expires_at = null, active_at = greatest(active_at, ${gone[0]?.activeAt ?? null}::timestamptz)
     where id = ${id}`.execute(tx);
+}
+
+interface PersonMove {
+  /** A record of theirs that has the new address. */
+  readonly recordId: string;
+  readonly from: string;
+  readonly to: string;
+  readonly names: readonly string[];
+}
+
+/** Moves a person's refusals to their new address. Their history and own memberships follow too, unless a contact keeps the former one. */
+export async function followPerson(tx: Tx, ctx: Writer, move: PersonMove): Promise<void> {
+  const territoryId = found(ctx.territory).id;
+  const { rows: contacts } =
+    await sql`select 1 from register.contact as c join register.actor as a on a.id = c.actor_id
+    where c.email = ${move.from} and c.deleted_at is null and a.territory_id = ${territoryId} limit 1`.execute(
+      tx,
+    );
+  const movesRecords = contacts.length === 0;
+  if (movesRecords)
+    await sql`update register.membership set email = ${move.to}
+      where territory_id = ${territoryId} and email = ${move.from} and actor_id is null`.execute(tx);
+  await recordSamePerson(tx, { ...move, territoryId, movesRecords }, { at: ctx.now(), data: ctx.data });
 }

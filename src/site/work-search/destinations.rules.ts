@@ -62,7 +62,8 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/pages': 'ajouter menu propos partenaire faq about partner',
   '/territoire/pages/accueil': 'modifier texte image homepage text',
   '/territoire/perimetre/modifier': 'ajouter commune epci zone',
-  '/territoire/personnes': 'désabonner désinscrire consentement rgpd unsubscribe consent',
+  '/territoire/personnes':
+    'désabonner désinscrire consentement rgpd abonnés brevo mailchimp unsubscribe consent subscribers',
   '/territoire/rapports': 'activité financeur assemblée générale ag pdf activity funder',
   '/territoire/traductions': 'résumé description pitch',
 };

@@ -2,6 +2,7 @@ const lists = [
   '/instruction',
   '/conseil/membres',
   '/territoire/contacts',
+  '/territoire/personnes',
   '/territoire/contacts/corbeille',
   '/territoire/adherents',
   '/mandats',
@@ -24,6 +25,7 @@ const bulkForms = [
   ...['valeur', 'confirmation', 'adhesion', 'archivage', 'rappel'].map(
     (name) => `/territoire/acteurs/selection/${name}`,
   ),
+  ...['etiquettes', 'envois', 'retrait'].map((name) => `/territoire/personnes/selection/${name}`),
   '/instruction/selection/affectation',
   '/conseil/membres/selection/groupe',
   '/mandats/selection/fin',

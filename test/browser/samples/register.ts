@@ -10,6 +10,8 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/acteurs/:slug/contacts/nouveau': '/acteurs/minalogic/contacts/nouveau',
   '/acteurs/:slug/contacts/:id': null,
   '/territoire/personnes/:id': null,
+  '/territoire/personnes/:id/modifier': null,
+  '/territoire/personnes/:id/organisation': null,
   '/acteurs/:slug/notes/nouvelle': '/acteurs/minalogic/notes/nouvelle',
   '/acteurs/:slug/notes/:id': null,
   '/acteurs/:slug/logo': '/acteurs/minalogic/logo',

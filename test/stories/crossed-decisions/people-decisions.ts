@@ -52,6 +52,16 @@ async function writeContact(life: Life, name: string, email: string): Promise<Un
   return () => patch(before);
 }
 
+async function writeCard(life: Life, email: string): Promise<Undo> {
+  const save = async (address: string): Promise<unknown> =>
+    (
+      await saveForm(life.team, `/territoire/personnes/${life.contactId}/modifier`, { email: address })
+    ).withStatus(200);
+  const former = life.contact.email;
+  await save(email);
+  return () => save(former);
+}
+
 async function confirmSamePerson({ team }: Life): Promise<void> {
   const path = '/territoire/adresses-a-verifier';
   const inputs = (await team.get(path)).root.querySelectorAll('input[value=same]');
@@ -71,14 +81,19 @@ const successors = ['Yann Kerbrat', 'Maud Perrin', 'Hugo Marel', 'Lise Orvanne']
 
 export const decisions: Record<string, Move<Undo | null>> = {
   'correct the address': {
-    routes: [...contactRoutes, 'POST /territoire/adresses-a-verifier'],
+    routes: [
+      ...contactRoutes,
+      'POST /territoire/adresses-a-verifier',
+      'POST /territoire/personnes/:id/modifier',
+    ],
     isOffered: hasContact,
     async play(life) {
       const { contact } = life;
       const former = contact.email;
       const mailbox = life.pick(contact.name.split(' ')[1].toLowerCase(), 'direction');
       const email = `${mailbox}${life.nextNumber()}@ubrac.invalid`;
-      const putBack = await writeContact(life, contact.name, email);
+      const byCard = life.pick('as a contact', 'as a contact', 'on the card') === 'on the card';
+      const putBack = await (byCard ? writeCard(life, email) : writeContact(life, contact.name, email));
       await confirmSamePerson(life);
       contact.email = email;
       contact.addresses.push(email);
@@ -195,7 +210,7 @@ export const decisions: Record<string, Move<Undo | null>> = {
         problems.push('the page does not list the letter that will go');
       (await administrator.send(page.form(privacyWords.erase), { confirm: true })).withStatus(200);
       for (const letter of theirs) letter.isErased = true;
-      Object.assign(contact, { isErased: true, isContact: false });
+      Object.assign(contact, { isErased: true, isContact: false, subscribes: false });
       problems.push(...(await tracesOf(life, contact)));
       return null;
     },

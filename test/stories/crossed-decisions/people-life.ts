@@ -4,7 +4,8 @@ import { saveForm } from '../../harness/actor-steps.ts';
 import { type ApiClient, apiAs } from '../../harness/api-client.ts';
 import { sqlOn } from '../../harness/other-file.ts';
 import { letterWithPdf, linkOpens, mailedLetterLinks, sendLetterPdf } from '../../harness/signatory-steps.ts';
-import { storedRow } from '../../harness/stored.ts';
+import { storedRow, storedRows } from '../../harness/stored.ts';
+import { join } from '../../harness/subscriber-steps.ts';
 import { startExternal } from '../../harness/support-steps.ts';
 import { tablesWith } from '../../harness/tables-with.ts';
 import type { Visitor } from '../../harness/visitor.ts';
@@ -16,6 +17,7 @@ export interface Person {
   /** Every address that they have had. */
   readonly addresses: string[];
   isContact: boolean;
+  subscribes: boolean;
   refusesMail: boolean;
   isErased: boolean;
 }
@@ -68,7 +70,20 @@ export interface Life {
 }
 
 export function newPerson(name: string, email: string, isContact = true): Person {
-  return { name, email, addresses: [email], isContact, refusesMail: false, isErased: false };
+  return {
+    name,
+    email,
+    addresses: [email],
+    isContact,
+    subscribes: false,
+    refusesMail: false,
+    isErased: false,
+  };
+}
+
+export async function subscribe(world: World, person: Person): Promise<void> {
+  await join(world, { email: person.email, lastName: person.name });
+  person.subscribes = true;
 }
 
 const colleagueEmail = 'camille@ubrac.invalid';
@@ -79,6 +94,7 @@ async function bystanderRows(world: World): Promise<unknown> {
     world,
     `select to_jsonb(row) - 'first_merge' - 'main' - 'actor_id' as row from register.contact as row where email in ($1, $2)
      union all select to_jsonb(row) from register.membership as row where email = $2
+     union all select to_jsonb(row) from register.subscriber as row where email = $2
      union all select cells from register.change where strpos(cells::text, $2) > 0 order by 1`,
     [colleagueEmail, namesakeEmail],
   );
@@ -110,6 +126,8 @@ export async function startLife(world: World, pick: Life['pick']): Promise<Life>
     paymentReference: 'VIR BLANC ZOE',
   });
   await storedRow(world, 'register.membership', { id, payment_reference: 'VIR BLANC ZOE' });
+  await subscribe(world, namesake);
+  if (pick('a subscriber', 'no subscriber') === 'a subscriber') await subscribe(world, contact);
   const dossier = await startExternal(team);
   const lettersPath = `${dossier}/dossier/lettres`;
   const hasAddress = pick('with an address', 'without an address') === 'with an address';
@@ -159,6 +177,15 @@ export async function problemsOf(life: Life): Promise<string[]> {
   }
   if (JSON.stringify(await bystanderRows(world)) !== JSON.stringify(life.bystanderRows))
     problems.push('the rows of the colleague or of the namesake have changed');
+  const stored = (await storedRows(world, 'register.subscriber')).filter(
+    (row) => row['consent_source'] !== null,
+  );
+  const [actual, expected] = [
+    stored.map((row) => row['email']),
+    life.people.flatMap((one) => (one.subscribes ? one.email : [])),
+  ];
+  if (actual.sort().join() !== expected.sort().join())
+    problems.push(`the subscribers are ${actual}, not ${expected}`);
   for (const [link, person] of life.links)
     if (!person.isContact && person !== life.director && (await linkOpens(world, link)))
       problems.push(`a link of ${person.name}, who is no longer a contact, still opens`);

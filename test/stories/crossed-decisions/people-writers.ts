@@ -16,8 +16,9 @@ import {
   sendLetterPdf,
 } from '../../harness/signatory-steps.ts';
 import { storedRows } from '../../harness/stored.ts';
+import { applyPreview, mailEverybody, uploadPeople } from '../../harness/subscriber-steps.ts';
 import type { Move } from './people-decisions.ts';
-import { type Life, mayBeMailed, newlyMailed, type Person } from './people-life.ts';
+import { type Life, mayBeMailed, newlyMailed, type Person, subscribe } from './people-life.ts';
 
 const letters = 'POST /candidatures/:slug/dossier/lettres';
 
@@ -192,6 +193,36 @@ export const writers: Record<string, Move> = {
       if (page.root.querySelector('form[action$="/application"] button')) await confirmImport(team, page);
     },
   },
+  subscribe: {
+    routes: ['POST /territoire/rejoindre', 'POST /territoire/rejoindre/:token'],
+    isOffered: ({ contact }) => contact.isContact && !contact.subscribes && !contact.refusesMail,
+    play: ({ world, contact }) => subscribe(world, contact),
+  },
+  'import the first contact as a subscriber': {
+    routes: ['POST /territoire/personnes/import', 'POST /territoire/personnes/import/apercu'],
+    isOffered: () => true,
+    async play({ team, people: [first] }) {
+      const email = first.subscribes ? first.addresses[0] : first.email;
+      const file = `Nom;Email\n${first.name};${email}\n`;
+      await applyPreview(
+        team,
+        await uploadPeople(team, '/territoire/personnes/import', file, { agreed: 'site' }),
+      );
+      first.subscribes ||= !first.isErased && !first.refusesMail;
+    },
+  },
+  'write to everybody': {
+    routes: ['POST /territoire/personnes/selection/courriel'],
+    isOffered: () => true,
+    async play(life, problems) {
+      const mailed = await mailEverybody(life.world, life.team, `Nouvelles ${life.nextNumber()}`);
+      for (const person of life.people) {
+        const isReached = mayBeMailed(life, person) || (person.subscribes && !person.refusesMail);
+        const count = mailed.filter((address) => person.addresses.includes(address)).length;
+        if (count !== Number(isReached)) problems.push(`${person.name} gets ${count} messages`);
+      }
+    },
+  },
   'add a contact elsewhere': {
     routes: ['POST /api/v1/contacts', 'POST /acteurs/:slug/contacts/nouveau'],
     isOffered: () => true,
@@ -231,7 +262,12 @@ export const withoutMove: Record<string, string> = {
     'It removes contacts that already count as gone',
   'POST /territoire/contacts/selection/enquete': 'It invites to a survey, and changes no contact or letter',
   'POST /territoire/contacts/selection/envois': sameRefusal,
-  'POST /territoire/personnes': sameRefusal,
+  'POST /territoire/personnes': 'It undoes an import: see people-import.story.test.ts',
+  'POST /territoire/personnes/nouvelle': 'It is a path of ../people-on-every-path.test.ts',
+  'POST /territoire/personnes/:id/organisation': 'It bins one contact and adds another, as the API does',
+  'POST /territoire/personnes/selection/etiquettes': 'A tag changes no address, consent or refusal',
+  'POST /territoire/personnes/selection/retrait': 'It deletes a consent, and changes no contact or letter',
+  'POST /territoire/personnes/selection/envois': sameRefusal,
   'POST /territoire/personnes/refus': sameRefusal,
   'POST /territoire/personnes/refus/apercu': sameRefusal,
   'POST /api/v1/mail-statuses': sameRefusal,

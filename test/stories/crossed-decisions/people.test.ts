@@ -17,7 +17,7 @@ const openings = ['remind all', 'send a PDF by the link', 'add the director’s 
 
 testAmongStories('every writer of letters and contacts has a move, or a reason for none', () =>
   assertWritersCovered(
-    /\/(lettres|soutien|soutenir|contacts|personnes|mail-statuses|adresses-a-verifier|donnees-personnelles)(\/|$)/,
+    /\/(lettres|soutien|soutenir|contacts|personnes|rejoindre|mail-statuses|adresses-a-verifier|donnees-personnelles)(\/|$)/,
     { ...decisions, ...writers },
     withoutMove,
   ),

@@ -49,8 +49,8 @@ async function importContact({ team, company }: Office, { name, email }: Person)
   if (page.root.querySelector('form[action$="/application"] button')) await confirmImport(team, page);
 }
 
-async function importList(team: Visitor, path: string, text: string): Promise<void> {
-  const page = await previewList(team, path, text);
+async function importList(team: Visitor, path: string, text: string, answers = {}): Promise<void> {
+  const page = await previewList(team, path, text, answers);
   const button = page.root.querySelectorAll('main form button').find((one) => /\d/.test(one.text));
   if (button) await team.send(page.form(button.text.trim()));
 }
@@ -99,6 +99,8 @@ export const imports: Record<string, Addition> = {
       '/territoire/adherents/import',
       `Nom;Email;Année;Cotisation;Payée\n${name};${email};2026;50;oui\n`,
     ),
+  'import of people': ({ team }, { name, email }) =>
+    importList(team, '/territoire/personnes/import', `Nom;Email\n${name};${email}\n`, { agreed: 'site' }),
   'import of attendees': ({ team, eventId }, { name, email }) =>
     importList(team, `/territoire/evenements/${eventId}/import`, `Nom;Email\n${name};${email}\n`),
 };
@@ -111,6 +113,13 @@ export const entries: Record<string, Addition> = {
       null,
       { kind: 'startup', name: `Studio ${name.split(' ')[1]}`, contact: name, contact_email: email },
     ]),
+  'form, subscriber': ({ team }, { name, email }) =>
+    saveForm(
+      team,
+      '/territoire/personnes/nouvelle',
+      { lastName: name, email, consentText: 'Forum' },
+      'Ajouter une personne',
+    ),
   'API, contact': ({ api, company }, person) =>
     api.done('POST', '/contacts', { actorId: company.id, ...person }),
   'API, member': ({ api }, person) => api.done('POST', '/memberships', { year: 2026, ...person }),

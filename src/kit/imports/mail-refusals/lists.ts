@@ -10,8 +10,16 @@ import { readHeading } from './words.ts';
 
 type Row = ReadonlyMap<string, string>;
 
+/** The status of a list's rows, from its name. Null if the name gives none. */
+type StatusOfList = (name: string) => string | null;
+
 /** None for a sheet without addresses. Where no column says who refuses mail, the list's name does, or is asked about. */
-function rowsByHeading(target: ImportTarget, sheet: SheetHead, stored: Iterable<SheetRow>): Row[] {
+function rowsByHeading(
+  target: ImportTarget,
+  sheet: SheetHead,
+  stored: Iterable<SheetRow>,
+  statusOf?: StatusOfList,
+): Row[] {
   const line = headerOf(target, sheet);
   const given = headingsOf(sheet, line);
   const samples = sampleRows(sheet, line);
@@ -27,23 +35,28 @@ function rowsByHeading(target: ImportTarget, sheet: SheetHead, stored: Iterable<
     ['mail', 'status'].includes(readHeading(heading).subject ?? ''),
   );
   const listName = sheet.name.replace(/^.*\/|\.\w+$/g, '');
+  const status = statusOf ? statusOf(listName) : hasStatus ? null : listName;
   return [...stored]
     .filter((row) => row.line > line)
     .map(({ cells }) => {
       const row = new Map(headings.map((heading, index) => [heading, cells[index] ?? '']));
-      return hasStatus ? row : row.set('Mailing status', listName);
+      return status === null || row.has('Mailing status') ? row : row.set('Mailing status', status);
     });
 }
 
 /** One table, with the columns of all of a file's lists of addresses. A file with one list is unchanged. Throws a `SheetFault`. */
-export async function joinAddressLists(target: ImportTarget, bytes: Uint8Array): Promise<Uint8Array> {
+export async function joinAddressLists(
+  target: ImportTarget,
+  bytes: Uint8Array,
+  statusOf?: StatusOfList,
+): Promise<Uint8Array> {
   const file = await storeSheets(bytes);
   const sheets = file.seen.sheets.filter((sheet) => !sheet.hidden);
   if (sheets.length < 2) return bytes;
   if (sheets.reduce((sum, sheet) => sum + sheet.rowCount, 0) > (target.rowsMax ?? sheetLimits.rows))
     return bytes;
   const lists = sheets
-    .map((sheet) => rowsByHeading(target, sheet, file.rows.get(sheet.name) ?? []))
+    .map((sheet) => rowsByHeading(target, sheet, file.rows.get(sheet.name) ?? [], statusOf))
     .filter((rows) => rows.length > 0);
   const headings = [...new Set(lists.flatMap(([first]) => [...(first?.keys() ?? [])]))];
   if (lists.length < 2 || headings.length > sheetLimits.columns) return bytes;

@@ -25,6 +25,17 @@ export const refusalWords = {
     en: `Which address does column ${column} apply to?`,
   }),
   everyAddress: { fr: 'À toutes les adresses de la ligne', en: 'Every address in the row' },
+  subscribes: (column: string): Said => ({
+    fr: `Dans la colonne ${column}, un « oui » est-il un accord pour recevoir vos actualités ?`,
+    en: `In column ${column}, is “yes” a consent to get your news?`,
+  }),
+  subscribesYes: { fr: 'Oui, abonner ces personnes', en: 'Yes, subscribe these people' },
+  withdraws: (count: number): Said => ({
+    fr: `Des abonnés à vos actualités (${count}) répondent « non » dans ce fichier. Retirent-ils leur accord ?`,
+    en: `Some subscribers to your news (${count}) answer “no” in this file. Are they withdrawing their consent?`,
+  }),
+  withdrawsNo: { fr: 'Non, ils restent abonnés', en: 'No, they stay subscribed' },
+  withdrawsYes: { fr: 'Oui, enregistrer leur refus', en: 'Yes, record their refusal' },
   note: {
     fr: (count: number) =>
       `Exclusion des envois groupés (refus ou adresse invalide) : ${counted(count, 'fr', 'ligne')}.`,

@@ -65,6 +65,9 @@ const heading = {
   ),
 };
 
+/** Brevo lists the channels that somebody is subscribed to or blocked from, as `['email_marketing', 'sms_marketing']`. */
+const channels = /^(?:(?:(?:email|sms|whatsapp|push) marketing|transactional sms) ?)+$/;
+
 const value = {
   objected: whole(refusing),
   dead: whole(bouncing),
@@ -120,6 +123,12 @@ export function ownMeaning(kind: string): Meaning | null {
   return value.subscribed.test(kind) ? 'allowed' : null;
 }
 
+/** For a cell that is no refusal: whether it also says that the person wants mail. */
+export function isAgreement(kind: string): boolean {
+  if (channels.test(kind)) return kind.includes('email');
+  return kind === '#yes' || kind === '#date' || value.subscribed.test(kind) || value.agreed.test(kind);
+}
+
 export function mayRefuse(kind: string): boolean {
   return value.mayRefuse.test(kind);
 }
@@ -127,6 +136,7 @@ export function mayRefuse(kind: string): boolean {
 /** In a column that is known to be about mail, and has these kinds of cells. Null when it must be asked. */
 export function meaningOf(kind: string, { yes }: HeadingSense, kinds: ReadonlySet<string>): Meaning | null {
   if (kind === '#yes' || kind === '#date') return yes;
+  if (channels.test(kind)) return kind.includes('email') ? yes : 'allowed';
   if (kind === '#no') return yes && (yes === 'allowed' ? 'objected' : 'allowed');
   const isOptOut = yes === 'objected' || yes === 'dead';
   // Beside ticks alone, a blank may be a no, or somebody who was never asked.

@@ -1,0 +1,61 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const peopleImportWords = {
+  title: { fr: 'Importer des personnes', en: 'Import people' },
+  lead: {
+    fr: 'Importez l’export de Brevo, de Mailchimp ou de Luma, ou votre propre tableur. Seule l’adresse est obligatoire. Aucune organisation n’est créée, rien n’est publié et aucun courriel ne part.',
+    en: 'Import an export from Brevo, Mailchimp or Luma, or your own spreadsheet. Only the address is required. No organisation is created, nothing is published and no email is sent.',
+  },
+  apply: {
+    fr: (count: number) => `Importer ${counted(count, 'fr', 'personne')}`,
+    en: (count: number) => `Import ${counted(count, 'en', 'person', 'people')}`,
+  },
+  agreed: {
+    fr: 'Les abonnés de ce fichier ont-ils accepté de recevoir vos actualités ?',
+    en: 'Did this file’s subscribers agree to get your news?',
+  },
+  agreedWithoutStatus: {
+    fr: 'Ce fichier ne dit pas qui s’est désabonné. Toutes ces personnes acceptent-elles de recevoir vos actualités ?',
+    en: 'This file does not say who unsubscribed. Do all these people agree to get your news?',
+  },
+  agreedHint: {
+    fr: 'Sans accord, elles sont ajoutées à la liste et ne reçoivent pas vos envois groupés.',
+    en: 'Without consent, they are added to the list and do not get your mailings.',
+  },
+  site: {
+    fr: 'Oui, sur notre ancien site ou notre outil de newsletter',
+    en: 'Yes, on our former site or newsletter tool',
+  },
+  event: { fr: 'Oui, en s’inscrivant à un événement', en: 'Yes, when registering for an event' },
+  direct: { fr: 'Oui, sur papier ou par courriel', en: 'Yes, on paper or by email' },
+  unknown: { fr: 'Non, ou je ne sais pas', en: 'No, or I do not know' },
+  objected: { fr: 'Non, toutes refusent les envois groupés', en: 'No, they all refuse mailings' },
+  dead: { fr: 'Ce sont des adresses invalides', en: 'These addresses are invalid' },
+  subscribes: { fr: 'Abonné', en: 'Subscriber' },
+  noConsent: { fr: 'Sans accord', en: 'No consent' },
+  erased: {
+    fr: 'Cette personne a demandé l’effacement de ses données.',
+    en: 'This person asked for their data to be erased.',
+  },
+  moved: { fr: 'A changé d’adresse depuis', en: 'Has changed address since' },
+  severalAddresses: {
+    fr: 'Plusieurs adresses : mettez-en une par ligne.',
+    en: 'Several addresses: put one on each row.',
+  },
+  tagsLeftOut: {
+    fr: 'étiquettes trop longues ou trop nombreuses écartées',
+    en: 'tags that are too long or too many are left out',
+  },
+  earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
+  earlierLine: {
+    fr: (when: string, count: number) => `${when} : ${counted(count, 'fr', 'personne')}`,
+    en: (when: string, count: number) => `${when}: ${counted(count, 'en', 'person', 'people')}`,
+  },
+} as const;
+
+/** Stored with each consent. */
+export const consentPlaces = {
+  site: { fr: 'Ancien site ou outil de newsletter', en: 'Former site or newsletter tool' },
+  event: { fr: 'Inscription à un événement', en: 'Registration for an event' },
+  direct: { fr: 'Sur papier ou par courriel', en: 'On paper or by email' },
+} as const;
