@@ -7,12 +7,9 @@ import type { Company } from '#register/figure-data/fact.rules.ts';
 import type { RemovedFact } from '#register/imports/changes/removed.rules.ts';
 import { faultsOf } from '#register/imports/choice-faults.messages.ts';
 import { proposeChoices } from '#register/imports/choices.rules.ts';
-import {
-  type FactFileFault,
-  type FactsDraft,
-  type PlannedFact,
-  planFacts,
-} from '#register/imports/facts-plan.rules.ts';
+import type { FactFileFault } from '#register/imports/facts/left-out.rules.ts';
+import type { FactsDraft } from '#register/imports/facts/read-rows.rules.ts';
+import { type PlannedFact, planFacts } from '#register/imports/facts-plan.rules.ts';
 import { askAboutFacts } from '#register/imports/facts-questions.rules.ts';
 import { type FactsTable, factsTable } from '#register/imports/facts-table.rules.ts';
 import { factsTarget } from '#register/imports/facts-target.rules.ts';

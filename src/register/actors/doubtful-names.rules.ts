@@ -1,7 +1,8 @@
 // The question that an import asks about a name which may be a known organisation's.
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import { nameKey } from './identity-names.rules.ts';
-import { ActorIndex, type FoundActor } from './name-index.rules.ts';
+import type { FoundActor } from './known-actor.rules.ts';
+import { ActorIndex } from './name-index.rules.ts';
 
 /** The known name that the person chooses, or else the file's. */
 export function askWhichName(ask: Ask, name: string, { actor, candidates }: FoundActor): string {

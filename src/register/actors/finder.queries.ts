@@ -8,8 +8,9 @@ import { batchActors, cachedByActor, thoseActors } from '../core/cache.queries.t
 import { type ChangeMark, changeMark, changesSince } from '../core/changes.queries.ts';
 import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
 import { teamOnlyIds } from '../core/visibility.queries.ts';
+import type { ActorClues, ContactOwners, FoundActor } from './known-actor.rules.ts';
 import { knownActors, leavingTables, type NamedActor, readActorIndex } from './lookup.queries.ts';
-import { type ActorClues, ActorIndex, type ContactOwners, type FoundActor } from './name-index.rules.ts';
+import { ActorIndex } from './name-index.rules.ts';
 
 const sharedIndex = cachedByActor({
   reloadOn: leavingTables,

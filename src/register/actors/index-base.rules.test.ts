@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { ActorIndex, type KnownActor } from './name-index.rules.ts';
+import type { KnownActor } from './known-actor.rules.ts';
+import { ActorIndex } from './name-index.rules.ts';
 import { SiteBearers } from './site-bearers.rules.ts';
 
 const clues = fc.record({

@@ -13,7 +13,8 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
-import { ActorIndex, type KnownActor } from './name-index.rules.ts';
+import type { KnownActor } from './known-actor.rules.ts';
+import { ActorIndex } from './name-index.rules.ts';
 
 /** The actor listed at this address; null for nobody, and for who was withdrawn. */
 export async function listedActor(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ActorClues, ActorIndex, type KnownActor } from './name-index.rules.ts';
+import type { ActorClues, KnownActor } from './known-actor.rules.ts';
+import { ActorIndex } from './name-index.rules.ts';
 
 function actor(slug: string, name: string, more: Partial<KnownActor> = {}): KnownActor {
   const names = [name, ...(more.names ?? [])];

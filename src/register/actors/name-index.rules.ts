@@ -1,64 +1,33 @@
-import { present } from '#kit/base/result.ts';
 import { sirenIn } from '#kit/base/siren.ts';
 import { plainText } from '#kit/base/text.ts';
-import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
-import { PackedList } from '#kit/cache/packed-list.ts';
-import { identityReasons, type MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import { websiteKey } from './domains.rules.ts';
+import { ActorStore } from './actor-store.rules.ts';
 import {
-  compareIdentities,
-  compareNames,
-  type Identity,
-  type IdentityContext,
-  type IdentityRecord,
-  type IdentityVerdict,
-  identityKeys,
-  identityOf,
-  soughtKeys,
-} from './identity.rules.ts';
+  byStrength,
+  type Compared,
+  isAlone,
+  isMatch,
+  listedFirst,
+  named,
+  newcomerRemarks,
+  strongestMatches,
+} from './best-match.rules.ts';
+import { websiteKey } from './domains.rules.ts';
+import { compareIdentities, compareNames, type IdentityContext, soughtKeys } from './identity.rules.ts';
 import { nameKey } from './identity-names.rules.ts';
+import {
+  type ActorClues,
+  type ContactOwners,
+  type FoundActor,
+  isListed,
+  type KnownActor,
+  type ListClues,
+  type Match,
+  type Recognised,
+  recordOf,
+  type Sought,
+} from './known-actor.rules.ts';
 import { SiteBearers, siteNamesMax } from './site-bearers.rules.ts';
-
-/** What an actor of the register is recognised by. */
-export interface KnownActor extends IdentityRecord {
-  readonly id: string;
-  readonly slug: string;
-  /** `left`: withdrawn because it asked to; no list brings it back, nor one that the team `archived`. */
-  readonly state: 'listed' | 'withdrawn' | 'left' | 'archived';
-  readonly name: string;
-  /** Every name that stands, the shown one included. */
-  readonly names: readonly string[];
-  readonly sirens: readonly string[];
-  readonly websites?: readonly string[];
-  /** The addresses of profiles merged into it: a list that still carries one is about this actor. */
-  readonly aliases: readonly string[];
-  readonly communeCode: string | null;
-}
-
-/** What a row or a form says about an organisation. Anything may be blank. */
-export interface ActorClues {
-  /** A name or a former one. It may also be a profile's link or identifier, a SIREN, a website or an e-mail address. */
-  readonly name?: string | null | undefined;
-  /** Or a SIRET. */
-  readonly siren?: string | null | undefined;
-  readonly website?: string | null | undefined;
-  readonly email?: string | null | undefined;
-  readonly communeCode?: string | null | undefined;
-  readonly country?: string | null | undefined;
-  /** The caller can ask, so a variant of the name is a candidate too. */
-  readonly withDoubts?: boolean;
-}
-
-export interface FoundActor {
-  /** Null when there is none, or when somebody must choose among the candidates. */
-  readonly actor: KnownActor | null;
-  /** The listed actors that it may be. Without `actor`, ask: even a single one is then in doubt. */
-  readonly candidates: readonly KnownActor[];
-}
-
-/** The ids of the organisations that have a contact with this e-mail address, in lower case. */
-export type ContactOwners = ReadonlyMap<string, readonly string[]>;
 
 const noContacts: ContactOwners = new Map();
 
@@ -67,131 +36,15 @@ export function slugInLink(text: string): string | undefined {
   return /\/acteurs\/([a-z0-9-]+)/.exec(text)?.[1];
 }
 
-export interface Sought
-  extends Pick<ActorClues, 'website' | 'email'>,
-    Pick<IdentityRecord, 'otherNames' | 'country'> {
-  readonly slug: string;
-  readonly name: string;
-  readonly formerNames?: readonly string[];
-  readonly siren: string | null;
-  readonly communeCode: string | null;
-}
-
-/** What the whole of a list says about one of its rows. */
-export interface ListClues {
-  /** The SIREN to which it gives several names. */
-  readonly sharedSirens: ReadonlySet<string>;
-  readonly sites: Pick<SiteBearers, 'isShared'>;
-}
-
 const noList: ListClues = { sharedSirens: new Set(), sites: new SiteBearers() };
-
-export interface Match {
-  readonly actor: KnownActor;
-  readonly reason: MatchReason;
-}
-
-type Compared = IdentityVerdict & { readonly actor: KnownActor; readonly isNamesake: boolean };
 
 /** A key that more actors have is not looked up, so that a row is never compared with the whole directory. */
 const comparedMax = 50;
 /** The same for a part of a name, which seldom finds anything. */
 const partBearersMax = 8;
-/** Of names, SIREN and websites together, for one actor. */
-const learntMax = 40;
 
-/** `doubts`: the listed actors that it may be instead, the likeliest first. */
-export type Recognised =
-  | {
-      readonly as: 'known';
-      readonly actor: KnownActor;
-      readonly remarks: readonly RowRemark[];
-      /** Absent when it is named by its slug. */
-      readonly reason?: MatchReason;
-      readonly doubts?: readonly Match[];
-    }
-  | { readonly as: 'new'; readonly remarks: readonly RowRemark[]; readonly doubts?: readonly Match[] }
-  | {
-      readonly as: 'refused';
-      readonly remarks: readonly RowRemark[];
-      readonly among?: readonly KnownActor[];
-    };
-
-const named = (actors: readonly KnownActor[]) => actors.slice(0, 5).map((one) => one.name);
-
-/**
- * Who a row is about: by the address of the profile, else by `compareIdentities` among the actors that share a key with it.
- * The actors are kept outside the heap. One that is found again is the same object, as long as the caller holds it.
- */
-export class ActorIndex {
-  readonly #actors = new PackedList<KnownActor>();
-  readonly #positions = { id: new NumbersByKey(), slug: new NumbersByKey(), key: new NumbersByKey() };
-  readonly #base: ActorIndex | undefined;
-  /** The ids of the base's actors that were replaced here, and their keys. Only the lengths of the lists are used. */
-  readonly #replaced = { id: new NumbersByKey(), key: new NumbersByKey() };
-  /** A row is often stored just after it was compared, and mostly says what its actor does: its identity is then read once. */
-  #last: KeyedRecord | undefined;
-
-  /** It answers as if the actors of `base` had been added first, by slug. They are not copied, and `base` is never changed. */
-  constructor(actors: readonly KnownActor[], base?: ActorIndex) {
-    this.#base = base;
-    for (const actor of actors) this.add(actor);
-  }
-
-  add(actor: KnownActor): void {
-    this.#actors.shared(this.#store(actor), actor);
-  }
-
-  /** The same for actors that the caller does not keep, which can then be freed at once. */
-  addCopies(actors: readonly KnownActor[]): void {
-    for (const actor of actors) this.#store(actor);
-  }
-
-  /** Puts `fresh` in the place of the actors with these ids. */
-  replace(ids: Iterable<string>, fresh: readonly KnownActor[]): void {
-    for (const id of ids) this.#remove(id);
-    this.addCopies(fresh);
-  }
-
-  /** Adds what a row says of an actor, so that the rows below are compared with that too. */
-  learn(actor: KnownActor, sought: Sought): void {
-    const given = recordOf(sought);
-    if (saysTheSame(actor, given)) return;
-    const learnt = {
-      ...actor,
-      names: [...new Set([...actor.names, ...given.names])],
-      sirens: [...new Set([...actor.sirens, ...given.sirens])],
-      websites: [...new Set([...(actor.websites ?? []), ...(given.websites ?? [])])],
-      communeCode: actor.communeCode ?? given.communeCode,
-    };
-    const count = clueCount(learnt);
-    if (count > clueCount(actor) && count <= learntMax) this.replace([actor.id], [learnt]);
-  }
-
-  withId(id: string): KnownActor | undefined {
-    return this.#all('id', id).at(-1);
-  }
-
-  /** Its own slug, or that of a profile merged into it. */
-  withSlug(slug: string): KnownActor | undefined {
-    return this.#all('slug', slug).at(-1);
-  }
-
-  /** Every actor, in no particular order. */
-  *[Symbol.iterator](): Generator<KnownActor> {
-    for (const actor of this.#base ?? []) if (!this.#isReplaced(actor.id)) yield actor;
-    for (let position = 0; position < this.#actors.length; position += 1) {
-      const actor = this.#actors.at(position);
-      if (actor && this.#positions.id.get(actor.id).includes(position)) yield actor;
-    }
-  }
-
-  slugs(): ReadonlySet<string> {
-    const slugs = new Set<string>();
-    for (const actor of this) for (const slug of [actor.slug, ...actor.aliases]) slugs.add(slug);
-    return slugs;
-  }
-
+/** Who a row is about: by the address of the profile, else by `compareIdentities` among the actors that share a key with it. */
+export class ActorIndex extends ActorStore {
   /** Those, in any state, that have this name or SIREN, by slug; `withDoubts`, also those that it may be. */
   matching(clues: ActorClues, withDoubts = false): KnownActor[] {
     const sought = soughtOf(clues);
@@ -202,67 +55,19 @@ export class ActorIndex {
     return [...all].sort((a, b) => (a.slug < b.slug ? -1 : 1));
   }
 
-  #store(actor: KnownActor): number {
-    const position = this.#actors.add(actor);
-    this.#eachKey(actor, (index, key) => index.add(key, position));
-    return position;
-  }
-
-  #remove(id: string): void {
-    for (const position of this.#positions.id.get(id)) {
-      const actor = this.#actors.at(position);
-      if (actor) this.#eachKey(actor, (index, key) => index.remove(key, position));
-    }
-    const inBase = this.#base?.withId(id);
-    if (!inBase || this.#isReplaced(id)) return;
-    this.#replaced.id.add(id, 0);
-    for (const key of this.#read(inBase).keys) this.#replaced.key.add(key, 0);
-  }
-
-  #eachKey(actor: KnownActor, visit: (index: NumbersByKey, key: string) => void): void {
-    visit(this.#positions.id, actor.id);
-    for (const slug of [actor.slug, ...actor.aliases]) visit(this.#positions.slug, slug);
-    for (const key of this.#read(actor).keys) visit(this.#positions.key, key);
-  }
-
-  #read(record: IdentityRecord): KeyedRecord {
-    if (this.#last && saysTheSame(this.#last.record, record)) return this.#last;
-    const identity = identityOf(record);
-    this.#last = { record, identity, keys: identityKeys(identity) };
-    return this.#last;
-  }
-
   #isShared(address: string): boolean {
     const key = `site ${address}`;
-    const count = this.#count(key);
+    const count = this.count(key);
     if (count <= siteNamesMax || count > comparedMax) return count > siteNamesMax;
-    return new Set(this.#all('key', key).map(({ name }) => nameKey(name))).size > siteNamesMax;
+    return new Set(this.all('key', key).map(({ name }) => nameKey(name))).size > siteNamesMax;
   }
 
   #namesakes(name: string): KnownActor[] {
-    return this.#all('key', `name ${nameKey(name)}`);
+    return this.all('key', `name ${nameKey(name)}`);
   }
 
   #bearers(siren: string | null): KnownActor[] {
-    return this.#all('key', `siren ${siren}`);
-  }
-
-  #all(by: 'id' | 'slug' | 'key', key: string): KnownActor[] {
-    const own = this.#positions[by]
-      .get(key)
-      .map((position) => present(this.#actors.shared(position), 'a key names an actor'));
-    if (!this.#base) return own;
-    const kept = this.#base.#all(by, key).filter(({ id }) => !this.#isReplaced(id));
-    return kept.sort((a, b) => (a.slug < b.slug ? -1 : 1)).concat(own);
-  }
-
-  #count(key: string): number {
-    const inBase = this.#base ? this.#base.#count(key) : 0;
-    return this.#positions.key.count(key) + (inBase === 0 ? 0 : inBase - this.#replaced.key.count(key));
-  }
-
-  #isReplaced(id: string): boolean {
-    return this.#replaced.id.count(id) > 0;
+    return this.all('key', `siren ${siren}`);
   }
 
   /** Who a link names, with those who were withdrawn when nobody listed answers. */
@@ -308,7 +113,7 @@ export class ActorIndex {
     const at = (key: string | null): KnownActor[] =>
       key === null || this.#isShared(key)
         ? []
-        : this.#all('key', `site ${key}`).filter((one) => isListed(one) && websiteKeys(one).includes(key));
+        : this.all('key', `site ${key}`).filter((one) => isListed(one) && websiteKeys(one).includes(key));
     const sites = website ? at(websiteKey(website)) : [];
     if (sites.length > 0 || !email) return { by: 'website', actors: sites };
     const ids = contacts.get(email.trim().toLowerCase()) ?? [];
@@ -345,24 +150,24 @@ export class ActorIndex {
   }
 
   #compare(sought: Sought, list: ListClues): Compared[] {
-    const { identity, keys } = this.#read(recordOf(sought));
+    const { identity, keys } = this.read(recordOf(sought));
     const actors = new Set<KnownActor>();
     for (const own of keys)
       for (const key of soughtKeys(own)) {
-        const count = this.#count(key);
+        const count = this.count(key);
         const max = key.startsWith('part') ? partBearersMax : comparedMax;
-        if (count > 0 && count <= max) for (const one of this.#all('key', key)) actors.add(one);
+        if (count > 0 && count <= max) for (const one of this.all('key', key)) actors.add(one);
       }
     const context: IdentityContext = {
       isShared: (address) => list.sites.isShared(address) || this.#isShared(address),
       sirenBearers: (siren) => {
-        const count = this.#count(`siren ${siren}`);
+        const count = this.count(`siren ${siren}`);
         const bearers = count > comparedMax ? count : listedFirst(this.#bearers(siren)).length;
         return bearers + Number(list.sharedSirens.has(siren));
       },
     };
     return [...actors].map((actor) => {
-      const other = this.#read(actor).identity;
+      const other = this.read(actor).identity;
       const isNamesake = compareNames(identity, other) === 'equal';
       return { ...compareIdentities(identity, other, context), actor, isNamesake };
     });
@@ -402,75 +207,6 @@ export class ActorIndex {
   }
 }
 
-function recordOf(sought: Sought): IdentityRecord {
-  const { name, formerNames = [], otherNames, siren, website, communeCode, country } = sought;
-  const [sirens, websites] = [siren === null ? [] : [siren], website ? [website] : []];
-  return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode, country };
-}
-
-interface KeyedRecord {
-  readonly record: IdentityRecord;
-  readonly identity: Identity;
-  readonly keys: readonly string[];
-}
-
-function saysTheSame(a: IdentityRecord, b: IdentityRecord): boolean {
-  if (a.name !== b.name || a.communeCode !== b.communeCode || (a.country ?? null) !== (b.country ?? null))
-    return false;
-  return (['names', 'otherNames', 'sirens', 'websites'] as const).every((list) => {
-    const [some, others] = [a[list] ?? [], b[list] ?? []];
-    return some.every((one) => others.includes(one)) && others.every((one) => some.includes(one));
-  });
-}
-
-function clueCount({ names, sirens, websites = [], communeCode }: KnownActor): number {
-  return new Set(names).size + sirens.length + websites.length + Number(communeCode !== null);
-}
-
-type Matching = Compared & { readonly is: 'same' | 'ask' };
-
-function isMatch(one: Compared): one is Matching {
-  return one.is !== 'different';
-}
-
-function byStrength(a: Matching, b: Matching): number {
-  const reason = identityReasons.indexOf(a.reason) - identityReasons.indexOf(b.reason);
-  const state = Number(isListed(b.actor)) - Number(isListed(a.actor));
-  return reason || state || Number(b.isNamesake) - Number(a.isNamesake);
-}
-
-/** Those that are the same for the strongest reason. Another website does not bring back one that was archived or asked to leave. */
-function strongestMatches(compared: readonly Compared[]): Matching[] {
-  const hasListed = compared.some(({ actor, isNamesake }) => isNamesake && isListed(actor));
-  const same = compared.filter(isMatch).filter(({ is, reason, actor, isNamesake }) => {
-    if (isListed(actor) || reason === 'SIREN' || reason === 'WEBSITE') return is === 'same';
-    return !hasListed && (is === 'same' || (isNamesake && reason === 'OTHER_WEBSITE'));
-  });
-  const [best] = same.sort(byStrength);
-  return best ? same.filter((one) => byStrength(one, best) === 0) : [];
-}
-
-/** Among namesakes, a name is enough only if the others have another website. */
-function isAlone([first, second]: readonly Matching[], compared: readonly Compared[]): boolean {
-  if (second || first?.reason !== 'NAME') return !second;
-  return !compared.some(
-    (one) => one !== first && one.isNamesake && isListed(one.actor) && one.reason !== 'OTHER_WEBSITE',
-  );
-}
-
-function newcomerRemarks(compared: readonly Compared[]): RowRemark[] {
-  const names = (isMeant: (one: Compared) => boolean): string[] =>
-    named(listedFirst(compared.filter(isMeant).map(({ actor }) => actor)));
-  const bearers = names(({ reason }) => reason === 'SHARED_SIREN');
-  if (bearers.length > 0) return [{ code: 'SIREN_SHARED', field: 'siren', actors: bearers }];
-  const namesakes = names(({ isNamesake }) => isNamesake);
-  return namesakes.length > 0 ? [{ code: 'HOMONYM', field: 'name', actors: namesakes }] : [];
-}
-
-function isListed({ state }: KnownActor): boolean {
-  return state === 'listed';
-}
-
 function websiteKeys({ websites = [] }: KnownActor): string[] {
   return websites.flatMap((website) => websiteKey(website) ?? []);
 }
@@ -505,10 +241,4 @@ function hasOtherSiren({ sirens }: KnownActor, { siren }: Sought): boolean {
 function known(actor: KnownActor, remarks: readonly RowRemark[] = []): Extract<Recognised, { as: 'known' }> {
   const back: RowRemark[] = actor.state === 'withdrawn' ? [{ code: 'LISTED_AGAIN' }] : [];
   return { as: 'known', actor, remarks: [...remarks, ...back] };
-}
-
-/** Those who are listed; who was withdrawn is found again only when nobody listed answers. */
-function listedFirst(actors: readonly KnownActor[]): readonly KnownActor[] {
-  const listed = actors.filter((one) => one.state === 'listed');
-  return listed.length > 0 ? listed : actors;
 }

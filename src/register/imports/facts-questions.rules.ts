@@ -8,8 +8,9 @@ import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
-import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
+import type { ActorClues, FoundActor } from '../actors/known-actor.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
+import { companyQuestion } from './facts/find-company.rules.ts';
 import {
   anotherCompany,
   askNewCompanies,
@@ -18,7 +19,6 @@ import {
 } from './facts/new-companies.rules.ts';
 import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './facts/row-company.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
-import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
 import { columnsOf, locationReader } from './perimeter/questions.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';

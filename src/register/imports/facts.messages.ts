@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { factFaultWords } from '../company-facts/messages.ts';
+import type { RowFaultCode } from './facts/left-out.rules.ts';
 import type { Outcome } from './facts/outcomes.rules.ts';
-import type { RowFaultCode } from './facts-plan.rules.ts';
 
 export const factImportWords = {
   title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },

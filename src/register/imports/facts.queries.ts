@@ -16,19 +16,14 @@ import { absenceOf, perimeterOf } from '../places/in-perimeter.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { readChoices } from '../publishing/queries.ts';
 import { removedFacts } from './changes/removed.queries.ts';
+import type { Directory } from './facts/find-company.rules.ts';
+import { LeftOut } from './facts/left-out.rules.ts';
 import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
 import { readStoredList } from './facts/parts.queries.ts';
+import { type FactsDraft, readFileFacts } from './facts/read-rows.rules.ts';
 import { localSitesOf } from './facts/row-company.rules.ts';
 import { townContext } from './facts/towns.queries.ts';
-import {
-  type Directory,
-  type FactsDraft,
-  type FactsPlan,
-  type FactsRegister,
-  LeftOut,
-  planFacts,
-  readFileFacts,
-} from './facts-plan.rules.ts';
+import { type FactsPlan, type FactsRegister, planFacts } from './facts-plan.rules.ts';
 import type { FactsLayout } from './facts-table.rules.ts';
 import { factsGain } from './headline/queries.ts';
 import type { Headline } from './headline/rules.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { KnownActor } from '../actors/name-index.rules.ts';
+import type { KnownActor } from '../actors/known-actor.rules.ts';
 import { ActorIndex } from '../actors/name-index.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import type { ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';

@@ -4,13 +4,9 @@ import { plainWords } from '#kit/base/text.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
+import type { ContactOwners, KnownActor, Recognised } from '../actors/known-actor.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import {
-  ActorIndex,
-  type ContactOwners,
-  type KnownActor,
-  type Recognised,
-} from '../actors/name-index.rules.ts';
+import { ActorIndex } from '../actors/name-index.rules.ts';
 import {
   deniedValues,
   differenceOf,

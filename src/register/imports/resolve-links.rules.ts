@@ -1,5 +1,6 @@
 import { splitNames } from '#kit/imports/rows.ts';
-import type { ActorIndex, KnownActor } from '../actors/name-index.rules.ts';
+import type { KnownActor } from '../actors/known-actor.rules.ts';
+import type { ActorIndex } from '../actors/name-index.rules.ts';
 import type { NewTarget, PlannedLink, StandingLink } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import type { LinkTargets } from './links/targets.rules.ts';

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { actorIndex } from '../actors/finder.queries.ts';
-import type { KnownActor } from '../actors/name-index.rules.ts';
+import type { KnownActor } from '../actors/known-actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { outgoingLinks } from '../links/ends.queries.ts';
 import { nonCompanyIds } from '../links/names.queries.ts';

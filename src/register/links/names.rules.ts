@@ -1,7 +1,8 @@
 // Finds the organisation that a link names, by its name or its acronym.
 import { plainWords } from '#kit/base/text.ts';
 import { isSameOrganisation } from '../actors/identity.rules.ts';
-import type { ActorIndex, KnownActor } from '../actors/name-index.rules.ts';
+import type { KnownActor } from '../actors/known-actor.rules.ts';
+import type { ActorIndex } from '../actors/name-index.rules.ts';
 
 export interface TargetName {
   readonly name: string;

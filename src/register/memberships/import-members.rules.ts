@@ -9,7 +9,7 @@ import { nameKey } from '#kit/imports/person-names.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { nameSettler } from '../actors/doubtful-names.rules.ts';
-import type { ActorClues } from '../actors/name-index.rules.ts';
+import type { ActorClues } from '../actors/known-actor.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { hasExactName, type Member, MemberIndex, type Membership } from './rules.ts';
 

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { actorIndex } from '../actors/finder.queries.ts';
-import type { KnownActor } from '../actors/name-index.rules.ts';
+import type { KnownActor } from '../actors/known-actor.rules.ts';
 import type { Rate } from '../companies/settings.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';

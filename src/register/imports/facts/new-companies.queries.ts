@@ -9,12 +9,13 @@ import { isNotLocal, type NotLocalCode, type RowCode } from '../../model/import-
 import type { Located } from '../../places/in-perimeter.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
-import { type Directory, type FactsDraft, readFileFacts, rowIdentity } from '../facts-plan.rules.ts';
 import { type ImportPlan, planOfImport } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
+import { type Directory, rowIdentity } from './find-company.rules.ts';
 import { filledProfiles, missingCells } from './missing-values.queries.ts';
+import { type FactsDraft, readFileFacts } from './read-rows.rules.ts';
 
 export interface CompanyRows {
   readonly columns: readonly MappedColumn[];

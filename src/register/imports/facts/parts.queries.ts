@@ -2,8 +2,8 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
-import type { FactFileFault } from '../facts-plan.rules.ts';
 import type { RowFault, TableRow } from '../facts-table.rules.ts';
+import type { FactFileFault } from './left-out.rules.ts';
 
 /** The items of each list: see the migration of `register.company_fact_import_part`. */
 export interface StoredLists {

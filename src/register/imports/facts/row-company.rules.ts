@@ -1,5 +1,5 @@
 // Which listed company a row of facts is about, given where the row puts it.
-import type { ActorClues, FoundActor } from '../../actors/name-index.rules.ts';
+import type { ActorClues, FoundActor } from '../../actors/known-actor.rules.ts';
 import type { Counting } from '../../core/counting.rules.ts';
 import { type CountedPerimeter, townSide } from '../../places/in-perimeter.rules.ts';
 import type { RowLocation } from '../perimeter/side.rules.ts';

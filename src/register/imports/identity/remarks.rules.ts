@@ -1,5 +1,5 @@
 // How a row says who it was taken for, or who it may be.
-import type { Match, Recognised, Sought } from '../../actors/name-index.rules.ts';
+import type { Match, Recognised, Sought } from '../../actors/known-actor.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';

@@ -2,7 +2,8 @@
 
 import { splitNames } from '#kit/imports/rows.ts';
 import { isSameOrganisation } from '../../actors/identity.rules.ts';
-import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
+import type { KnownActor } from '../../actors/known-actor.rules.ts';
+import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import type { Kind } from '../../core/vocabulary.rules.ts';
 import {
   abbreviates,

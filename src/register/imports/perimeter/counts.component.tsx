@@ -7,8 +7,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { factWords } from '../../company-facts/messages.ts';
 import { notLocalCodes, type RowCode } from '../../model/import-row.rules.ts';
+import type { FactFileFault, LeftOut } from '../facts/left-out.rules.ts';
 import { factImportWords, rowFaultWords } from '../facts.messages.ts';
-import type { FactFileFault, LeftOut } from '../facts-plan.rules.ts';
 import { importPerimeterWords } from './messages.ts';
 
 interface Props {

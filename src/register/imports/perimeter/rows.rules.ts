@@ -1,7 +1,8 @@
 // Applies the team's answers about the perimeter to a list's rows, once it is known who each is about.
 import { type LazySequence, withPauses } from '#kit/base/sequence.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
-import type { ActorIndex, KnownActor } from '../../actors/name-index.rules.ts';
+import type { KnownActor } from '../../actors/known-actor.rules.ts';
+import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import type { LocalRows } from '../../model/import-fields.rules.ts';
 import type { NotLocalCode, RowRemark } from '../../model/import-row.rules.ts';
 import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';

@@ -2,7 +2,8 @@
 import { sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { ActorIndex, type KnownActor, type Match } from '../../actors/name-index.rules.ts';
+import type { KnownActor, Match } from '../../actors/known-actor.rules.ts';
+import { ActorIndex } from '../../actors/name-index.rules.ts';
 import { SiteBearers } from '../../actors/site-bearers.rules.ts';
 import { owned, type Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
