@@ -6,7 +6,7 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { choiceFaultWords } from './messages.ts';
 import { headingsOf, withUnit } from './propose.ts';
-import { isFromProgram } from './questions.ts';
+import { isFromProgram, shownField } from './questions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { unitPowers } from './units.ts';
 import type { UnknownValue } from './values.ts';
@@ -22,9 +22,6 @@ export interface ChoiceFault {
 export function questionFault(field: string, sentence: Said = choiceFaultWords.unanswered): ChoiceFault {
   return { field, sentence, isQuestion: true };
 }
-
-/** Sent by the form: the fields of the open questions that it showed. */
-export const shownField = 'shown';
 
 /** The faults to report. A question that the sent form did not show is none, except for a program. */
 export function reportedFaults(faults: readonly ChoiceFault[], sent: Form | undefined): ChoiceFault[] {

@@ -31,6 +31,8 @@ export interface ImportQuestion {
   readonly unasked?: string | undefined;
   /** For a question that came with `asksChangesField`: the answer of a form without that field. */
   readonly withoutChanges?: string | undefined;
+  /** The answer of a sent form that did not show this question. */
+  readonly ifNotShown?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
   readonly remembered?: boolean;
 }
@@ -57,6 +59,8 @@ export const asksAmountsField = 'asksAmounts';
 export const asksRefusalsField = 'asksRefusals';
 /** Sent by the forms that ask which list a file replaces, and about doubtful names, contradicting towns, closed companies and schools. */
 export const asksChangesField = 'asksChanges';
+/** Sent by the form: the fields of the open questions that it showed. */
+export const shownField = 'shown';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
 
@@ -113,6 +117,7 @@ export class Questions {
       this.#form?.text(asksAmountsField) === '' ? question.unasked : undefined,
       this.#form?.text(asksChangesField) === '' ? question.withoutChanges : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
+      this.#form?.text(shownField).split(' ').includes(name) === false ? question.ifNotShown : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))
       .find((answer) =>
@@ -124,9 +129,14 @@ export class Questions {
   }
 
   /** Rewords a question, if it was asked, with what a later step found. */
-  relabel(name: string, label: Said): void {
+  reword(name: string, words: Pick<ImportQuestion, 'label' | 'hint'>): void {
     const asked = this.#asked.get(name);
-    if (asked) this.#asked.set(name, { ...asked, label });
+    if (asked) this.#asked.set(name, { ...asked, ...words });
+  }
+
+  /** Takes back a question that a later step made pointless. */
+  withdraw(name: string): void {
+    this.#asked.delete(name);
   }
 
   get asked(): readonly AskedQuestion[] {

@@ -136,7 +136,7 @@ interface KeyedRecord {
 function saysTheSame(a: IdentityRecord, b: IdentityRecord): boolean {
   if (a.name !== b.name || a.communeCode !== b.communeCode || (a.country ?? null) !== (b.country ?? null))
     return false;
-  return (['names', 'otherNames', 'sirens', 'websites'] as const).every((list) => {
+  return (['names', 'otherNames', 'sirens', 'websites', 'departments'] as const).every((list) => {
     const [some, others] = [a[list] ?? [], b[list] ?? []];
     return some.every((one) => others.includes(one)) && others.every((one) => some.includes(one));
   });

@@ -5,6 +5,7 @@ import { isSlip, letterDistance } from '#sirene/public.ts';
 import type { IdentityReason } from '../model/identity.rules.ts';
 import { addressesOf, readSite, type Site } from './domains.rules.ts';
 import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
+import { type InitialsKeys, initialsKeys } from './initials.rules.ts';
 
 /** What a profile or a row says about who it is. */
 export interface IdentityRecord {
@@ -18,6 +19,8 @@ export interface IdentityRecord {
   readonly communeCode: string | null;
   /** Stands for the town of an organisation abroad. */
   readonly country?: string | null | undefined;
+  /** Stand for the town of a row that gives only a department, a region or a postcode. */
+  readonly departments?: readonly string[] | undefined;
 }
 
 /** The same, ready to be compared. Names are keys. */
@@ -31,6 +34,8 @@ export interface Identity {
   readonly sirens: readonly string[];
   readonly sites: readonly Site[];
   readonly town: string | null;
+  readonly departments: readonly string[];
+  readonly initials: readonly InitialsKeys[];
 }
 
 export function identityOf(record: IdentityRecord): Identity {
@@ -56,6 +61,8 @@ export function identityOf(record: IdentityRecord): Identity {
     sirens: record.sirens,
     sites: record.websites?.map(readSite).filter((site) => site !== null) ?? [],
     town: record.communeCode ?? (record.country === 'FR' ? null : (record.country ?? null)),
+    departments: record.departments ?? [],
+    initials: spellings.map(initialsKeys),
   };
 }
 
@@ -88,7 +95,7 @@ export function compareIdentities(a: Identity, b: Identity, context: IdentityCon
     return { is: bearers <= sirenBearersMax ? 'ask' : 'different', reason: 'SHARED_SIREN' };
   }
   const sites = compareSites(a, b, context);
-  const isElsewhere = a.town !== null && b.town !== null && a.town !== b.town;
+  const isElsewhere = isAwayFrom(a, b) || isAwayFrom(b, a);
   if (a.sirens.length > 0 && b.sirens.length > 0) {
     // One may have bought the other, or have been registered again.
     const isAlike = sites === 'same' || (names !== 'unrelated' && sites !== 'different' && !isElsewhere);
@@ -103,6 +110,13 @@ export function compareIdentities(a: Identity, b: Identity, context: IdentityCon
   if (isDomainOf(a, b, context) || isDomainOf(b, a, context)) return { is: 'ask', reason: 'NAME_IS_DOMAIN' };
   if (names === 'core' && !isElsewhere) return { is: 'ask', reason: 'CORE_NAME' };
   return isMisspelt(a, b) ? { is: 'ask', reason: 'SPELLING' } : { is: 'different', reason: 'NOTHING_SHARED' };
+}
+
+/** Whether one has a town, and the other has another town, or a department or a region without it. */
+function isAwayFrom({ town }: Identity, other: Identity): boolean {
+  if (town === null) return false;
+  if (other.town !== null) return town !== other.town;
+  return other.departments.length > 0 && !other.departments.some((code) => town.startsWith(code));
 }
 
 /** A long name's beginning and end, with its town: one wrong letter leaves one of the two whole. */
@@ -162,7 +176,7 @@ const distinctiveLength = 7;
 
 /** Whether one name in two French towns is one company: the name is long, and the only website is named after it. */
 function hasMoved(a: Identity, b: Identity): boolean {
-  const isInFrance = [a, b].every(({ town }) => /\d/.test(town ?? ''));
+  const isInFrance = [a, b].every(({ town, departments }) => /\d/.test(town ?? departments.join()));
   const names = a.names.filter((name) => name.length >= distinctiveLength && b.names.includes(name));
   return isInFrance && [...a.sites, ...b.sites].some((site) => overlap(namesOfSite(site, []), names));
 }
@@ -195,7 +209,15 @@ export function compareNames(a: Identity, b: Identity): NameAgreement {
   if (a.names.includes(b.name) || b.names.includes(a.name))
     return overlap(a.spellings.map(hasPlus), b.spellings.map(hasPlus)) ? 'equal' : 'core';
   if (overlap([...a.names, ...a.otherNames], b.names) || overlap(b.otherNames, a.names)) return 'other name';
-  return overlap(a.cores, b.names) || overlap(b.cores, a.names) ? 'core' : 'unrelated';
+  return shortens(a, b) || shortens(b, a) ? 'core' : 'unrelated';
+}
+
+/** Whether the first name is a part of the second, or has initials for some of its words. */
+function shortens(a: Identity, b: Identity): boolean {
+  return (
+    overlap(b.cores, a.names) ||
+    a.initials.some(({ short }) => b.initials.some(({ long }) => overlap(short, long)))
+  );
 }
 
 /** From the strongest. `same domain`: one is a part of the other's site. `same label`: as in orvalys.fr and orvalys.com. */
@@ -229,13 +251,25 @@ function isDomainOf(named: Identity, other: Identity, { isShared }: IdentityCont
 }
 
 /** An index finds every record that the rule may pair with this one under the `soughtKeys` of these keys. */
-export function identityKeys({ names, otherNames, cores, sirens, sites, town }: Identity): string[] {
+export function identityKeys({
+  names,
+  otherNames,
+  cores,
+  initials,
+  sirens,
+  sites,
+  town,
+}: Identity): string[] {
   const keys = sirens.map((siren) => `siren ${siren}`);
   keys.push(...spellingKeys({ name: names[0] ?? '', town }));
   // With its town, a name that very many have still finds a few.
   for (const name of names) keys.push(`name ${name}`, `town ${town} ${name}`);
   for (const name of otherNames) addOnce(keys, `name ${name}`);
   for (const core of cores) addOnce(keys, `core ${core}`);
+  for (const { short, long } of initials) {
+    for (const key of short) addOnce(keys, `short ${key}`);
+    for (const key of long) addOnce(keys, `long ${key}`);
+  }
   for (const site of sites) {
     for (const address of addressesOf(site)) addOnce(keys, `site ${address}`);
     for (const core of namesOfSite(site, names)) if (!names.includes(core)) addOnce(keys, `core ${core}`);
@@ -243,8 +277,10 @@ export function identityKeys({ names, otherNames, cores, sirens, sites, town }: 
   return keys;
 }
 
-/** A name meets names and cores, a core meets names, and any other key meets itself. */
+/** A name meets names and cores, a core meets names, initials meet the words that they stand for, and any other key meets itself. */
 export function soughtKeys(key: string): string[] {
   if (key.startsWith('name')) return [key, `core${key.slice(4)}`];
+  if (key.startsWith('short')) return [`long${key.slice(5)}`];
+  if (key.startsWith('long')) return [`short${key.slice(4)}`];
   return [key.startsWith('core') ? `name${key.slice(4)}` : key];
 }

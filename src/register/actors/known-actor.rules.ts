@@ -1,7 +1,9 @@
 // What an organisation is looked up by, and what a look-up answers.
+import { plainWords } from '#kit/base/text.ts';
 import type { MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import type { IdentityRecord } from './identity.rules.ts';
+import { nameKey } from './identity-names.rules.ts';
 import type { SiteBearers } from './site-bearers.rules.ts';
 
 /** What an actor of the register is recognised by. */
@@ -18,6 +20,8 @@ export interface KnownActor extends IdentityRecord {
   /** The addresses of profiles merged into it: a list that still carries one is about this actor. */
   readonly aliases: readonly string[];
   readonly communeCode: string | null;
+  /** Set for a laboratory, a school, an incubator and the like. */
+  readonly isNotCompany?: boolean;
 }
 
 /** What a row or a form says about an organisation. Anything may be blank. */
@@ -30,6 +34,9 @@ export interface ActorClues {
   readonly email?: string | null | undefined;
   readonly communeCode?: string | null | undefined;
   readonly country?: string | null | undefined;
+  readonly departments?: readonly string[] | undefined;
+  /** It is a company, so it is not the laboratory or the school that has its name as an acronym. */
+  readonly isCompany?: boolean | undefined;
   /** The caller can ask, so a variant of the name is a candidate too. */
   readonly withDoubts?: boolean;
 }
@@ -45,7 +52,7 @@ export interface FoundActor {
 export type ContactOwners = ReadonlyMap<string, readonly string[]>;
 
 export interface Sought
-  extends Pick<ActorClues, 'website' | 'email'>,
+  extends Pick<ActorClues, 'website' | 'email' | 'departments' | 'isCompany'>,
     Pick<IdentityRecord, 'otherNames' | 'country'> {
   readonly slug: string;
   readonly name: string;
@@ -87,8 +94,28 @@ export function isListed({ state }: KnownActor): boolean {
   return state === 'listed';
 }
 
+/** Whether this name is one word, and only another name of an organisation that is no company. */
+export function isAcronymOf(name: string, actor: KnownActor): boolean {
+  if (!actor.isNotCompany || name.includes(' ')) return false;
+  const key = nameKey(name);
+  return (
+    actor.names.some((one) => nameKey(one) === key) &&
+    !plainWords(actor.name).split(' ').includes(key) &&
+    nameKey(actor.name) !== key
+  );
+}
+
 export function recordOf(sought: Sought): IdentityRecord {
-  const { name, formerNames = [], otherNames, siren, website, communeCode, country } = sought;
+  const { name, formerNames = [], otherNames, siren, website, communeCode, country, departments } = sought;
   const [sirens, websites] = [siren === null ? [] : [siren], website ? [website] : []];
-  return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode, country };
+  return {
+    name,
+    names: [name, ...formerNames],
+    otherNames,
+    sirens,
+    websites,
+    communeCode,
+    country,
+    departments,
+  };
 }

@@ -12,6 +12,7 @@ import { type Those, thoseInBatches } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
+import { isCompanyKind } from '../figure-data/fact.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import type { KnownActor } from './known-actor.rules.ts';
 import { ActorIndex } from './name-index.rules.ts';
@@ -185,6 +186,7 @@ interface Row {
   readonly slug: string;
   readonly state: KnownActor['state'];
   readonly name: string;
+  readonly kind: string;
   readonly commune_code: string | null;
   readonly country: string | null;
   readonly names: readonly string[];
@@ -218,7 +220,7 @@ export async function readActorIndex(ctx: Reader): Promise<ActorIndex> {
 
 async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]> {
   const query = sql<Row>`
-    select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code, a.country,
+    select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.kind, a.commune_code, a.country,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       case when a.website is null then '{}' else coalesce(v.websites, '{}') end as websites,
       array(select m.slug from register.actor as m where m.survivor_id = a.id order by m.slug collate "C") as aliases
@@ -246,6 +248,7 @@ async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]>
     aliases: row.aliases,
     communeCode: row.commune_code,
     country: row.country,
+    ...(!isCompanyKind(row.kind) && { isNotCompany: true }),
   }));
 }
 

@@ -48,7 +48,7 @@ function isAddress(name: string, values: readonly { readonly field: string }[]):
 }
 
 /** Longer than names are, or with the verb and the full stop of somebody who explains. */
-function isSentence(name: string): boolean {
+export function isSentence(name: string): boolean {
   const words = name.split(/\s+/);
   if (name.length > 160 || name.includes('\n')) return true;
   const isSlogan = words.length <= 6 && /\p{Lu}\p{Ll}+!$/u.test(name);

@@ -19,6 +19,7 @@ import {
   type ActorClues,
   type ContactOwners,
   type FoundActor,
+  isAcronymOf,
   isListed,
   type KnownActor,
   type ListClues,
@@ -166,10 +167,13 @@ export class ActorIndex extends ActorStore {
         return bearers + Number(list.sharedSirens.has(siren));
       },
     };
-    return [...actors].map((actor) => {
+    return [...actors].map((actor): Compared => {
       const other = this.read(actor).identity;
       const isNamesake = compareNames(identity, other) === 'equal';
-      return { ...compareIdentities(identity, other, context), actor, isNamesake };
+      const verdict = compareIdentities(identity, other, context);
+      return sought.isCompany && verdict.reason === 'NAME' && isAcronymOf(sought.name, actor)
+        ? { is: 'ask', reason: 'OTHER_NAME', actor, isNamesake: false }
+        : { ...verdict, actor, isNamesake };
     });
   }
 
@@ -212,7 +216,7 @@ function websiteKeys({ websites = [] }: KnownActor): string[] {
 }
 
 /** A name that is really a link, a SIREN or an address counts as such. « Algolab.io » may be both a name and a website. */
-function soughtOf({ name, siren, website, email, communeCode, country }: ActorClues): Sought {
+function soughtOf({ name, siren, website, email, communeCode, ...clues }: ActorClues): Sought {
   const text = name?.trim() ?? '';
   const isAddress = /^\S+@\S+\.\S+$/.test(text);
   return {
@@ -222,7 +226,9 @@ function soughtOf({ name, siren, website, email, communeCode, country }: ActorCl
     website: website || (isAddress ? null : text),
     email: isAddress ? text : email,
     communeCode: communeCode ?? null,
-    country,
+    country: clues.country,
+    departments: clues.departments,
+    isCompany: clues.isCompany,
   };
 }
 

@@ -35,6 +35,7 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
 import { holdsDates, raisedField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
+import { isAboutBuyer } from './facts/acquisitions.rules.ts';
 import { suggestedKind } from './kinds/words.rules.ts';
 import { keptAddress } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
@@ -94,6 +95,21 @@ function isRecordDate(headings: readonly string[], rows: readonly SheetRow[], in
   const isTimed =
     cells.length > 0 && cells.every((cell) => /[ T](?!00?:00|12:00(?::00)? ?am)\d\d?:\d\d/i.test(cell));
   return isTimed || (isCrm && headingKey(headings[index] ?? '') === 'date de creation');
+}
+
+/** Hides from the guess the columns that describe a buyer, and not the row's organisation. Own columns stay. */
+function withoutBuyers(
+  fields: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): [fields: Fields, headings: readonly string[], rows: readonly SheetRow[]] {
+  const isHidden = headings.map((heading, at) => isAboutBuyer(heading) && !fields[at]?.startsWith('column:'));
+  const shown = (cells: readonly string[]): string[] => cells.map((cell, at) => (isHidden[at] ? '' : cell));
+  return [
+    fields.map((field, at) => (isHidden[at] ? null : field)),
+    shown(headings),
+    rows.map((row) => ({ ...row, cells: shown(row.cells) })),
+  ];
 }
 
 /** People are contacts and never the name, and a public field is suggested once. */
@@ -283,7 +299,8 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     needsEuros: true,
     fillers: [...organisationWords.split(', '), 'principal', 'main', 'officiel', 'official'],
     fieldOfHeading: (heading) => suggestedField(heading, own, terms.indicators),
-    review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
+    review: (fields, headings, rows) =>
+      review(target, ...withoutBuyers(fields, headings, rows), terms.thisYear),
     askFields: (columns, rows, ask) => askAmountColumns(target, terms.indicators, columns, rows, ask),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);

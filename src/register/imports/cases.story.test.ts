@@ -181,7 +181,8 @@ onPeople(
         ['contact_name', 'name', 'commune', 'column:number:new'],
       ],
     ] as const) {
-      const fields = proposals(await beginImport(lead, list));
+      const { path } = await beginImport(lead, list);
+      const fields = proposals(await lead.get(`${path}?contenu=actors`));
       assert.deepEqual(
         [0, 1, 2, 3].map((at) => fields[`c${at}`]),
         expected,

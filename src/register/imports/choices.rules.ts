@@ -82,9 +82,10 @@ export function repeatsCompanies(sheet: SheetHead, { columns, headerLine }: Choi
   const rows = sampleRows(sheet, headerLine)
     .map(({ cells }) => cells)
     .filter((cells) => cells[company] && cells[value] && cells[date]);
-  const repeats = [...Map.groupBy(rows, (cells) => headingKey(cells[company] ?? '')).values()].flatMap(
-    ([first, ...others]) =>
-      others.filter((cells) => cells[date] !== first?.[date] && cells[value] !== first?.[value]),
+  const repeats = [
+    ...Map.groupBy(rows, (cells) => cells[at('siren')] || headingKey(cells[company] ?? '')).values(),
+  ].flatMap(([first, ...others]) =>
+    others.filter((cells) => cells[date] !== first?.[date] && cells[value] !== first?.[value]),
   );
   return repeats.length > 0 && repeats.length * 10 >= rows.length;
 }

@@ -10,7 +10,7 @@ import { samplesOf } from '#kit/imports/column-values.ts';
 import { choiceWords, importRefusals } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { asksChangesField, isFromProgram } from '#kit/imports/questions.ts';
-import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
+import { answeredChoices, type Given, hasColumns, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
@@ -46,7 +46,10 @@ import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter, asksPerimeterField, perimeterFields } from './perimeter/questions.rules.ts';
 import { judgeImport } from './preview.actions.ts';
 import { looksLikeFacts } from './proposals/file-content.rules.ts';
+import { peopleFilePage } from './proposals/people.page.tsx';
+import { looksLikePeople } from './proposals/people.rules.ts';
 import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
+import { checksRowsField } from './proposals/row-checks.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
@@ -77,8 +80,11 @@ async function ownDraft(visit: Visit): Promise<Draft> {
   };
 }
 
-/** What the file holds: what a file with the same headings held, else what its headings suggest. */
-async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft): Promise<ImportTarget> {
+/** What the file holds: what a file with the same headings held, else what its columns suggest. */
+async function likeliestTarget(
+  { ctx }: Visit,
+  { one, actors, earlier }: Draft,
+): Promise<ImportTarget | 'people'> {
   const [asFacts, asActors] = [factsTarget, actors].map((target) =>
     proposeChoices(target, one.seen.sheets, {}, earlier),
   );
@@ -87,6 +93,7 @@ async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft):
     [asFacts, asActors].some(({ follows, isSameList }) => isSameList && follows === last),
   );
   if (same) return same.target === factsTarget.name ? factsTarget : actors;
+  if (looksLikePeople(asActors)) return 'people';
   if (repeatsCompanies(asFacts.sheet, asFacts.choices)) return factsTarget;
   if (!looksLikeFacts(asFacts, asActors.choices, actors, true)) return actors;
   const { sheet, choices } = asActors;
@@ -108,13 +115,17 @@ export async function reviewOf(
 ): Promise<Review> {
   const { form } = given;
   const asksChanges = form?.text(asksChangesField) !== '' && !isFromProgram(form);
-  const answers = { ...file.choices.answers, ...(asksChanges && { [asksChangesField]: 'yes' }) };
+  const answers = {
+    ...file.choices.answers,
+    ...(asksChanges && { [asksChangesField]: 'yes' }),
+    ...(asksChanges && form?.text(checksRowsField) !== '' && { [checksRowsField]: 'yes' }),
+  };
   const read = await reviewChoices(
     { ...file, choices: { ...file.choices, answers } },
     () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
     given,
   );
-  const asked =
+  const facts =
     file.target === factsTarget
       ? await askAboutFacts(
           read,
@@ -123,7 +134,8 @@ export async function reviewOf(
           !form,
           asksChanges ? await townContext(ctx) : undefined,
         )
-      : read;
+      : undefined;
+  const asked = facts ?? read;
   const review = asksChanges ? await askReplaced(ctx, one, asked, form) : asked;
   if (asksChanges && file.target !== factsTarget) await askWhoCounts(review);
   if (asksChanges && file.target !== factsTarget) askLinkTargets(review);
@@ -136,6 +148,8 @@ export async function reviewOf(
   const index = perimeter.length > 0 ? await actorIndex(ctx) : null;
   return askPerimeter(review, {
     perimeter,
+    companies: facts?.companies,
+    areColumnsSent: hasColumns(form),
     title: `${one.fileName} ${one.source.title}`,
     isListed: (name) => index?.named(name).some(({ state }) => state !== 'withdrawn') ?? false,
   });
@@ -201,6 +215,7 @@ export const showColumns: Screen = async (visit) => {
   const named = query.get('contenu') ?? made?.target;
   const target =
     [actors, factsTarget].find(({ name }) => name === named) ?? (await likeliestTarget(visit, draft));
+  if (target === 'people') return peopleFilePage(visit, one);
   const sheetName = query.get('feuille') ?? made?.sheet;
   // The header's line belongs to the sheet on which it was chosen.
   const line = (query.get('depuis') ?? sheetName) === sheetName ? Number(query.get('entete')) : 0;
@@ -317,6 +332,7 @@ async function draw(
         [asksVisibilityField]: 'yes',
         [asksPerimeterField]: 'yes',
         [asksChangesField]: 'yes',
+        [checksRowsField]: 'yes',
       },
     },
     actions: [

@@ -10,19 +10,31 @@ import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ActorClues, FoundActor } from '../actors/known-actor.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
-import { companyQuestion } from './facts/find-company.rules.ts';
+import { namesBuyers } from './facts/acquisitions.rules.ts';
+import { companyQuestion, namesNoCompany } from './facts/find-company.rules.ts';
 import {
   anotherCompany,
   askNewCompanies,
   candidatesOffered,
+  countCompany,
   mayBeUnlisted,
+  type NewCompanyCounts,
+  noCompanies,
+  undecidedCompany,
 } from './facts/new-companies.rules.ts';
-import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './facts/row-company.rules.ts';
+import {
+  likelyCompany,
+  localSiteAnswer,
+  type RowCompany,
+  rowCompany,
+  type TownContext,
+} from './facts/row-company.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
 import { columnsOf, locationReader } from './perimeter/questions.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import { withYear } from './proposals/figure-years.rules.ts';
+import { checksRowsField } from './proposals/row-checks.rules.ts';
 
 const words = {
   company: (name: string): Said => ({
@@ -42,6 +54,10 @@ const words = {
     fr: 'Une autre, qui n’est pas dans l’annuaire',
     en: 'Another one, which is not in the directory',
   },
+  undecided: {
+    fr: 'Je ne sais pas : la traiter comme une autre, et vérifier ce doublon plus tard',
+    en: 'Not sure: treat it as another one, and check this duplicate later',
+  },
   amounts: { fr: 'Où sont les montants ?', en: 'Where are the amounts?' },
   amountsHint: {
     fr: 'S’ils sont dans une colonne, choisissez-la ci-dessous.',
@@ -59,12 +75,13 @@ function askType({ sheet, choices, questions }: Review): string {
   const has = (field: string): boolean => choices.columns.some((one) => one.field === field);
   const isDoubtful = factsQuestions(sheet, choices).type;
   if (!isDoubtful && (!has('value') || has('type') || has('kind'))) return '';
+  const listsExits = choices.answers[checksRowsField] && namesBuyers(choices.columns);
   const answer = questions.ask({
     name: 'factType',
     label: words.factType,
     hint: words.factTypeHint,
     options: Object.entries(factTypes).map(([value, label]) => ({ value, label })),
-    suggested: isDoubtful ? undefined : 'round',
+    suggested: listsExits ? 'exit' : isDoubtful ? undefined : 'round',
   });
   return answer ?? '';
 }
@@ -78,7 +95,17 @@ interface Doubt {
   readonly place: RowLocation | undefined;
 }
 
-/** A local site is preselected only on a page that shows the question. */
+/** Only another town is reason enough to record, unasked, that two companies are not one. */
+function suggestedCompany({ cell, found, place }: Doubt, isShown: boolean): string | undefined {
+  const { candidates, otherTown, mayBeSite } = found;
+  const [name, website] = [cell('company'), cell('website')];
+  if (!mayBeUnlisted(name, website, found))
+    return mayBeSite && isShown ? `${localSiteAnswer}${candidates[0]?.slug}` : undefined;
+  if (otherTown || !isShown) return anotherCompany;
+  return likelyCompany(name, website, found, place)?.slug ?? undecidedCompany;
+}
+
+/** A listed company or a local site is preselected only on a page that shows the question. */
 function askCompany(
   { questions }: Review,
   { cell, found, place }: Doubt,
@@ -103,23 +130,35 @@ function askCompany(
       ...options,
       ...(mayBeSite ? [{ value: site, label: words.localSite }] : []),
       ...(mayBeAnother ? [{ value: anotherCompany, label: words.another }] : []),
+      ...(mayBeNew && !otherTown ? [{ value: undecidedCompany, label: words.undecided }] : []),
       { value: '-', label: words.noCompany },
     ],
-    suggested: mayBeNew ? anotherCompany : mayBeSite && isShown ? site : undefined,
+    suggested: suggestedCompany({ cell, found, place }, isShown),
     released: '-',
   });
 }
 
+/** Answers the companies that would be new, by where their rows put them. */
 async function askCompanies(
   review: Review,
   find: (clues: ActorClues) => FoundActor,
   isShown: boolean,
   towns: TownContext | undefined,
-): Promise<void> {
+): Promise<NewCompanyCounts> {
+  const isChecked = Boolean(review.choices.answers[checksRowsField]);
   const locate = towns && locationReader(columnsOf(review), towns.perimeter.codes);
   const places = new Map(review.choices.columns.map(({ field, index }) => [field, index]));
   const [met, names] = [new TextCounts(), new TextCounts()];
-  const unlisted = { count: 0, examples: [] as string[] };
+  const unlisted = noCompanies();
+  const bySide = {
+    inside: noCompanies(),
+    outside: noCompanies(),
+    unread: noCompanies(),
+    none: noCompanies(),
+  };
+  const countNew = (name: string, { side }: Pick<RowLocation, 'side'> = { side: 'none' }): void => {
+    if (names.add(`${side} ${name.toLowerCase()}`) === 0) countCompany(bySide[side], name);
+  };
   const doubts: Doubt[] = [];
   for await (const row of withPauses(review.rows)) {
     const { cells } = row;
@@ -133,26 +172,30 @@ async function askCompanies(
       email: cell('email'),
     };
     if (met.add([...Object.values(clues), place?.text].join('\n')) > 0) continue;
-    const found = rowCompany(find, clues, place, towns);
+    const found = rowCompany(find, { ...clues, isCompany: isChecked }, place, towns);
     if (found.actor !== null || isSummaryRow(cells)) continue;
-    if (mayBeUnlisted(clues.name, clues.website, found) && names.add(clues.name.toLowerCase()) === 0) {
-      unlisted.count += 1;
-      if (unlisted.count <= 3) unlisted.examples.push(clues.name.slice(0, 60).toWellFormed());
-    }
+    if (isChecked && namesNoCompany(clues.name, clues.siren)) continue;
+    const mayBeNew = mayBeUnlisted(clues.name, clues.website, found);
+    if (mayBeNew && names.add(clues.name.toLowerCase()) === 0) countCompany(unlisted, clues.name);
     // A wrong SIREN is a fault of the row.
     const isDoubtful =
       found.otherTown || found.candidates.some((one) => clues.siren === '' || one.sirens.length === 0);
     if (isDoubtful && cell('slug') === '' && doubts.length < companiesAskedMax)
       doubts.push({ cell, found, place });
+    else if (mayBeNew) countNew(clues.name, place);
   }
   askNewCompanies(review, unlisted, isShown);
-  const others = doubts.filter((doubt) => askCompany(review, doubt, isShown) === anotherCompany);
+  const others = doubts.filter((doubt) =>
+    [anotherCompany, undecidedCompany].includes(askCompany(review, doubt, isShown) ?? ''),
+  );
+  for (const { cell, place } of others) countNew(cell('company'), place);
   // Where no other company is new, this answer raises that question.
   askNewCompanies(
     review,
     { count: others.length, examples: others.slice(0, 3).map(({ cell }) => cell('company')) },
     isShown,
   );
+  return bySide;
 }
 
 /** `isShown` is false when a form was sent, which may lead straight to the preview. */
@@ -162,7 +205,7 @@ export async function askAboutFacts(
   find: (clues: ActorClues) => FoundActor,
   isShown = true,
   towns?: TownContext,
-): Promise<Review> {
+): Promise<Review & { readonly companies: NewCompanyCounts }> {
   const { sheet, choices, questions } = review;
   const factType = askType(review);
   const year = isYearly(factType as FactType) ? {} : askYear(review, thisYear);
@@ -183,6 +226,6 @@ export async function askAboutFacts(
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
     return isUndated ? withYear(column, thisYear, questions.ask) : column;
   });
-  await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown, towns);
-  return { ...review, choices: { ...choices, columns, answers } };
+  const companies = await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown, towns);
+  return { ...review, companies, choices: { ...choices, columns, answers } };
 }

@@ -16,6 +16,7 @@ import { notCalculated } from '#kit/tables/sheet.ts';
 import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { NotLocalCode } from '../model/import-row.rules.ts';
+import { namesBuyers } from './facts/acquisitions.rules.ts';
 import { isProfileField } from './facts/profile-fields.rules.ts';
 import {
   type ColumnName,
@@ -28,6 +29,7 @@ import {
 } from './facts-target.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
+import { checksRowsField } from './proposals/row-checks.rules.ts';
 import { earlierVersions } from './versions/replaced.rules.ts';
 
 export interface FileColumn {
@@ -94,6 +96,10 @@ export interface FactsLayout {
   readonly renamedKinds?: readonly (readonly [text: string, code: FactKind | FactType])[];
   /** The type of the rows, when no column gives it. */
   readonly type?: FactType;
+  /** See `checksRowsField`. */
+  readonly checksRows?: boolean;
+  /** A column names the buyers, so an exit without a kind is an acquisition. */
+  readonly listsAcquisitions?: boolean;
   /** New accounts are confidential, unless their row says that they are not. */
   readonly hidesAccounts?: boolean;
   /** The year of the dates that have none. */
@@ -385,6 +391,10 @@ export async function factsTable(
     renamedKinds: builder.renamedKinds,
     type: isFactType(type) ? type : undefined,
     ...(choices.answers['accounts'] === 'confidential' && { hidesAccounts: true }),
+    ...(choices.answers[checksRowsField] && {
+      checksRows: true,
+      listsAcquisitions: namesBuyers(choices.columns),
+    }),
     year: choices.answers[monthsYearField],
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };

@@ -20,7 +20,13 @@ import type { SheetRow } from '#kit/tables/sheet.ts';
 import { namesNoSeries, parseFactKind, parseFactType } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
-import { withColumnsByValues } from './facts/column-values.rules.ts';
+import { isAboutBuyer, withBuyerColumns } from './facts/acquisitions.rules.ts';
+import {
+  holdsDealAmounts,
+  otherDateWords,
+  withColumnsByValues,
+  withDealColumns,
+} from './facts/column-values.rules.ts';
 import { profileFields } from './facts/profile-fields.rules.ts';
 import { namesYearRaised } from './proposals/figure-headings.rules.ts';
 
@@ -250,8 +256,6 @@ const kindsOfValues: Readonly<Record<string, TargetField['holds']>> = {
 
 const dealDateWords =
   /\b(?:closing|closed?|boucl|sign|annonc|announc|levee|tour|round|deal|invest|financement|funding|versement|realis|operation)/;
-const otherDateWords =
-  /\b(?:crea|cree|found|fond|modif|updat|maj|mise a jour|contact|rdv|relance|adhesion|saisi|ajout|added|source)/;
 
 /** The only column of dates that may date the amounts, when no heading names one; else -1. */
 function dealDateColumn(
@@ -262,7 +266,8 @@ function dealDateColumn(
   if (!fields.includes('value') || fields.includes('date') || fields.includes('year')) return -1;
   const [only = -1, other] = headings.flatMap((heading, index) => {
     const words = plainWords(heading);
-    const mayBe = !otherDateWords.test(words) && (fields.includes('kind') || dealDateWords.test(words));
+    const isDeal = fields.includes('kind') || holdsDealAmounts(samplesOf(rows, fields.indexOf('value')));
+    const mayBe = !otherDateWords.test(words) && (isDeal || dealDateWords.test(words));
     return fields[index] === null && mayBe && mostly('date', samplesOf(rows, index)) ? index : [];
   });
   return other === undefined ? only : -1;
@@ -291,7 +296,9 @@ function review(
   rows: readonly SheetRow[],
 ): (string | null)[] {
   const hasFigures = named.some((field) => isFactType(field) && field !== 'round');
-  const fields = withColumnsByValues(withoutCopies(named, headings), headings, rows, hasFigures);
+  const single = withBuyerColumns(withoutCopies(named, headings), headings, rows);
+  const valued = withColumnsByValues(single, headings, rows, hasFigures);
+  const fields = hasFigures ? valued : withDealColumns(valued, headings, rows);
   const namesTypes = (field: string | null, index: number): boolean => {
     const cells = field === null ? samplesOf(rows, index) : [];
     return cells.filter((cell) => parseFactType(cell) !== null).length * 2 > cells.length;
@@ -367,6 +374,7 @@ export const factsTarget: ImportTarget = {
   // Crunchbase's conversions and totals, the profit and the form of the accounts in INPI's files, and what Totem's export adds.
   // A column that names only seed rounds and series changes no total.
   ignores: (heading, cells) =>
+    isAboutBuyer(heading) ||
     cells.every((cell) => /^(?:seed|series_|late_stage)/.test(readTypeOrKind(cell) ?? '')) ||
     /\(in [A-Z]{3}\)$|^total .* currency$|^(?:type.bilan|r[ée]sultat.*(?:net|exploitation).*|party_actors|counted|disputed|source_\w+|read_on|licence)$/i.test(
       heading,

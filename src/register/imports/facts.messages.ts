@@ -82,6 +82,10 @@ export const factImportWords = {
   cell: { fr: 'Cellule', en: 'Cell' },
   cause: { fr: 'Cause', en: 'Cause' },
   outcome: { fr: 'Résultat', en: 'Result' },
+  withoutName: {
+    fr: 'Dont lignes sans nom d’entreprise lisible',
+    en: 'Of which rows with no readable company name',
+  },
   withoutValue: { fr: 'Lignes sans valeur, ignorées', en: 'Rows with no value, skipped' },
   setAside: { fr: 'Lignes ignorées (totaux ou notes)', en: 'Rows skipped (totals or notes)' },
   otherSheets: { fr: 'Feuilles ignorées', en: 'Sheets skipped' },
@@ -92,6 +96,10 @@ export const outcomeWords: Readonly<Record<Outcome, Said>> = {
   repeat: { fr: 'Doublon, compté une fois', en: 'Duplicate, counted once' },
   known: { fr: 'Déjà enregistré, ou répété dans le fichier', en: 'Already saved, or repeated in the file' },
   corrected: { fr: 'Corrige la version précédente', en: 'Corrects the previous version' },
+  redated: {
+    fr: 'Non importé : déjà enregistré à une autre date, avec le même tour et le même montant',
+    en: 'Not imported: already saved under another date, with the same stage and amount',
+  },
   hidden: { fr: 'Devient confidentiel', en: 'Becomes confidential' },
   removed: {
     fr: 'Non importé : corrigé ou retiré dans Totem',
@@ -152,6 +160,10 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   COMPANY_NOT_CREATED: {
     fr: 'Cette entreprise n’est pas créée : sa ligne n’a aucune valeur, elle a été archivée ou retirée, ou son nom demande une vérification. Au besoin, ajoutez-la à l’annuaire.',
     en: 'This company is not created: its row has no value, it was archived or removed, or its name needs checking. Add it to the directory if needed.',
+  },
+  NOT_A_NAME: {
+    fr: 'Ce texte ressemble à un titre d’article, à un code ou à une situation. Saisissez seulement le nom de l’entreprise, ou ajoutez-la d’abord à l’annuaire.',
+    en: 'This text looks like a headline, a code or an occupation. Enter only the company’s name, or add it to the directory first.',
   },
   COMPANY_AMBIGUOUS: {
     fr: 'Plusieurs organisations correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de l’organisation.',

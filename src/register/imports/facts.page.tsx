@@ -57,6 +57,7 @@ import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
 import { factsPerimeterCounts, NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { asksPerimeterField } from './perimeter/questions.rules.ts';
+import { checksRowsField } from './proposals/row-checks.rules.ts';
 import { findImport, type ImportNow } from './queries.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
@@ -107,6 +108,7 @@ export const uploadForm: ActScreens = actScreens({
         [asksVisibilityField]: 'yes',
         [asksPerimeterField]: 'yes',
         [asksChangesField]: 'yes',
+        [checksRowsField]: 'yes',
       },
       button: w.preview,
     };
@@ -176,6 +178,7 @@ function Counts({ lang, plan, table }: { lang: Lang; plan: DraftPlan; table: Fac
     [w.notCompleted, plan.leftOut.notCompleted.length],
     [w.withoutValue, plan.leftOut.linesWithoutValue.size],
     [w.faults, plan.leftOut.errors.length],
+    [w.withoutName, plan.leftOut.withoutName],
   ] as const;
   const names = { ...factTypes, ...factKinds };
   const renamed = table.renamedKinds?.map(([text, code]) => `${text} → ${names[code][lang]}`);

@@ -32,7 +32,7 @@ import { holdsLargeAmounts } from './proposals/amount-columns.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
 import { noYear } from './proposals/figure-years.rules.ts';
 import { holdsEuros } from './proposals/raised-to-date.rules.ts';
-import { saysMissing } from './proposals/samples.rules.ts';
+import { saysMissing, shareOf } from './proposals/samples.rules.ts';
 import { withSummaryLanguage } from './proposals/summary-columns.rules.ts';
 
 /** An address is checked, but stored nowhere: this field also keeps it in a private column. */
@@ -207,7 +207,12 @@ export async function withPrivateColumns(
     const isChosen = field === null ? last?.isDeclined : !isNew && last?.field === field;
     if (isChosen) return column;
     if (!cells.some(Boolean)) return (isNew && inEarlierColumn(column)) || column;
-    if (field === null && !taken.has('siret') && !taken.has('siren') && cells.every(parseSiret)) {
+    if (
+      field === null &&
+      !taken.has('siret') &&
+      !taken.has('siren') &&
+      shareOf(cells.slice(0, testedMax), parseSiret) >= 0.75
+    ) {
       taken.add('siret');
       return { ...column, field: 'siret' };
     }

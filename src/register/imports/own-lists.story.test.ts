@@ -9,7 +9,7 @@ import {
   sendOwnFile,
   settled,
 } from '../../../test/harness/import-steps.ts';
-import { storedRows } from '../../../test/harness/stored.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { contactWords } from '../contacts/messages.ts';
@@ -73,7 +73,11 @@ onPeople(
       const preview = await checkColumns(lead, proposed);
       // The second list's names resemble the first's.
       const remarks = (await remarksOf(world, preview)).filter((code) => code !== 'MAY_BE_KNOWN');
-      assert.deepEqual(remarks, ['CONTACT', 'OWN_VALUE']);
+      assert.deepEqual(remarks, [
+        'CONTACT',
+        ...(columns === frenchAirtable ? ['FIGURE_ADDED'] : []),
+        'OWN_VALUE',
+      ]);
       await confirmImport(lead, preview);
     }
     const table = await tableOf(world);
@@ -84,9 +88,9 @@ onPeople(
       Besoins: 'Recrutement, formation ; Locaux',
       'Montant (€)': '2500.5',
       'Avancement (%)': '2',
-      Effectif: '3',
       Adresse: '3 rue des Essais',
     });
+    await storedRow(world, 'register.actor_figure', { period: '2026', number: 3 });
     assert.partialDeepStrictEqual(table['Estialab'], { Badge: '0042', Date: '11 Jul 2024' });
     assert.partialDeepStrictEqual(table['Brémolys Labs'], {
       'Raised to date ($)': '37,500',

@@ -7,6 +7,7 @@ import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ContactOwners, KnownActor, Recognised } from '../actors/known-actor.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { ActorIndex } from '../actors/name-index.rules.ts';
+import { isNotName } from '../actors/not-names.rules.ts';
 import {
   deniedValues,
   differenceOf,
@@ -36,6 +37,8 @@ import { withBetterKept } from './identity/better-values.rules.ts';
 import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
 import { namesAcademic } from './kinds/words.rules.ts';
 import { LinkTargets } from './links/targets.rules.ts';
+import { leftOutAs } from './perimeter/side.rules.ts';
+import { checksRows } from './proposals/row-checks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { correctedValues } from './versions/values.rules.ts';
@@ -154,7 +157,7 @@ export async function matchRows(
   const visibilityOf = rowVisibility(terms.columns);
   const met = new CompactList<readonly [Met, readonly GivenLink[]]>(file);
   const [present, repeated] = [new Map<string, number>(), new Map<string, ActorLines>()];
-  const [hidden, back] = [new Set<string>(), new Set<string>()];
+  const [hidden, back, leftOut] = [new Set<string>(), new Set<string>(), new Set<string>()];
   const above = new Map([...(terms.sameAs?.values() ?? [])].map((slug) => [slug, slug]));
   let newCount = 0;
   for (const batch of inRowBatches(list.rows, (row) => row.exportEdits?.cells ?? row.cells)) {
@@ -178,13 +181,21 @@ export async function matchRows(
       else if (creates === 'new') newCount += 1;
       else present.set(actor, first);
       if (creates === 'again') back.add(actor);
+      if (!isElsewhere(row, terms)) leftOut.delete(actor);
+      else if (creates === 'new') leftOut.add(actor);
       // Of several rows about one new organisation, any is enough to keep it out of the directory.
       if (visibilityOf(row.cells) === 'team') hidden.add(actor);
     }
     await setImmediate();
   }
-  const linked = await withLinks(met, { index, hidden, back, nonCompanies: terms.nonCompanies }, file);
+  const linked = await withLinks(met, { ...terms, index, hidden, back, leftOut }, file);
   return { rows: withRows(linked, list.rows), present, repeated, newCount };
+}
+
+/** Whether a checked row's place leaves it out, unless another row is about the same organisation. */
+function isElsewhere({ side }: ReadRow, { columns, perimeter = [] }: ImportTerms): boolean {
+  const chosen = columns.find((one) => one.checksRows)?.localRows;
+  return chosen !== undefined && perimeter.length > 0 && leftOutAs(side, chosen) !== null;
 }
 
 interface Matching {
@@ -214,6 +225,21 @@ function withListedClosure(remarks: readonly RowRemark[], found: Recognised): re
   );
 }
 
+function alertsOfName(
+  { name, slug, siren, legalStanding, values }: ListRow,
+  terms: ImportTerms,
+): RowRemark[] {
+  const alerts = nameAlerts(name, legalStanding, values);
+  const isChecked = alerts.length === 0 && slug === '' && siren === null && checksRows(terms.columns);
+  return isChecked && isNotName(name) ? [{ code: 'NOT_A_NAME', field: 'name', text: name }] : alerts;
+}
+
+/** Undefined if the rows are not checked, or if nothing gives this one's kind. */
+function isCompanyRow(row: ReadRow, terms: ImportTerms): boolean | undefined {
+  const kind = checksRows(terms.columns) && valuesOf(row, 'new', terms).find(({ field }) => field === 'kind');
+  return kind ? companyKinds.some((one) => one === kind.content) : undefined;
+}
+
 function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }: Matching): Met {
   if (isHeaderAgain(row, terms.columns))
     return { remarks: [{ code: 'HEADER_REPEATED' }], outcome: 'unchanged', actor: null, creates: 'no' };
@@ -226,49 +252,60 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
     ...(isNote ? [{ code: 'NOT_AN_ACTOR' as const }] : []),
     ...(hasClosed(row, terms) ? [{ code: 'HAS_CLOSED' as const }] : []),
     ...row.remarks,
-    ...nameAlerts(row.name, row.legalStanding, row.values),
+    ...alertsOfName(row, terms),
     ...addressRemarks(row, list),
   ];
   const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;
-  if (stopped === 'alert' && hasClosed(row, terms)) {
-    const closed = index.recognise(
-      soughtOfRow(withTrustedTown(row, terms.columns), row.slug),
-      list,
-      contacts,
-    );
-    return { remarks: withListedClosure(remarks, closed), outcome: stopped, actor: null, creates: 'no' };
-  }
+  const recognise = (slug: string): Recognised => {
+    const sought = soughtOfRow(withTrustedTown(row, terms.columns), slug);
+    return index.recognise({ ...sought, isCompany: isCompanyRow(row, terms) }, list, contacts);
+  };
+  if (stopped === 'alert' && hasClosed(row, terms))
+    return {
+      remarks: withListedClosure(remarks, recognise(row.slug)),
+      outcome: stopped,
+      actor: null,
+      creates: 'no',
+    };
   if (stopped !== null) return { remarks, outcome: stopped, actor: null, creates: 'no' };
   const apart = terms.apart?.get(row.line);
   const slug = above.get(terms.sameAs?.get(row.line) ?? '') ?? row.slug;
-  const found: Recognised = apart
-    ? { as: 'new', remarks: [apart] }
-    : index.recognise(soughtOfRow(withTrustedTown(row, terms.columns), slug), list, contacts);
+  const found: Recognised = apart ? { as: 'new', remarks: [apart] } : recognise(slug);
   if (found.as === 'known' && above.has(`line:${row.line}`)) above.set(`line:${row.line}`, found.actor.slug);
   return settle(row, [...remarks, ...found.remarks, ...identityRemarks(found)], found, index, terms);
 }
 
-interface WholeList extends Pick<ImportTerms, 'nonCompanies'> {
+interface WholeList extends Pick<ImportTerms, 'nonCompanies' | 'columns'> {
   readonly index: ActorIndex;
   /** The actors that a row keeps out of the directory. */
   readonly hidden: ReadonlySet<string>;
   /** The withdrawn actors that the list brings back. */
   readonly back: ReadonlySet<string>;
+  /** The new actors that will be left out for their place. Their links create nobody. */
+  readonly leftOut: ReadonlySet<string>;
 }
 
 /** Who a link goes to, and who is team-only, may stand further down the list: both are settled once every row was met. */
 async function withLinks(
   met: Iterable<readonly [Met, readonly GivenLink[]]>,
-  { index, hidden, back, nonCompanies }: WholeList,
+  { index, hidden, back, leftOut, nonCompanies, columns }: WholeList,
   file?: TemporaryFile,
 ): Promise<CompactList<LinkedMet>> {
   const linked = new CompactList<LinkedMet>(file);
-  const targets = new LinkTargets(index, nonCompanies ?? new Set(), back);
+  const targets = new LinkTargets(
+    index,
+    nonCompanies ?? new Set(),
+    back,
+    checksRows(columns) ? { leftOut } : null,
+  );
   for (const which of nonCompanies ? (['identifiers', 'with acronym', 'all'] as const) : [])
     for await (const [{ actor }, given] of withPauses(met))
-      for (const link of actor === null ? [] : given) targets.add(link, which);
+      for (const link of actor === null || leftOut.has(actor) ? [] : given) targets.add(link, which);
   for await (const [{ remarks, outcome, actor, creates }, given] of withPauses(met)) {
-    const found = actor === null ? { links: [], remarks: [] } : findLinks(given, actor, index, back, targets);
+    const found =
+      actor === null || leftOut.has(actor)
+        ? { links: [], remarks: [] }
+        : findLinks(given, actor, index, back, targets);
     const teamOnly: RowRemark[] = creates !== 'no' && hidden.has(actor ?? '') ? [{ code: 'TEAM_ONLY' }] : [];
     const all = [...remarks, ...teamOnly, ...found.remarks];
     linked.add({ remarks: all, outcome, actor, creates, links: found.links });
@@ -339,6 +376,7 @@ function settle(
     aliases: [],
     communeCode: row.communeCode,
     country: countryOf(row),
+    ...(isCompanyRow(row, terms) === false && { isNotCompany: true }),
   };
   // The rows below keep the match that the preview showed, so none may find a row that was kept apart.
   index.addCopies([

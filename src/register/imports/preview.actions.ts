@@ -31,6 +31,7 @@ import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
+import { checksRowsField } from './proposals/row-checks.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
 import { correctedField, earlierVersions } from './versions/replaced.rules.ts';
@@ -52,6 +53,7 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
   const ofNewRows = {
     defaultsToUnknownSize: choices.answers['kind'] === unknownSizeKind.code || undefined,
     matchesNearby: Boolean(choices.answers[asksChangesField]) || undefined,
+    checksRows: Boolean(choices.answers[checksRowsField]) || undefined,
     localRows: chosenLocalRows(choices.answers),
   };
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -16,7 +16,7 @@ import type {
   Outcome,
   PlannedLink,
 } from '../model/import-plan.rules.ts';
-import type { ImportState, RowRemark } from '../model/import-row.rules.ts';
+import { type ImportState, leftOutCodes, type RowRemark } from '../model/import-row.rules.ts';
 import type { GivenSite } from '../model/site.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { batchLimits } from './batches/limits.rules.ts';
@@ -283,7 +283,11 @@ export async function listImportRows(
   return rows;
 }
 
-/** The updated rows that change something which is shown. */
+/** Whether the row `r` replaces or clears a value or a figure, other than in an own column. */
+const replacesValue = sql`r.changes @> '[{"kind": "shown"}]'
+  or jsonb_path_exists(r.remarks, '$[*] ? (exists(@.replaced) || exists(@.superseded.gone[*]) || @.edit.shown.fr[1] != "")')`;
+
+/** The updated rows that change something which is shown. Those that replace a value come first. */
 export async function listChangingRows(
   ctx: Pick<Ctx, 'db'>,
   importId: string,
@@ -292,8 +296,13 @@ export async function listChangingRows(
   const { rows } = await sql<ImportRow>`select ${rowColumns} from register.import_row as r
     left join register.actor as a on a.id = r.actor_id
     where r.import_id = ${importId}::uuid and r.outcome = 'updated' and not r.remarks @> '[{"code": "NOTHING_SHOWN"}]'
-    order by r.line limit ${part.limit} offset ${part.offset}`.execute(ctx.db);
+    order by ${replacesValue} desc, r.line limit ${part.limit} offset ${part.offset}`.execute(ctx.db);
   return rows;
+}
+
+/** A condition on an import's row and one of its remarks: a row that is not imported only says why. */
+export function isWorthShowing(code: RawBuilder<unknown>): RawBuilder<boolean> {
+  return sql`(outcome not in ('alert', 'refused') or ${code} = any(${leftOutCodes}::text[]))`;
 }
 
 /** The rows that have one of these remarks, in the order of the file, and how many there are. */
@@ -305,7 +314,8 @@ export async function listRemarkedRows(
 ): Promise<{ readonly rows: ImportRow[]; readonly total: number }> {
   const { rows: lines } = await sql<{ line: number }>`select line from register.import_row
     where import_id = ${importId}::uuid
-      and exists (select from jsonb_array_elements(remarks) as remark where remark ->> 'code' = any(${codes}::text[]))
+      and exists (select from jsonb_array_elements(remarks) as remark where remark ->> 'code' = any(${codes}::text[])
+        and ${isWorthShowing(sql`remark ->> 'code'`)})
     order by line`.execute(ctx.db);
   const wanted = lines.slice(part.offset, part.offset + part.limit).map(({ line }) => line);
   const { rows } = await sql<ImportRow>`select ${rowColumns} from register.import_row as r

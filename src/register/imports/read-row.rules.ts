@@ -26,9 +26,10 @@ import type { GivenSite } from '../model/site.rules.ts';
 import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
-import { areasOf, type RowSide, sideOfRow } from './perimeter/side.rules.ts';
+import { areasOf, departmentsOfRow, type RowSide, sideOfRow } from './perimeter/side.rules.ts';
 import { rowPlace } from './places/row.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';
+import { checksRows } from './proposals/row-checks.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 import { readSummaries } from './proposals/summaries.rules.ts';
 
@@ -167,6 +168,8 @@ export interface ReadRow {
   readonly isSizeUnknown?: boolean;
   /** Set if the import was asked about the perimeter. */
   readonly side?: RowSide;
+  /** Set if the rows are checked, and this one has no town. */
+  readonly departments?: readonly string[];
   readonly remarks: readonly RowRemark[];
 }
 
@@ -202,6 +205,7 @@ export function readRow(
   const identifier = readSiren(cell('siren'), cell('siret'));
   give('siren', identifier.siren);
   const place = rowPlace(cell, row.cells, columns, perimeter);
+  const areas = areasOf(row.cells, columns);
   remarks.push(...identifier.remarks, ...place.remarks);
   give('commune', place.commune);
   give('city', place.abroad?.city ?? null);
@@ -237,9 +241,8 @@ export function readRow(
     site: identifier.siret === null ? null : { siret: identifier.siret, commune: place.commune },
     origin: readOrigin(cell, remarks),
     ...(chosenKind === unknownSizeKind.code && { isSizeUnknown: true }),
-    ...(columns.some(({ localRows }) => localRows) && {
-      side: sideOfRow(place, cell, perimeter, areasOf(row.cells, columns)),
-    }),
+    ...(columns.some(({ localRows }) => localRows) && { side: sideOfRow(place, cell, perimeter, areas) }),
+    ...(checksRows(columns) && !place.commune && { departments: departmentsOfRow(place, cell, areas) }),
     remarks,
   };
 }

@@ -31,7 +31,9 @@ export function findLinks(
   // Airtable and Notion separate linked records with commas, which a name may hold too.
   const apart = links.flatMap((link) => {
     if (link.targets)
-      return targets.namesIn(link).map((one) => ({ ...link, to: one.name, named: targets.find(one) }));
+      return targets
+        .namesIn(link)
+        .map((one) => ({ ...link, to: one.name, named: targets.find(one, link.targets?.kind) }));
     const names = index.named(link.to).length > 0 ? [link.to] : splitNames(link.to);
     return names.map((to) => ({ ...link, to, named: index.named(to) }));
   });

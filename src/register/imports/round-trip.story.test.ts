@@ -90,10 +90,10 @@ onPeople('an export that comes back changes its edited cells only, and can be un
     'Algorel Santé / Domaines / Santé / Énergie',
     `Algorel Santé / Site / https://www.algorel.example / ${summaryWords.cleared.fr}`,
     'Algorel Santé / Chiffre d’affaires 2025 / 850 000 € / 900 000 €',
-    'Algorel Santé / Fonds levés 2025 / – / 2 000 000 €',
     'Algorel Santé / Effectif 2025 / 12 / 15',
     `Bioxane / Domaines / ${first[1]?.['Domaines']} / Drones marins`,
     'Cobaltis / Commune / Agde / Nîmes',
+    'Algorel Santé / Fonds levés 2025 / – / 2 000 000 €',
     'Cobaltis / Cotisation / – / 30',
   ]);
   for (const code of ['CELL_KEPT', 'CELL_CONFLICT', 'CELL_UNREAD', 'CELL_READ_ONLY'] as const)

@@ -230,6 +230,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   NAME_IS_URL: { fr: 'le nom est une adresse', en: 'the name is an address' },
   NAME_IS_SENTENCE: { fr: 'le nom est une phrase', en: 'the name is a sentence' },
+  NOT_A_NAME: {
+    fr: 'le nom ressemble à un titre d’article, à un code ou à une situation',
+    en: 'the name looks like a headline, a code or an occupation',
+  },
   NAME_IS_PERSON: {
     fr: 'le nom ressemble à celui d’une personne',
     en: 'the name looks like a person’s name',
@@ -330,6 +334,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'figure ignored, as its year is missing or in the future',
   },
   OUTSIDE_KEPT: { fr: 'hors du périmètre, comptée à part', en: 'outside the territory, counted separately' },
+  TEAM_WITHOUT_TOWN: {
+    fr: 'réservée à l’équipe, faute de commune reconnue',
+    en: 'team only, as it has no recognised town',
+  },
+  LOCAL_SITE: {
+    fr: 'aussi située hors du périmètre, comptée comme site local',
+    en: 'also located outside the territory, counted as a local site',
+  },
   COUNTS_BY_TOWN: {
     fr: 'ne compte pas dans le territoire tant que sa commune est inconnue',
     en: 'not counted in the territory until its town is known',

@@ -468,6 +468,8 @@ export interface MappedColumn {
   readonly localRows?: LocalRows;
   /** Set on the column of names by the page: a namesake in another town of the perimeter is the same organisation. */
   readonly matchesNearby?: boolean;
+  /** Set on the column of names by the page: see `checksRowsField`. */
+  readonly checksRows?: boolean;
   /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
   readonly findsAcademics?: boolean;
   /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the columns of their acronyms and identifiers. */
@@ -487,5 +489,6 @@ export interface MappedColumn {
 /** What becomes of the new organisations that are not known to be in the perimeter. */
 export interface LocalRows {
   readonly outside: 'keep' | 'leave';
-  readonly noTown: 'local' | 'unknown' | 'leave';
+  /** `unknown`: public, and not counted. `team`: only the team sees them. */
+  readonly noTown: 'local' | 'unknown' | 'team' | 'leave';
 }

@@ -15,6 +15,8 @@ export interface NewTarget {
   readonly name: string;
   readonly otherNames: readonly string[];
   readonly kind: Kind;
+  /** It may be a listed organisation, so only the team sees it. */
+  readonly isDoubtful?: boolean;
   /** The profile of an undone import, which comes back with its address. */
   readonly withdrawnId?: string | undefined;
 }

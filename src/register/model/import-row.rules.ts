@@ -32,6 +32,7 @@ export type RowAlertCode =
   | 'LISTED_HAS_CLOSED'
   | 'NAME_IS_URL'
   | 'NAME_IS_SENTENCE'
+  | 'NOT_A_NAME'
   | 'NAME_IS_PERSON'
   | 'NATURAL_PERSON'
   | 'MAY_BE_REMOVED'
@@ -72,6 +73,8 @@ export type RowNoteCode =
   | 'LOCAL_TOWN_KEPT'
   | 'FIGURE_YEAR_UNKNOWN'
   | 'COUNTS_BY_TOWN'
+  | 'TEAM_WITHOUT_TOWN'
+  | 'LOCAL_SITE'
   | 'DATE_PLACEHOLDER'
   | 'DATE_UNREAD'
   | 'DATE_AMBIGUOUS'
@@ -200,6 +203,7 @@ const held: readonly RowCode[] = [
   'LISTED_HAS_CLOSED',
   'NAME_IS_URL',
   'NAME_IS_SENTENCE',
+  'NOT_A_NAME',
   'NAME_IS_PERSON',
   'NATURAL_PERSON',
   'MAY_BE_REMOVED',
@@ -216,6 +220,9 @@ const refused: readonly RowCode[] = [
   'SLUG_REPEATED',
   'ACTOR_AMBIGUOUS',
 ] satisfies RowFaultCode[];
+
+/** The only remarks that matter on a row which is not imported. */
+export const leftOutCodes: readonly RowCode[] = [...refused, ...held, 'MAY_BE_KNOWN'];
 
 export function isFault(remark: RowRemark): boolean {
   return refused.includes(remark.code);

@@ -106,7 +106,7 @@ export async function identifyRows(
   const matched = last.rows.map((met) => withName(withRenaming(met), keptNames.get(met.row.line)));
   const chosen = terms.columns.find(({ localRows }) => localRows)?.localRows;
   return {
-    rows: chosen ? await withLocalRows(matched, actors, chosen, terms.perimeter ?? []) : matched,
+    rows: chosen ? await withLocalRows({ ...last, rows: matched }, actors, chosen, terms) : matched,
     repeated: last.repeated,
   };
 }

@@ -7,6 +7,7 @@ import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { outcomes } from '../../model/import-plan.rules.ts';
+import { leftOutCodes } from '../../model/import-row.rules.ts';
 import { effectsOf } from '../changes/effects.rules.ts';
 import { clearPreview } from '../choices.actions.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -61,8 +62,10 @@ function countCodes(counts: CodeCounts, rows: readonly PlannedRow[]): void {
     counts.set(code, counted);
   };
   for (const row of rows) {
-    const { line, remarks } = row;
-    for (const code of new Set(remarks.map((one) => one.code))) add('remark', code, line);
+    const { line, outcome, remarks } = row;
+    const isLeftOut = outcome === 'alert' || outcome === 'refused';
+    for (const code of new Set(remarks.map((one) => one.code)))
+      if (!isLeftOut || leftOutCodes.includes(code)) add('remark', code, line);
     for (const kind of effectsOf(row)) add('change', kind, line);
   }
 }

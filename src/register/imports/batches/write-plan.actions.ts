@@ -31,6 +31,7 @@ import { refusalsOfActorRow } from '../changes/mail-refusals.rules.ts';
 import { EditedCells } from '../changes/raised.actions.ts';
 import { createLinkTargets } from '../links/actions.ts';
 import { ownEdits } from '../own.actions.ts';
+import { countingOfRow } from '../perimeter/side.rules.ts';
 import { type PlacedRows, PlanPlacer } from '../place-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -159,8 +160,10 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
 /** One that comes back after its import was undone does not keep that import's answer. */
 function countingEdits({ rows, listedAgain }: PlacedRows): FieldEdit[] {
   const values = new Map<string, Counting | null>(listedAgain.map((id) => [id, null]));
-  for (const { actor, remarks } of rows)
-    if (actor !== null && remarks.some(({ code }) => code === 'COUNTS_BY_TOWN')) values.set(actor, 'by_town');
+  for (const { actor, remarks } of rows) {
+    const counting = countingOfRow(remarks);
+    if (actor !== null && counting) values.set(actor, counting);
+  }
   return [...values].map(([actorId, value]) => ({ actorId, key: countingKey, value }));
 }
 

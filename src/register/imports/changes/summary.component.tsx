@@ -13,7 +13,14 @@ import { contentText } from '../../actors/values.component.tsx';
 import { factWords } from '../../company-facts/messages.ts';
 import { ActorLink } from '../../core/actor-link.component.tsx';
 import { outwardNames } from '../../links/links.rules.ts';
-import { isAcceptable, isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
+import {
+  isAcceptable,
+  isAlert,
+  isFault,
+  isNotLocal,
+  type RowCode,
+  type RowRemark,
+} from '../../model/import-row.rules.ts';
 import { tablePath } from '../../table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
 import type { ImportNow, ImportRow, Judged } from '../queries.ts';
@@ -21,6 +28,27 @@ import { figureText, remarkText } from '../remarks.component.tsx';
 import type { Departures } from './same-list.queries.ts';
 import { summaryWords } from './summary.messages.ts';
 import type { RemarkCount, RemarkedRow } from './summary.queries.ts';
+
+function isPrivate({ code }: RowRemark): boolean {
+  return ['OWN_VALUE', 'CONTACT', 'MAIL_REFUSED'].includes(code);
+}
+
+/** The name, the column, the old value and the new one. Replaced values come first, then added ones, then the team's own cells. */
+function orderedChanges(rows: readonly ImportRow[], { columns }: Judged, lang: Lang): string[][] {
+  const cellsOf = (some: readonly ImportRow[]): string[][] =>
+    some.flatMap((row) =>
+      visibleChanges(row, lang).map((cell) => [nameInRow(row.cells, columns).slice(0, 200), ...cell]),
+    );
+  const replaces = ([, , before, after]: readonly string[]): boolean =>
+    Boolean(before) && !after?.startsWith('+ ');
+  const shown = cellsOf(
+    rows.map((row) => ({ ...row, remarks: row.remarks.filter((one) => !isPrivate(one)) })),
+  );
+  const own = cellsOf(
+    rows.map((row) => ({ ...row, changes: [], links: [], remarks: row.remarks.filter(isPrivate) })),
+  );
+  return [shown, own].flatMap((cells) => cells.toSorted((a, b) => Number(replaces(b)) - Number(replaces(a))));
+}
 
 /** The column, the old value and the new one, for each cell of a row that will show another value. */
 function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lang): (readonly string[])[] {
@@ -71,12 +99,7 @@ interface ChangesProps {
 
 export function Changes({ visit, one, path, judged, rows, page, pages }: ChangesProps): VNode {
   const w = inLang(summaryWords, visit.lang);
-  const cells = rows.flatMap((row) =>
-    visibleChanges(row, visit.lang).map((cell) => [
-      nameInRow(row.cells, judged.columns).slice(0, 200),
-      ...cell,
-    ]),
-  );
+  const cells = orderedChanges(rows, judged, visit.lang);
   const { updated } = judged.counts;
   const table = (id: string, caption: string, some: typeof cells): VNode => (
     <DataTable

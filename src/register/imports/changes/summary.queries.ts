@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { RowCode } from '../../model/import-row.rules.ts';
+import { isWorthShowing } from '../queries.ts';
 
 export interface RemarkCount {
   readonly code: RowCode;
@@ -40,7 +41,7 @@ export async function firstRemarkedRows(
     from register.import_count as c, lateral (
       select line, cells from register.import_row
       where import_id = c.import_id and line between c.first_line and c.first_line + ${searchedRows}::int
-        and remarks @> jsonb_build_array(jsonb_build_object('code', c.code))
+        and remarks @> jsonb_build_array(jsonb_build_object('code', c.code)) and ${isWorthShowing(sql`c.code`)}
       order by line limit least(c.count, ${namedMax}::int)) as r
     where c.import_id = ${importId}::uuid and c.subject = 'remark' order by r.line`.execute(ctx.db);
   return rows;

@@ -5,8 +5,10 @@ import { lacksYear } from '#kit/dates/parse-date.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { namesRunningTotal } from '#kit/imports/periods.ts';
 import { splitNames } from '#kit/imports/rows.ts';
+import { headingWords } from '#kit/imports/status-words.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { readMoney } from '../../company-facts/read-fact.rules.ts';
+import { namesBuyers } from './acquisitions.rules.ts';
 
 const stageWords =
   /^(?:pre ?)?(?:seed|amorcage|series? [a-z])\b|^(?:growth|bridge|(?:late|early) stage|(?:business )?angels?)\b/;
@@ -19,6 +21,65 @@ function most(cells: readonly string[], test: (cell: string) => boolean): boolea
 
 function isMoney(cell: string): boolean {
   return /[\p{L}\p{Sc}]/u.test(cell) && readMoney(cell, { power: 0, mark: '.' }).ok;
+}
+
+/** More than dues or a ticket, in cents. */
+const dealMin = 2_000_000n;
+
+/** Whether most of the cells that say something are amounts of the size of a funding round. */
+export function holdsDealAmounts(cells: readonly string[], min = dealMin): boolean {
+  const isLarge = (cell: string): boolean =>
+    ([',', '.'] as const).some((mark) => {
+      const read = readMoney(cell, { power: 0, mark });
+      return read.ok && read.value.cents >= min;
+    });
+  return most(
+    cells.filter((cell) => !saysNothing(cell)),
+    isLarge,
+  );
+}
+
+const amountWords = /\b(?:montants?|amounts?|sommes?|prix|price|levee?s?|raised|invested)\b/;
+export const otherDateWords =
+  /\b(?:crea|cree|found|fond(?!s\b)|immatricul|incorpor|launch|lancement|ferm|cessation|naissance|modif|updat|maj|mise a jour|contact|rdv|relance|adhesion|saisi|ajout|added|source)/;
+
+/** One column of large amounts beside a column of dates is a list of deals, whatever their headings. So is a buyer beside a date. */
+export function withDealColumns(
+  named: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const fields = [...named];
+  const free = headings
+    .map((heading, index) => ({
+      index,
+      heading,
+      words: headingWords(heading),
+      cells: samplesOf(rows, index),
+    }))
+    .filter(({ index }) => fields[index] === null);
+  const hasBuyers = namesBuyers(
+    headings.map((heading, index) => ({ heading, field: fields[index] ?? null })),
+  );
+  const dates = free.filter(
+    ({ words, cells }) =>
+      !otherDateWords.test(words) && cells.length * 2 > rows.length && mostly('date', cells),
+  );
+  // Of a day and its month, the day is taken.
+  const days = dates.filter(({ cells }) => !most(cells, (cell) => /^\d{4}-\d\d$/.test(cell)));
+  const [date, otherDate] = days.length > 0 ? days : dates;
+  const isDated = ['date', 'year', 'month'].some((name) => fields.includes(name));
+  if (!isDated && (!date || otherDate)) return fields;
+  const [amount, otherAmount] = free.filter(({ heading, words, cells }) => {
+    const isOther = otherAmountWords.test(hasBuyers ? words.replace(/prix|price/, '') : words);
+    const isAmount = amountWords.test(words) || most(cells, isMoney);
+    return !isOther && isAmount && !namesRunningTotal(heading) && holdsDealAmounts(cells);
+  });
+  const hasValue = fields.includes('value') || fields.includes('round');
+  const isDeal = !hasValue && amount && !otherAmount && (hasBuyers || !fields.includes('year'));
+  if (isDeal) fields[amount.index] = 'value';
+  if (date && !isDated && (isDeal || hasBuyers)) fields[date.index] = 'date';
+  return fields;
 }
 
 const investorWords =

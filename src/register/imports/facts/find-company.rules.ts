@@ -3,12 +3,14 @@ import { sirenIn } from '#kit/base/siren.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { questionName } from '#kit/imports/questions.ts';
 import type { ContactOwners, KnownActor } from '../../actors/known-actor.rules.ts';
+import { isSentence } from '../../actors/name-alerts.rules.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
+import { isNotName } from '../../actors/not-names.rules.ts';
 import type { NotLocalCode } from '../../model/import-row.rules.ts';
 import type { FactsTable, TableRow } from '../facts-table.rules.ts';
 import type { RowLocation } from '../perimeter/side.rules.ts';
 import type { RowFaultCode } from './left-out.rules.ts';
-import { anotherCompany, candidatesOffered, mayBeUnlisted } from './new-companies.rules.ts';
+import { anotherCompany, candidatesOffered, mayBeUnlisted, undecidedCompany } from './new-companies.rules.ts';
 import { localSiteAnswer, type RowCompany, rowCompany, type TownContext } from './row-company.rules.ts';
 
 export type Cell = (name: string) => string;
@@ -29,13 +31,23 @@ export function companyQuestion(cell: Cell, { otherTown }: RowCompany, place?: R
   return questionName('company', ...['company', 'siren', 'website', 'email'].map(cell), ...town);
 }
 
-function candidatesOf({ index, contacts, towns }: Directory, cell: Cell, place?: RowLocation): RowCompany {
+function candidatesOf(
+  { index, contacts, towns }: Directory,
+  { checksRows }: FactsTable,
+  cell: Cell,
+  place?: RowLocation,
+): RowCompany {
   const [slug, name] = [cell('slug'), cell('company')];
   // Another program's identifier may stand in that column.
   const isSlug = slug !== '' && (name === '' || index.named(slug)[0]?.slug === slug);
   const clues = { siren: cell('siren'), website: cell('website'), email: cell('email') };
   if (isSlug) return index.find({ name: `/acteurs/${slug}` });
-  return rowCompany((some) => index.find(some, contacts), { name, ...clues }, place, towns);
+  return rowCompany(
+    (some) => index.find(some, contacts),
+    { name, ...clues, isCompany: checksRows },
+    place,
+    towns,
+  );
 }
 
 export interface RowIdentity {
@@ -49,12 +61,13 @@ export interface RowIdentity {
 
 export function rowIdentity(
   directory: Directory,
-  { columns, companies = {} }: FactsTable,
+  table: FactsTable,
   { cells, place }: TableRow,
 ): RowIdentity {
+  const { columns, companies = {} } = table;
   const cell: Cell = (name) => cells[columns.findIndex((one) => one.name === name)] ?? '';
   const found = Object.values(companies).includes(anotherCompany)
-    ? candidatesOf(directory, cell, place)
+    ? candidatesOf(directory, table, cell, place)
     : null;
   const question = found ? companyQuestion(cell, found, place) : '';
   const refused =
@@ -65,25 +78,30 @@ export function rowIdentity(
 
 function findCompany(
   register: Directory,
-  { companies }: FactsTable,
+  table: FactsTable,
   cell: Cell,
   place?: RowLocation,
 ): KnownActor | RowFaultCode {
   const siren = sirenIn(cell('siren'));
   if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
     return 'COMPANY_MISSING';
-  const found = candidatesOf(register, cell, place);
+  const found = candidatesOf(register, table, cell, place);
   const { actor, candidates } = found;
   if (actor !== null || candidates.length === 0) return actor ?? 'COMPANY_UNKNOWN';
-  const slug = companies?.[companyQuestion(cell, found, place)]?.replace(localSiteAnswer, '');
+  const slug = table.companies?.[companyQuestion(cell, found, place)]?.replace(localSiteAnswer, '');
   const chosen = candidates.find((one) => one.slug === slug);
   if (chosen) return chosen;
   const isAnother =
     slug === undefined && register.createdAt && mayBeUnlisted(cell('company'), cell('website'), found);
-  if (slug === anotherCompany || isAnother) return 'COMPANY_UNKNOWN';
+  if (slug === anotherCompany || slug === undecidedCompany || isAnother) return 'COMPANY_UNKNOWN';
   return siren === null || candidates.some((one) => one.sirens.length === 0 || one.sirens.includes(siren))
     ? 'COMPANY_AMBIGUOUS'
     : 'SIREN_DIFFERS';
+}
+
+/** Unlike a name that only looks like a person's, such a cell creates no company. */
+export function namesNoCompany(name: string, siren: string): boolean {
+  return sirenIn(siren) === null && (isSentence(name) || isNotName(name));
 }
 
 export function companyOfRow(
@@ -94,6 +112,8 @@ export function companyOfRow(
 ): Pick<KnownActor, 'id' | 'name'> | RowFaultCode {
   const found = findCompany(directory, table, cell, place);
   const name = cell('company');
+  if (found === 'COMPANY_UNKNOWN' && table.checksRows && namesNoCompany(name, cell('siren')))
+    return 'NOT_A_NAME';
   if (found !== 'COMPANY_UNKNOWN' || !directory.createdAt || saysNothing(name)) return found;
   const id = directory.createdAt(line);
   return id === undefined ? (directory.notLocal?.get(line) ?? 'COMPANY_NOT_CREATED') : { id, name };

@@ -10,6 +10,7 @@ export type RowFaultCode =
   | 'COMPANY_MISSING'
   | 'COMPANY_UNKNOWN'
   | 'COMPANY_NOT_CREATED'
+  | 'NOT_A_NAME'
   | 'COMPANY_AMBIGUOUS'
   | 'SIREN_DIFFERS'
   | 'TYPE_UNKNOWN'
@@ -22,10 +23,13 @@ export class LeftOut {
   readonly errors = new CompactList<FactFileFault>();
   readonly notCompleted = new CompactList<FactFileFault>();
   readonly notLocal = new CompactList<FactFileFault>();
+  /** How many of the errors are rows whose name is not a name. */
+  withoutName = 0;
   /** The lines that give neither a fact nor a fault. Known only while the file is read. */
   readonly linesWithoutValue = new Set<number>();
 
   add(fault: FactFileFault): void {
+    if (fault.code === 'NOT_A_NAME') this.withoutName += 1;
     if (isNotLocal(fault.code)) this.notLocal.add(fault);
     else (fault.code === 'NOT_COMPLETED' ? this.notCompleted : this.errors).add(fault);
   }

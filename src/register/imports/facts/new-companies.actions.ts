@@ -23,7 +23,7 @@ import type { FactsTable, TableRow } from '../facts-table.rules.ts';
 import { factsTarget } from '../facts-target.rules.ts';
 import { createOwn } from '../own.actions.ts';
 import { columnsOf, locationReader } from '../perimeter/questions.rules.ts';
-import { leftOutAs } from '../perimeter/rows.rules.ts';
+import { leftOutAs } from '../perimeter/side.rules.ts';
 import { plannedColumns } from '../preview.actions.ts';
 import { withSummaryLanguage } from '../proposals/summary-columns.rules.ts';
 import type { ImportNow } from '../queries.ts';

@@ -9,6 +9,7 @@ import { isNotLocal, type NotLocalCode, type RowCode } from '../../model/import-
 import type { Located } from '../../places/in-perimeter.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
+import { countingOfRow } from '../perimeter/side.rules.ts';
 import { type ImportPlan, planOfImport } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
@@ -142,10 +143,11 @@ function placeOf({ changes, remarks }: PlannedRow): Partial<Located> {
   const [commune, country] = ['commune', 'country'].map(
     (name) => changes.find(({ field }) => field === name)?.after,
   );
+  const counting = countingOfRow(remarks);
   return {
     ...(typeof commune === 'object' && { communeCode: commune.code }),
     ...(typeof country === 'string' && { country }),
-    ...(remarks.some(({ code }) => code === 'COUNTS_BY_TOWN') && { counting: 'by_town' }),
+    ...(counting && { counting }),
   };
 }
 

@@ -4,12 +4,16 @@ import type { Said } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
-import type { KnownActor } from '../../actors/known-actor.rules.ts';
+import { isAcronymOf, type KnownActor } from '../../actors/known-actor.rules.ts';
+import type { RowSide } from '../perimeter/side.rules.ts';
+import { checksRowsField } from '../proposals/row-checks.rules.ts';
 import type { RowCompany } from './row-company.rules.ts';
 
 export const newCompaniesField = 'newCompanies';
 /** The answer that a doubtful company is none of those listed. */
 export const anotherCompany = '+';
+/** The same, with the pair left for the inbox. */
+export const undecidedCompany = '+?';
 export const candidatesOffered = 20;
 
 const words = {
@@ -30,6 +34,7 @@ const words = {
 export function mayBeUnlisted(name: string, website: string, { candidates, otherTown }: RowCompany): boolean {
   if (otherTown) return otherTown === 'namesake';
   const differs = (one: KnownActor): boolean =>
+    isAcronymOf(name, one) ||
     !one.names.some((own) => nameKey(own) === nameKey(name)) ||
     (website !== '' && Boolean(one.websites?.length));
   return !saysNothing(name) && candidates.every(differs);
@@ -39,14 +44,55 @@ export function mayBeUnlisted(name: string, website: string, { candidates, other
 function suggestion({ columns, answers }: Review['choices']): string {
   const has = (...names: readonly string[]): boolean =>
     columns.some(({ field }) => names.includes(field ?? ''));
-  if (!has('value', 'round', 'kind') || (answers['factType'] || 'round') !== 'round') return 'no';
+  const type = answers['factType'] || 'round';
+  const listsRounds = has('value', 'round', 'kind') && type === 'round';
+  if (!listsRounds && !(type === 'exit' && answers[checksRowsField])) return 'no';
   return answers['confidential'] || has('confidential') ? 'team' : 'public';
+}
+
+export interface CompanyCount {
+  count: number;
+  /** The first few names. */
+  readonly examples: string[];
+}
+
+export type NewCompanyCounts = Readonly<Record<RowSide, CompanyCount>>;
+
+const examplesMax = 3;
+
+export function noCompanies(): CompanyCount {
+  return { count: 0, examples: [] };
+}
+
+export function countCompany(counted: CompanyCount, name: string): void {
+  counted.count += 1;
+  if (counted.count <= examplesMax) counted.examples.push(name.slice(0, 60).toWellFormed());
+}
+
+/** Makes the question name only the companies that the other answers keep. With none, it goes: answers what to store instead. */
+export function narrowNewCompanies(
+  { questions }: Review,
+  kept: readonly CompanyCount[],
+): Record<string, string> {
+  const count = kept.reduce((sum, one) => sum + one.count, 0);
+  const examples = kept.flatMap((one) => one.examples).slice(0, examplesMax);
+  const asked = questions.asked.find(({ name }) => name === newCompaniesField);
+  if (count > 0) {
+    questions.reword(newCompaniesField, {
+      label: words.question(count),
+      hint: words.hint(examples.join(', ')),
+    });
+    return {};
+  }
+  questions.withdraw(newCompaniesField);
+  // Unlike a no, this lets the preview say that the rows are from elsewhere.
+  return { [newCompaniesField]: (!asked?.isSuggested && asked?.answer) || 'team' };
 }
 
 /** `isShown`: the page is about to show the question. Otherwise only a no is preselected, so that nobody is created unseen. */
 export function askNewCompanies(
   { choices, questions }: Review,
-  { count, examples }: { readonly count: number; readonly examples: readonly string[] },
+  { count, examples }: CompanyCount,
   isShown: boolean,
 ): void {
   if (count === 0) return;

@@ -21,14 +21,16 @@ import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '../../publishi
 import type { RemovedFact } from '../changes/removed.rules.ts';
 import { corrections, type DroppedDeal, type EarlierList, isDeal } from '../versions/facts.rules.ts';
 import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';
+import { redatedRounds } from './redated.rules.ts';
 
-const outcomes = ['new', 'repeat', 'known', 'hidden', 'removed', 'withheld', 'corrected'] as const;
+const outcomes = ['new', 'repeat', 'known', 'hidden', 'removed', 'withheld', 'corrected', 'redated'] as const;
 
 /**
  * `repeat`: another report of something already there, stored and counted once. `known`: identical to a stored fact, and skipped.
  * `hidden`: identical to a public fact, which it makes confidential. `removed`: identical to a fact that the team corrected or withdrew,
  * and skipped. `withheld`: it would publish a figure that the company answered in confidence, and is skipped.
- * `corrected`: it takes the place of a fact of the list's earlier version.
+ * `corrected`: it takes the place of a fact of the list's earlier version, or of a round that its publisher dated otherwise.
+ * `redated`: another source has this round under another date, and it is skipped.
  */
 export type Outcome = (typeof outcomes)[number];
 
@@ -134,6 +136,8 @@ export interface FileFacts {
   readonly facts: CompactList<GivenFact>;
   /** How many of them each actor has. */
   readonly counts: ReadonlyMap<string, number>;
+  /** A round with the stage and the amount of a stored one is that round. */
+  readonly findsRedated?: boolean | undefined;
   /** Whether the file would have this company's deal, if its list still did. */
   covers?(company: string, fact: FactContent): boolean;
 }
@@ -236,6 +240,13 @@ function asCorrection(decision: Decision, old: FactReport | RemovedFact | undefi
   return { outcome: 'corrected', replaces: [old.id], before: old };
 }
 
+/** A publisher corrects what its own import said, and nothing else. */
+function asRedated(decision: Decision, old: FactReport | undefined, { publisher }: ImportSource): Decision {
+  if (!old || decision.outcome !== 'new') return decision;
+  const isOwn = old.importId && old.source.publisher === publisher;
+  return isOwn ? asCorrection(decision, old) : { outcome: 'redated', replaces: [] };
+}
+
 async function* decideBatch(
   batch: Batch,
   store: FactsStore,
@@ -251,6 +262,11 @@ async function* decideBatch(
   dropped.push(...offered);
   const replaced = new Set(offered.flatMap(({ fact, isSuggested }) => (isSuggested ? fact.id : [])));
   if (replaced.size > 0) for (const id of batch.actorIds) added.set(id, []);
+  // What an earlier version of the list gave is corrected by that list's own rules.
+  const isFree = ({ importId }: FactReport): boolean => !store.earlier?.importIds.includes(importId ?? '');
+  const redated = redatedRounds(file.findsRedated ? [batch.confidential, batch.others] : [], (id) =>
+    allReports(stored.facts.get(id)).filter(isFree),
+  );
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   for (const list of [batch.confidential, batch.others])
     for await (const [position, fact] of withPauses(list)) {
@@ -261,7 +277,8 @@ async function* decideBatch(
       const subject = yearKey(id, isYearTotal(content) ? 'raised' : content.type, content.date);
       const report = plannedReport(content, source, position);
       const planned = own.plan(report, !content.confidential && store.confidential.has(subject));
-      const decision = asCorrection(planned, outdated?.corrected.get(position));
+      const corrected = asCorrection(planned, outdated?.corrected.get(position));
+      const decision = asRedated(corrected, redated.get(position), source);
       const about = asCorrectionOf(aboutFact(content), decision.before && aboutFact(decision.before));
       const isKeptHidden = hiderOf(about, stored.choices?.get(id)) !== null;
       yield [position, { ...decision, isKeptHidden }];

@@ -191,8 +191,9 @@ async function rowReader(
       });
     };
     const actor = companyOfRow(directory, table, cell, { line, place });
-    if (notLocal && actor === 'COMPANY_NOT_CREATED') {
-      fail(notLocal);
+    const onlyCause = actor === 'COMPANY_NOT_CREATED' ? notLocal : actor === 'NOT_A_NAME' && actor;
+    if (onlyCause) {
+      fail(onlyCause);
       return { facts, faults };
     }
     const type = typeOfRow(cell, table);
@@ -205,6 +206,7 @@ async function rowReader(
         of,
         {
           ...given,
+          kind: given.kind || (of === 'exit' && table.listsAcquisitions ? 'acquisition' : ''),
           confidential: confidential ? 'yes' : given.confidential,
           separate: separate ? 'yes' : given.separate,
         },

@@ -1,5 +1,8 @@
 // Which listed company a row of facts is about, given where the row puts it.
-import type { ActorClues, FoundActor } from '../../actors/known-actor.rules.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { readSite } from '../../actors/domains.rules.ts';
+import { nameKey } from '../../actors/identity-names.rules.ts';
+import type { ActorClues, FoundActor, KnownActor } from '../../actors/known-actor.rules.ts';
 import type { Counting } from '../../core/counting.rules.ts';
 import { type CountedPerimeter, townSide } from '../../places/in-perimeter.rules.ts';
 import type { RowLocation } from '../perimeter/side.rules.ts';
@@ -27,10 +30,15 @@ export function rowCompany(
   towns: TownContext | undefined,
 ): RowCompany {
   const found = find(clues);
-  if (towns && found.candidates.length === 0)
-    return find({ ...clues, communeCode: place?.communeCode, country: place?.country, withDoubts: true });
+  const located = {
+    ...clues,
+    communeCode: place?.communeCode,
+    country: place?.country,
+    departments: place?.departments,
+  };
+  if (towns && found.candidates.length === 0) return find({ ...located, withDoubts: true });
   if (!place || !towns) return found;
-  const placed = find({ ...clues, communeCode: place.communeCode, country: place.country });
+  const placed = find(located);
   const { actor } = found;
   if (!actor) return placed.actor ? placed : found;
   const counting = towns.countings.get(actor.id);
@@ -41,6 +49,21 @@ export function rowCompany(
   // A row that gives only a department has no town for the rule to compare.
   const isSame = placed.actor && (place.communeCode || place.country || clues.website || clues.siren);
   return { actor: null, candidates: [actor], otherTown: isSame ? 'same company' : 'namesake', mayBeSite };
+}
+
+/** The only candidate, if it is in the row's town, and one's name begins the other's and is its website's. */
+export function likelyCompany(
+  name: string,
+  website: string,
+  { candidates: [only, other], otherTown }: RowCompany,
+  place: RowLocation | undefined,
+): KnownActor | undefined {
+  if (!only || other || otherTown || !place?.communeCode || only.communeCode !== place.communeCode)
+    return undefined;
+  const [short = '', long = ''] = [name, only.name].map(plainWords).sort((a, b) => a.length - b.length);
+  const labels = [website, ...(only.websites ?? [])].flatMap((one) => readSite(one)?.label ?? []);
+  const isNamedAfter = labels.length > 0 && labels.every((label) => label === nameKey(short));
+  return isNamedAfter && long.startsWith(`${short} `) ? only : undefined;
 }
 
 /** The slugs of the profiles that these answers make local sites. */

@@ -11,6 +11,7 @@ import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { CountedPerimeter } from '../../places/in-perimeter.rules.ts';
 import { yearlyAmountOf } from '../../table/amounts/rules.ts';
 import { headcountYear } from '../../table/headcount.rules.ts';
+import { countingOfRow } from '../perimeter/side.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
 
@@ -102,8 +103,9 @@ function withValues(before: Measurable, { changes, remarks }: PlannedRow): Measu
     for (const [field] of superseded?.gone ?? []) one = withCell(one, field, null);
   for (const { field, kind, after } of changes)
     if (kind !== 'beside') one = withCell(one, field, typeof after === 'string' ? after : after.code);
-  for (const { code, edit } of remarks) {
-    if (code === 'COUNTS_BY_TOWN') one = withCell(one, countingKey, 'by_town');
+  const counting = countingOfRow(remarks);
+  if (counting) one = withCell(one, countingKey, counting);
+  for (const { edit } of remarks) {
     const value = edit?.value?.toString() ?? null;
     if (edit)
       one = withCell(one, edit.key, value && edit.key === 'commune' ? communeContent(value).code : value);

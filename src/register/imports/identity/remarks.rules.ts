@@ -19,11 +19,12 @@ export function withTrustedTown(row: ReadRow, columns: readonly MappedColumn[]):
 }
 
 export function soughtOfRow(row: ReadRow, slug: string): Sought {
-  const { name, formerNames, siren, website, email, communeCode, values } = row;
+  const { name, formerNames, siren, website, email, communeCode, departments, values } = row;
   const otherNames = values
     .filter(({ field }) => field === 'other_names')
     .map(({ content }) => String(content));
-  return { slug, name, formerNames, otherNames, siren, website, email, communeCode, country: countryOf(row) };
+  const country = countryOf(row);
+  return { slug, name, formerNames, otherNames, siren, website, email, communeCode, country, departments };
 }
 
 export function countryOf({ values }: ReadRow): string | null {

@@ -2,7 +2,9 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { firstDistinct, withPauses } from '#kit/base/sequence.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { columnName } from '#kit/imports/answers.ts';
+import { testedMax } from '#kit/imports/column-values.ts';
 import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
@@ -10,6 +12,7 @@ import type { Choices } from '#kit/imports/target.ts';
 import { bought, closed, otherStatus, statusHeading } from '../../core/status.rules.ts';
 import { isCompanyKind } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { shareOf } from '../proposals/samples.rules.ts';
 import { namesAcademic } from './words.rules.ts';
 
 const words = {
@@ -38,6 +41,7 @@ const words = {
   companies: { fr: 'Non : leur donner le type par défaut', en: 'No: give them the default type' },
 } as const;
 
+const closedOrCode = new RegExp(`^[cf]$|${closed.source}`);
 /** These may also describe a membership. */
 const inactive = /^(?:inacti(?:f|ve)s?|en sommeil|dormante?|arretee?)$/;
 const active = /^(?:is |est )?(?:acti(?:f|ve)|en activite|operating)$/;
@@ -69,8 +73,15 @@ function closedValues({ index, heading }: Column, rows: ChosenRows): { values: s
     values: all.length > statusesMax ? [] : [...new Set(all.filter((one) => pattern.test(one)))],
     isSure: isSure && !otherStatus.test(title),
   });
-  if (all.some((one) => closed.test(one))) return those(closed, true);
-  if (all.every((one) => /^[acf]?$/.test(one))) return those(/^[cf]$/, /etat|statu|state/.test(title));
+  const said = rows
+    .filled(index)
+    .slice(0, testedMax)
+    .filter((cell) => !saysNothing(cell));
+  // Grades from A to E are no such codes.
+  const isCoded =
+    shareOf(said, (cell) => /^[acf]$/i.test(cell)) > 0.5 && !all.some((one) => /^[bde]$/.test(one));
+  if (all.some((one) => closed.test(one))) return those(isCoded ? closedOrCode : closed, true);
+  if (isCoded) return those(/^[cf]$/, /etat|statu|state/.test(title));
   if (closed.test(title)) return those(/^(?:oui|yes|true|vrai|x|1)$/, true);
   if (active.test(title)) return those(/^(?:non|no|false|faux|0)$/, /activite|operating/.test(title));
   return those(inactive, false);

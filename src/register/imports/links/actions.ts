@@ -10,7 +10,7 @@ import type { NewTarget, PlacedLink } from '../../model/import-plan.rules.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { ImportNow } from '../queries.ts';
 
-/** Creates the organisations that these links need. One that only team-only rows name is team-only. Answers their ids by `toId`. */
+/** Creates the organisations that these links need. One that is doubtful, or that only team-only rows name, is team-only. Answers their ids by `toId`. */
 export async function createLinkTargets(
   tx: Tx,
   held: ImportNow,
@@ -23,7 +23,11 @@ export async function createLinkTargets(
   for (const { fromId, toId, target, line } of links) {
     if (!target || targets.get(toId)?.visibility === 'public') continue;
     hidden ??= await teamOnlyIds({ db: tx });
-    targets.set(toId, { ...target, line, visibility: hidden.has(fromId) ? 'team' : 'public' });
+    targets.set(toId, {
+      ...target,
+      line,
+      visibility: target.isDoubtful || hidden.has(fromId) ? 'team' : 'public',
+    });
   }
   const { mark, readOn } = held.source;
   const origin = { sourceId, mark, readOn, importId: held.id, mandateId: author.acting.id, at: author.at };

@@ -5,6 +5,7 @@ import { mostly } from '#kit/imports/column-values.ts';
 import { questionName } from '#kit/imports/questions.ts';
 import { type ChosenRows, withoutPageLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
+import { isCode } from '../../actors/not-names.rules.ts';
 import { codesOf, type Kind, kinds, type RelationType } from '../../core/vocabulary.rules.ts';
 import { isCompanyKind } from '../../figure-data/fact.rules.ts';
 import { fieldOfHeading, headingKey, linkTypes, type MappedColumn } from '../../model/import-fields.rules.ts';
@@ -90,7 +91,10 @@ function holdsNames(cells: readonly string[], target: ImportTarget): boolean {
   const isTerm = (cell: string): boolean =>
     ['domains', 'kind'].some((field) => fieldOf(target, { field })?.vocabulary?.knows(cell));
   const isName = (cell: string): boolean =>
-    /\p{L}{2}/u.test(cell) && !/\p{Ll}{3}[.!?](?: |$)/u.test(cell) && !isTerm(cell);
+    /\p{L}{2}/u.test(cell) &&
+    !/\p{Ll}{3}[.!?](?: |$)/u.test(cell) &&
+    !isTerm(cell) &&
+    !isCode(cell.split(/[,;|]/)[0] ?? '');
   return !isOther && shareOf(cells, isName) > 0.5;
 }
 

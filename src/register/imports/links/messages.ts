@@ -21,8 +21,14 @@ export const importedLinkWords = {
   },
   targets: { fr: 'Nouvelles organisations liées', en: 'New linked organisations' },
   targetsNote: {
-    fr: 'Elles ne comptent pas parmi les entreprises. Elles sont publiques, sauf si seules des lignes réservées à l’équipe les citent.',
-    en: 'They do not count as companies. They are public, unless only team-only rows name them.',
+    fr: 'Elles ne comptent pas parmi les entreprises. Elles sont publiques, sauf si elles ressemblent à une autre ou si seules des lignes réservées à l’équipe les citent.',
+    en: 'They do not count as companies. They are public, unless they resemble another or only team-only rows name them.',
+  },
+  doubtful: {
+    fr: (names: string, count: number) =>
+      `Organisations liées réservées à l’équipe, car elles ressemblent à une autre (${count}) : ${names}. Après l’import, vérifiez ces doublons dans « À traiter ».`,
+    en: (names: string, count: number) =>
+      `Linked organisations that only the team sees, as they resemble another (${count}): ${names}. After the import, check these duplicates in your inbox.`,
   },
   name: { fr: 'Nom', en: 'Name' },
   otherNames: { fr: 'Autres noms', en: 'Other names' },

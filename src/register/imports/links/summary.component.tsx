@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { FoldedRows } from '#kit/imports/folded-rows.tsx';
+import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { kinds, relationTypes } from '../../core/vocabulary.rules.ts';
 import type { ImportNow } from '../queries.ts';
@@ -27,9 +27,11 @@ export async function linksSummary(visit: Visit, { id, judged }: ImportNow): Pro
   const targets = [...Map.groupBy(counts, ({ target }) => target?.name).values()]
     .flatMap((some) => (some[0]?.target ? { ...some[0].target, links: total(some) } : []))
     .sort((a, b) => a.name.localeCompare(b.name, lang));
+  const doubtful = targets.filter(({ isDoubtful }) => isDoubtful).map(({ name }) => name);
   return (
     <>
       <p>{w.counts(byType.join(', '))}</p>
+      {doubtful.length > 0 && <p>{w.doubtful(doubtful.slice(0, rowsInSight).join(', '), doubtful.length)}</p>}
       {targets.length > 0 && (
         <FoldedRows
           title={`${w.targets} (${formatNumber(targets.length, lang)})`}

@@ -2,8 +2,9 @@
 
 import { splitNames } from '#kit/imports/rows.ts';
 import { isSameOrganisation } from '../../actors/identity.rules.ts';
-import type { KnownActor } from '../../actors/known-actor.rules.ts';
+import { isListed, type KnownActor } from '../../actors/known-actor.rules.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
+import { isNotName } from '../../actors/not-names.rules.ts';
 import type { Kind } from '../../core/vocabulary.rules.ts';
 import {
   abbreviates,
@@ -19,16 +20,29 @@ import { NamesByIdentifier, spellingKey } from './identifiers.rules.ts';
 
 const otherNamesMax = 10;
 
+/** Given if the rows are checked: a code then creates nobody, and a doubtful name is not public. */
+interface LinkChecks {
+  /** The new actors that the import will not create. */
+  readonly leftOut: ReadonlySet<string>;
+}
+
 export class LinkTargets {
   readonly #index: ActorIndex;
   readonly #nonCompanies: ReadonlySet<string>;
   readonly #back: ReadonlySet<string>;
+  readonly #checks: LinkChecks | null;
   readonly #planned = new Map<string, NewTarget>();
   readonly #bySpelling = new Map<string, string>();
   readonly #byIdentifier = new NamesByIdentifier();
 
   /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back. */
-  constructor(index: ActorIndex, nonCompanies: ReadonlySet<string>, back: ReadonlySet<string>) {
+  constructor(
+    index: ActorIndex,
+    nonCompanies: ReadonlySet<string>,
+    back: ReadonlySet<string>,
+    checks: LinkChecks | null,
+  ) {
+    this.#checks = checks;
     this.#index = index;
     this.#nonCompanies = nonCompanies;
     this.#back = back;
@@ -39,7 +53,13 @@ export class LinkTargets {
   }
 
   /** By its own name, or else by another that has the same identifier in the file. */
-  find(named: TargetName): readonly KnownActor[] {
+  find(named: TargetName, kind?: Kind | null): readonly KnownActor[] {
+    if (this.#checks && kind === 'academic' && /^\p{Lu}{2,8}$/u.test(named.name)) {
+      // A startup may have a laboratory's acronym as its name.
+      const bearers = this.#index.matching({ name: named.name });
+      const isStartup = (one: KnownActor): boolean => !one.isNotCompany && one.name !== named.name;
+      if (bearers.some(isStartup)) return bearers.filter((one) => !isStartup(one));
+    }
     const exists = ({ id, state }: KnownActor): boolean => state !== 'withdrawn' || this.#back.has(id);
     const own = this.#findByName(named);
     if (own.some(exists)) return own;
@@ -73,7 +93,12 @@ export class LinkTargets {
     if (which === 'identifiers') this.#readIdentifiers(link);
     if (!kind || which === 'identifiers') return;
     for (const named of this.namesIn(link))
-      if ((named.acronym || which === 'all') && isTargetName(named.name)) this.#plan(named, kind);
+      if (
+        (named.acronym || which === 'all') &&
+        isTargetName(named.name) &&
+        !(this.#checks && isNotName(named.name))
+      )
+        this.#plan(named, kind);
   }
 
   /** Only where the cell has as many identifiers as names. */
@@ -114,8 +139,16 @@ export class LinkTargets {
     return isList ? parts : [whole];
   }
 
+  #mayBeKnown(name: string): boolean {
+    const checks = this.#checks;
+    return (
+      checks !== null &&
+      this.#index.matching({ name }, true).some((one) => isListed(one) && !checks.leftOut.has(one.id))
+    );
+  }
+
   #plan(named: TargetName, kind: Kind): void {
-    const found = this.find(named);
+    const found = this.find(named, kind);
     const known = found.filter(({ id, state }) => state !== 'withdrawn' || this.#back.has(id));
     const spelling = spellingKey(named.name);
     const id = known[0]?.id ?? this.#bySpelling.get(spelling) ?? `target:${this.#planned.size}`;
@@ -136,12 +169,25 @@ export class LinkTargets {
       name,
       kind: isIncubator ? 'accelerator' : kind,
       withdrawnId,
+      ...(!before && this.#mayBeKnown(name) && { isDoubtful: true }),
       ...before,
       otherNames,
     });
     this.#index.replace(
       [id],
-      [{ id, slug: id, state: 'listed', name, names, sirens: [], aliases: [], communeCode: null }],
+      [
+        {
+          id,
+          slug: id,
+          state: 'listed',
+          name,
+          names,
+          sirens: [],
+          aliases: [],
+          communeCode: null,
+          isNotCompany: true,
+        },
+      ],
     );
   }
 }

@@ -21,9 +21,9 @@ interface Props {
 /** The rows of an import that do not count in the territory. */
 export function PerimeterCounts({ lang, counts, isDraft }: Props): VNode | null {
   const w = inLang(importPerimeterWords, lang);
-  const codes = ([...notLocalCodes, 'OUTSIDE_KEPT', 'COUNTS_BY_TOWN'] as const).filter((code) =>
-    counts.has(code),
-  );
+  const codes = (
+    [...notLocalCodes, 'OUTSIDE_KEPT', 'TEAM_WITHOUT_TOWN', 'COUNTS_BY_TOWN', 'LOCAL_SITE'] as const
+  ).filter((code) => counts.has(code));
   if (codes.length === 0) return null;
   return (
     <section class="stack" data-gap="small" aria-label={w.title}>

@@ -21,6 +21,14 @@ export const importPerimeterWords = {
     fr: 'Organisations non comptées tant que leur commune est inconnue',
     en: 'Organisations not counted until their town is known',
   },
+  TEAM_WITHOUT_TOWN: {
+    fr: 'Organisations réservées à l’équipe, faute de commune reconnue',
+    en: 'Team-only organisations, with no recognised town',
+  },
+  LOCAL_SITE: {
+    fr: 'Organisations aussi situées ailleurs, comptées comme sites locaux',
+    en: 'Organisations also located elsewhere, counted as local sites',
+  },
   leftOut: { fr: 'Lignes d’autres territoires ou sans commune', en: 'Rows from elsewhere or with no town' },
   change: {
     fr: 'Vous pouvez changer ce choix dans « Modifier les colonnes ».',

@@ -13,13 +13,26 @@ import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { LocalRows, MappedColumn } from '../../model/import-fields.rules.ts';
 import { mappedColumns } from '../actors-target.rules.ts';
-import { newCompaniesField } from '../facts/new-companies.rules.ts';
+import {
+  type NewCompanyCounts,
+  narrowNewCompanies,
+  newCompaniesField,
+} from '../facts/new-companies.rules.ts';
 import { asActorColumns } from '../facts/profile-fields.rules.ts';
 import { factsTarget } from '../facts-target.rules.ts';
 import { withPlaceRoles } from '../places/columns.rules.ts';
 import { rowPlace } from '../places/row.rules.ts';
+import { checksRowsField } from '../proposals/row-checks.rules.ts';
 import { cellsOf } from '../read-row.rules.ts';
-import { areasOf, type RowLocation, type RowSide, sideOfRow } from './side.rules.ts';
+import {
+  areasOf,
+  departmentsOfRow,
+  leftOutAs,
+  type RowLocation,
+  type RowSide,
+  rowSides,
+  sideOfRow,
+} from './side.rules.ts';
 
 const words = {
   outside: (count: number): Said => ({
@@ -29,10 +42,6 @@ const words = {
   noTown: (count: number): Said => ({
     fr: `${counted(count, 'fr', 'ligne n’a', 'lignes n’ont')} pas de commune reconnue. Ces organisations sont-elles de votre territoire ?`,
     en: `${counted(count, 'en', 'row has', 'rows have')} no recognised town. Are these organisations in your territory?`,
-  }),
-  newCompanies: (count: number): Said => ({
-    fr: `Faut-il créer les entreprises absentes de l’annuaire ? Dans votre périmètre, cela concerne ${counted(count, 'fr', 'ligne')}.`,
-    en: `Create the companies that are not in the directory? In your territory, this applies to ${counted(count, 'en', 'row')}.`,
   }),
   hint: {
     fr: 'Les lignes des organisations déjà dans l’annuaire sont importées dans tous les cas.',
@@ -48,8 +57,12 @@ const words = {
   },
   local: { fr: 'Oui : compter celles dont la commune est vide', en: 'Yes: count those whose town is blank' },
   unknown: {
-    fr: 'Je ne sais pas : les importer, sans les compter tant que leur commune est inconnue',
-    en: 'Not sure: import them, but do not count them until their town is known',
+    fr: 'Probablement : les publier, sans les compter tant que leur commune est inconnue',
+    en: 'Probably: publish them, but do not count them until their town is known',
+  },
+  team: {
+    fr: 'Je ne sais pas : les réserver à l’équipe, qui pourra les publier',
+    en: 'Not sure: keep them for the team, who can publish them later',
   },
   leave: { fr: 'Non : ne pas les importer', en: 'No: leave them out' },
 } as const;
@@ -59,15 +72,16 @@ export const asksPerimeterField = 'asksPerimeter';
 export const perimeterFields: readonly string[] = [asksPerimeterField, 'outside', 'noTown'];
 
 const noPerimeter = 'none';
+const noTownAnswers: readonly LocalRows['noTown'][] = ['local', 'unknown', 'team', 'leave'];
 
-/** A namesake of a listed organisation may turn out to be new although nothing was asked: it is imported and not counted. */
+/** A namesake of a listed organisation may turn out to be new although nothing was asked: it is imported, and neither counted nor published without a town. */
 export function chosenLocalRows(answers: Choices['answers']): LocalRows | undefined {
   if (!answers[asksPerimeterField]) return undefined;
   if (answers[asksPerimeterField] === noPerimeter) return { outside: 'keep', noTown: 'local' };
   const { outside, noTown } = answers;
   return {
     outside: outside === 'leave' ? outside : 'keep',
-    noTown: noTown === 'leave' || noTown === 'local' ? noTown : 'unknown',
+    noTown: noTownAnswers.find((one) => one === noTown) ?? (answers[checksRowsField] ? 'team' : 'unknown'),
   };
 }
 
@@ -76,6 +90,10 @@ export interface PerimeterContext {
   /** The names of the file and of its source. */
   readonly title: string;
   isListed(name: string): boolean;
+  /** For a file of facts. */
+  readonly companies?: NewCompanyCounts | undefined;
+  /** The page of columns was sent, so nobody has seen a suggestion that its answers raise. */
+  readonly areColumnsSent?: boolean;
 }
 
 interface SideCount {
@@ -115,8 +133,10 @@ export function locationReader(
       const cells = row.cells.map(withoutPageLinks);
       const cell = cellsOf({ line: row.line, cells }, placing, []);
       const place = rowPlace(cell, cells, placing, perimeter);
+      const areas = areasOf(cells, placing);
       return {
-        side: sideOfRow(place, cell, perimeter, areasOf(cells, placing)),
+        side: sideOfRow(place, cell, perimeter, areas),
+        departments: departmentsOfRow(place, cell, areas),
         communeCode: place.commune?.code ?? null,
         country: place.abroad?.country ?? null,
         text: placing
@@ -153,9 +173,11 @@ async function countSides(review: Review, { perimeter, isListed }: PerimeterCont
 }
 
 const memberWords = /\b(?:adherente?s?|adhesions?|cotisations?|membres?|members?|memberships?)\b/;
+/** More new organisations than this, in a file that places hardly any inside, are not worth keeping for the team. */
+const unplacedMax = 50;
 
 /** A list is taken as national when two rows in three are outside, or nine in ten if it speaks of members. */
-function suggestions(review: Review, { inside, outside }: Sides, title: string): LocalRows {
+function suggestions(review: Review, { inside, outside, unread, none }: Sides, title: string): LocalRows {
   const { target, choices } = review;
   const isFacts = target === factsTarget;
   const texts = [title, choices.sheet, ...choices.columns.map(({ heading }) => heading)];
@@ -164,15 +186,24 @@ function suggestions(review: Review, { inside, outside }: Sides, title: string):
   const isNational = isOwnList
     ? outside.rows >= 9 * Math.max(inside.rows, 1)
     : outside.rows >= 2 * Math.max(inside.rows, 1);
+  const isChecked = Boolean(choices.answers[checksRowsField]);
   // Where a file gives only regions or departments, its rows without a town are the ones that may be local.
   const hasTowns = columnsOf(review).some(
     ({ field, placeRole }) =>
       placeRole === 'fallback' || (field !== 'department' && placeFields.test(field ?? '')),
   );
-  if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts ? 'leave' : 'unknown' };
+  if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts || isChecked ? 'leave' : 'unknown' };
   const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);
   // A round is no reason to list a company from elsewhere.
-  return { outside: isFacts && !isOwnList ? 'leave' : 'keep', noTown: isLocal ? 'local' : 'unknown' };
+  const elsewhere = isFacts && !isOwnList ? 'leave' : 'keep';
+  if (!isChecked || (isOwnList && isLocal))
+    return { outside: elsewhere, noTown: isLocal ? 'local' : 'unknown' };
+  if (isLocal && unread.unlisted === 0 && inside.rows >= none.rows)
+    return { outside: elsewhere, noTown: 'local' };
+  const unplaced = none.unlisted + unread.unlisted;
+  return unplaced > unplacedMax && unplaced > 9 * inside.rows && !isOwnList
+    ? { outside: 'leave', noTown: 'leave' }
+    : { outside: elsewhere, noTown: 'team' };
 }
 
 function askAbout({ questions }: Review, question: ImportQuestion, counts: readonly SideCount[]): void {
@@ -180,20 +211,9 @@ function askAbout({ questions }: Review, question: ImportQuestion, counts: reado
     questions.ask(question, example);
 }
 
-/** Nothing is asked without a perimeter, or of a file of facts that creates no company. */
-export async function askPerimeter(review: Review, context: PerimeterContext): Promise<Review> {
-  const { target, choices } = review;
-  const state = context.perimeter.length > 0 ? 'yes' : noPerimeter;
-  const marked = {
-    ...review,
-    choices: { ...choices, answers: { ...choices.answers, [asksPerimeterField]: state } },
-  };
-  const creates =
-    target !== factsTarget || (answeredChoices(review).answers[newCompaniesField] ?? 'no') !== 'no';
-  if (state === noPerimeter || !creates) return marked;
-  const sides = await countSides(review, context);
+function askSides(review: Review, sides: Sides, title: string): void {
   const { outside, unread, none } = sides;
-  const suggested = suggestions(review, sides, context.title);
+  const suggested = suggestions(review, sides, title);
   const aboutOutside: ImportQuestion = {
     name: 'outside',
     label: words.outside(outside.unlisted),
@@ -205,10 +225,7 @@ export async function askPerimeter(review: Review, context: PerimeterContext): P
     suggested: suggested.outside,
   };
   askAbout(review, aboutOutside, [outside]);
-  if (outside.unlisted > 0)
-    review.questions.relabel(newCompaniesField, words.newCompanies(sides.inside.unlisted));
-  const answers: readonly LocalRows['noTown'][] =
-    none.unlisted > 0 ? ['local', 'unknown', 'leave'] : ['unknown', 'leave'];
+  const answers = noTownAnswers.filter((one) => one !== 'local' || none.unlisted > 0);
   const aboutNoTown: ImportQuestion = {
     name: 'noTown',
     label: words.noTown(none.unlisted + unread.unlisted),
@@ -217,5 +234,39 @@ export async function askPerimeter(review: Review, context: PerimeterContext): P
     suggested: answers.includes(suggested.noTown) ? suggested.noTown : 'unknown',
   };
   askAbout(review, aboutNoTown, [unread, none]);
-  return marked;
+}
+
+/** A namesake of a listed company is new too, if the team says that it is another. */
+function withNamesakes(sides: Sides, companies: NewCompanyCounts): void {
+  for (const side of rowSides)
+    if (sides[side].unlisted === 0) {
+      sides[side].unlisted = companies[side].count;
+      sides[side].examples.push(...companies[side].examples);
+    }
+}
+
+/** Nothing is asked without a perimeter, or of a file of facts that creates no company. */
+export async function askPerimeter(review: Review, context: PerimeterContext): Promise<Review> {
+  const { target, choices, questions } = review;
+  const state = context.perimeter.length > 0 ? 'yes' : noPerimeter;
+  const marked = (more: Choices['answers'] = {}): Review => ({
+    ...review,
+    choices: { ...choices, answers: { ...choices.answers, [asksPerimeterField]: state, ...more } },
+  });
+  const companies = choices.answers[checksRowsField] ? context.companies : undefined;
+  const isOpen =
+    companies && questions.asked.some(({ name, answer }) => name === newCompaniesField && !answer);
+  const creates =
+    target !== factsTarget || isOpen || (answeredChoices(review).answers[newCompaniesField] ?? 'no') !== 'no';
+  if (state === noPerimeter || !creates) return marked();
+  const sides = await countSides(review, context);
+  if (companies) withNamesakes(sides, companies);
+  askSides(review, sides, context.title);
+  const chosen = chosenLocalRows(answeredChoices(marked()).answers);
+  const isUnseen =
+    context.areColumnsSent &&
+    questions.asked.some(({ name, isSuggested }) => isSuggested && perimeterFields.includes(name));
+  if (!companies || !chosen || isUnseen) return marked();
+  const kept = rowSides.filter((side) => leftOutAs(side, chosen) === null).map((side) => companies[side]);
+  return marked(narrowNewCompanies(review, kept));
 }

@@ -4,16 +4,13 @@ import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { KnownActor } from '../../actors/known-actor.rules.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import type { LocalRows } from '../../model/import-fields.rules.ts';
-import type { NotLocalCode, RowRemark } from '../../model/import-row.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
 import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
-import type { MatchedRow } from '../plan-import.rules.ts';
-import { type RowSide, rowSides } from './side.rules.ts';
-
-export function leftOutAs(side: RowSide | undefined, { outside, noTown }: LocalRows): NotLocalCode | null {
-  if (side === undefined || side === 'inside') return null;
-  if (side === 'outside') return outside === 'leave' ? 'OUTSIDE_PERIMETER' : null;
-  return noTown === 'leave' ? 'NO_LOCAL_TOWN' : null;
-}
+import type { ImportTerms, MatchedRow, Matches } from '../plan-import.rules.ts';
+import { checksRows } from '../proposals/row-checks.rules.ts';
+import { isTeamOnly } from '../visibility/rules.ts';
+import { leftOutAs, type RowSide, rowSides } from './side.rules.ts';
+import { actorsOnBothSides } from './sites.rules.ts';
 
 interface NewRows {
   /** Of the new organisations that are not inside, by actor. */
@@ -40,33 +37,50 @@ async function newRows(rows: Iterable<MatchedRow>, known: Iterable<KnownActor>):
 }
 
 function keptRemarks(
-  { row, creates }: MatchedRow,
+  { row, creates, remarks: said }: MatchedRow,
   side: RowSide | undefined,
   { noTown }: LocalRows,
 ): RowRemark[] {
   if (side === undefined || (side === 'none' && noTown === 'local')) return [];
   const hasPlace = row.values.some(({ field }) => field === 'commune' || field === 'country');
   const remarks: RowRemark[] = side === 'outside' ? [{ code: 'OUTSIDE_KEPT' }] : [];
+  const isHidden = creates !== 'no' && side !== 'outside' && noTown === 'team';
+  if (isHidden && !isTeamOnly({ remarks: said }))
+    remarks.push({ code: 'TEAM_ONLY' }, { code: 'TEAM_WITHOUT_TOWN' });
   return creates === 'no' || hasPlace ? remarks : [...remarks, { code: 'COUNTS_BY_TOWN' }];
 }
 
 const placeFields: readonly string[] = ['commune', 'city', 'country', 'position'];
 
+function withoutPlace(row: MatchedRow['row']): MatchedRow['row'] {
+  return { ...row, values: row.values.filter(({ field }) => !placeFields.includes(field)) };
+}
+
+/** Its town is the one inside. */
+function onBothSides(met: MatchedRow, isLocalSite: boolean): MatchedRow {
+  const { row, remarks, creates } = met;
+  return {
+    ...met,
+    row: row.side === 'outside' ? withoutPlace(row) : row,
+    remarks: isLocalSite && creates !== 'no' ? [...remarks, { code: 'LOCAL_SITE' }] : remarks,
+  };
+}
+
 /** A national list may give another of a local company's addresses, so it moves nobody out. */
 function placedOutside(met: MatchedRow, { outside }: LocalRows): MatchedRow {
-  const { row, remarks } = met;
-  const values = row.values.filter(({ field }) => !placeFields.includes(field));
-  if (values.length === row.values.length) return met;
+  const { remarks } = met;
+  const row = withoutPlace(met.row);
+  if (row.values.length === met.row.values.length) return met;
   if (outside === 'keep') return { ...met, remarks: [...remarks, { code: 'MOVES_OUTSIDE' }] };
-  return { ...met, row: { ...row, values }, remarks: [...remarks, { code: 'LOCAL_TOWN_KEPT' }] };
+  return { ...met, row, remarks: [...remarks, { code: 'LOCAL_TOWN_KEPT' }] };
 }
 
 /** A row about a listed organisation is never left out. One that may be keeps its question. */
 export async function withLocalRows(
-  rows: LazySequence<MatchedRow>,
+  { rows, repeated }: Pick<Matches, 'rows' | 'repeated'>,
   known: ActorIndex,
   chosen: LocalRows,
-  perimeter: readonly string[],
+  { columns, perimeter = [] }: ImportTerms,
 ): Promise<LazySequence<MatchedRow>> {
   // Without a perimeter nobody is left out, so the rows need no further reading.
   if (perimeter.length === 0)
@@ -76,6 +90,8 @@ export async function withLocalRows(
         : met,
     );
   const { sides, unlisted } = await newRows(rows, known);
+  const maySpread = repeated.size > 0 && checksRows(columns);
+  const spread = await actorsOnBothSides(maySpread ? rows : [], columns, (actor) => repeated.has(actor));
   const places = perimeterOf(perimeter);
   const isLocal = (actor?: KnownActor): boolean =>
     actor?.state === 'listed' && townSide(actor, places) === 'inside';
@@ -93,6 +109,7 @@ export async function withLocalRows(
     for (const { toId, to } of met.links)
       if (isLeftOut(toId)) remarks.push({ code: 'LINK_UNKNOWN', text: to });
     const links = met.links.filter(({ toId }) => !isLeftOut(toId));
+    if (spread.has(actor)) return onBothSides({ ...met, links, remarks }, spread.get(actor) === 'local_site');
     if (row.side === 'outside' && isLocal(known.withId(actor)))
       return placedOutside({ ...met, links, remarks }, chosen);
     return { ...met, links, remarks: [...remarks, ...keptRemarks(met, side, chosen)] };

@@ -3,6 +3,15 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import { type ReadPlace, readPlace } from '../../actors/read-place.rules.ts';
 import { isAbroad } from '../../core/country.rules.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
+import { departmentsNamed } from '../../places/areas.rules.ts';
+
+/** The department or region of the row that its town is not in. « Paris » is also said of its suburbs. */
+function otherArea({ commune }: ReadPlace, areas: readonly string[]): string | undefined {
+  return areas.find((area) => {
+    const codes = commune && !/^paris$/i.test(area) ? departmentsNamed(area) : [];
+    return codes.length > 0 && !codes.some((code) => commune?.code.startsWith(code));
+  });
+}
 
 /** Where a row of a list puts its organisation. `cell` gives the text of a field. */
 export function rowPlace(
@@ -36,6 +45,12 @@ export function rowPlace(
       isInternational: city !== '' || columns.some(({ placeRole }) => placeRole === 'international'),
     },
   );
+  const isCoded = cell('commune_code') !== '' || /\d{5}/.test(cell('postcode') + commune + cell('address'));
+  const area = isCoded ? undefined : otherArea(place, [cell('department'), ...withRole('area')]);
+  if (area !== undefined && !isApart) {
+    const text = `${place.commune?.name}, ${area}`;
+    return { commune: null, abroad: null, remarks: [{ code: 'COMMUNE_UNRESOLVED', field: 'commune', text }] };
+  }
   if (isApart) return { ...place, abroad: { city: city || null, country: ownCountry } };
   // A country that the team keeps private rules out a French namesake, and is not published.
   if (privateCountry === '' || place.abroad === null) return place;

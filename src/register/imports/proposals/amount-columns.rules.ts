@@ -9,7 +9,8 @@ import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/targ
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import type { TypedIndicator } from '../../figures/built-in.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
-import { holdsEuros } from './raised-to-date.rules.ts';
+import { holdsDealAmounts } from '../facts/column-values.rules.ts';
+import { holdsEuros, namesOtherAmount } from './raised-to-date.rules.ts';
 import { shareOf } from './samples.rules.ts';
 
 const words = {
@@ -42,6 +43,18 @@ export function holdsLargeAmounts(heading: string, all: Sequence<string>): boole
   );
 }
 
+const millionInCents = 100_000_000n;
+
+/** Whether the amounts may be funds raised or a turnover: the heading speaks of funding, or some are in millions. */
+function mayRank(heading: string, cells: Sequence<string>): boolean {
+  const words = plainWords(heading);
+  if (namesOtherAmount(words)) return false;
+  return (
+    /\b(?:financ|fund|fonds|lev|rais)|\bm ?(?:€|eur)/i.test(`${words} ${heading}`) ||
+    firstNumbers(cells).some((cell) => holdsDealAmounts([cell], millionInCents))
+  );
+}
+
 export function askAmountColumns(
   target: ImportTarget,
   indicators: readonly TypedIndicator[],
@@ -58,12 +71,15 @@ export function askAmountColumns(
   return columns.map((column) => {
     const { index, heading, field } = column;
     if (!field?.startsWith('column:') || !holdsLargeAmounts(heading, rows.filled(index))) return column;
+    // The team has already answered for a column that it has.
+    const isOpen = field.endsWith(':new') && !has(raisedToDateField) && mayRank(heading, rows.filled(index));
     const answer = ask({
       name: questionName('amounts', index, plainWords(heading)),
       label: words.question(columnName(column)),
       hint: questionWords.valuesSeen(firstNumbers(rows.filled(index)).slice(0, 3)),
       options: [...figures, { value: 'other', label: words.other }],
-      suggested: 'other',
+      suggested: isOpen ? undefined : 'other',
+      ifNotShown: 'other',
     });
     return answer && answer !== 'other' ? { ...column, field: answer } : column;
   });

@@ -3,7 +3,6 @@ import type { Sequence } from '#kit/base/sequence.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { testedMax } from '#kit/imports/column-values.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { readBracket } from '../../figure-data/bracket.rules.ts';
 import { declaredStageKey, furthestStage, type Stage } from '../../figure-data/stage.rules.ts';
 import { readTypeOrKind } from '../facts-target.rules.ts';
@@ -26,14 +25,6 @@ export function holdsBrackets(cells: Sequence<string>): boolean {
   const first = cells.slice(0, testedMax).filter((cell) => /\d/.test(cell));
   const isCount = (cell: string): boolean => /^\d[\d ]*\p{L}*$/u.test(cell) || readBracket(cell) !== null;
   return shareOf(first, readBracket) >= 0.25 && shareOf(first, isCount) > 0.6;
-}
-
-export function holdsHeadcountBrackets(
-  target: ImportTarget,
-  column: ColumnChoice,
-  cells: Sequence<string>,
-): boolean {
-  return fieldOf(target, column)?.isWhole === true && holdsBrackets(cells);
 }
 
 /** Plain numbers could count anything, so their heading must say nothing else. */

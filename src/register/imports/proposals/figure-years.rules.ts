@@ -8,7 +8,6 @@ import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/targ
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import { headingKey } from '../../model/import-fields.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
-import { holdsHeadcountBrackets } from './figure-columns.rules.ts';
 import { subjectOf } from './figure-headings.rules.ts';
 import type { Changes, Sample } from './samples.rules.ts';
 
@@ -97,13 +96,12 @@ export interface YearContext {
   readonly ask: Ask;
 }
 
-/** A private column is suggested, except for a directory's brackets and for what a company "raised". */
-function suggestedYear(column: ColumnChoice, { target, rows, usualYear }: YearContext): string {
-  if (holdsHeadcountBrackets(target, column, rows.filled(column.index))) return String(usualYear);
+/** Jobs and funds raised make the territory's headline, so a private column is never suggested for them. */
+function suggestedYear(column: ColumnChoice, { target, usualYear }: YearContext): string | undefined {
+  if (fieldOf(target, column)?.isWhole) return String(usualYear);
+  if (column.field !== raisedField) return noYear;
   // "Fundraising" and « Levée de fonds » may be a round that the company is still seeking.
-  return column.field === raisedField && /\b(?:raised|leves?)\b/.test(headingKey(column.heading))
-    ? allYears
-    : noYear;
+  return /\b(?:raised|leves?)\b/.test(headingKey(column.heading)) ? allYears : undefined;
 }
 
 function askListYear(

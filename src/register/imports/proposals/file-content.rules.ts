@@ -1,18 +1,21 @@
-// Whether a file is a list of organisations, or of their rounds and figures.
+// Whether a file is a list of organisations, or of their deals and figures.
+
 import { sampleRows } from '#kit/imports/propose.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { exitKinds } from '../../figure-data/fact.rules.ts';
+import { namesBuyers } from '../facts/acquisitions.rules.ts';
+import { holdsDealAmounts } from '../facts/column-values.rules.ts';
 import { groupOfHeading, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
 import { holdsBrackets, stageField } from './figure-columns.rules.ts';
 import { type Sample, sampleOf, shareOf } from './samples.rules.ts';
 
-interface Reading {
+export interface Reading {
   readonly sheet: SheetHead;
   readonly choices: Choices;
 }
 
-function samplesIn({ sheet, choices }: Reading): Sample[] {
+export function samplesIn({ sheet, choices }: Reading): Sample[] {
   const rows = sampleRows(sheet, choices.headerLine);
   return choices.columns.map(({ index, heading, field }) => sampleOf(index, heading, field, rows));
 }
@@ -29,8 +32,16 @@ function listsRounds(samples: readonly Sample[]): boolean {
   return (
     find('kind', 'parties') !== undefined ||
     /\b(?:lev|rais|round)/.test(amounts.words) ||
-    shareOf(amounts.cells, (cell) => /\d ?m/i.test(cell)) > 0.5
+    shareOf(amounts.cells, (cell) => /\d ?m/i.test(cell)) > 0.5 ||
+    (dates.field === 'date' && holdsDealAmounts(amounts.cells))
   );
+}
+
+/** Whether nearly every row has a buyer and a date. In a portfolio, only some do. */
+function listsAcquisitions(samples: readonly Sample[]): boolean {
+  const rowCount = Math.max(...samples.map(({ cells }) => cells.length));
+  const filled = samples.filter(({ cells }) => cells.length >= rowCount * 0.75);
+  return namesBuyers(filled) && filled.some(({ field }) => field === 'date' || field === 'year');
 }
 
 /** A list of acquisitions often has no amounts. */
@@ -51,7 +62,10 @@ export function looksLikeFacts(
     asActors.columns.filter(({ field }) => field !== stageField && fields.test(field ?? '')).length;
   if (count(/^version$/) > 0) return false;
   const samples = samplesIn(asFacts);
-  if (count(/^contact_(?:email|phone)$/) === 0 && listsRounds(samples)) return true;
+  const hasContacts = asActors.columns.some(
+    ({ field, index }) => /^contact_(?:email|phone)$/.test(field ?? '') && samples[index]?.cells.length,
+  );
+  if (listsAcquisitions(samples) || (!hasContacts && listsRounds(samples))) return true;
   const has = (...names: readonly string[]): boolean =>
     samples.some(({ field }) => names.includes(field ?? ''));
   // A list of companies may also give their stage and the date of their last round.

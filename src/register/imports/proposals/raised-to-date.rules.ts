@@ -3,6 +3,8 @@ import { namesOtherCurrency } from '#kit/base/decimal.ts';
 import { namesRunningTotal, yearsOfHeading } from '#kit/imports/periods.ts';
 import { readNumber } from '../../figures/read-number.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
+import { holdsDealAmounts } from '../facts/column-values.rules.ts';
+import { subjectOf } from './figure-headings.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
 const raising = /\b(?:levee?s?|raised|fundings?|financements?)\b/;
@@ -18,7 +20,14 @@ export function holdsEuros({ heading, cells }: Pick<Sample, 'heading' | 'cells'>
   return !namesOtherCurrency(heading) && shareOf(cells, isAmount) >= 0.8;
 }
 
-/** Its heading says that it is a total, or it stands beside the last round. */
+/** Whether a heading says that its amounts are neither all that was raised nor a turnover. */
+export function namesOtherAmount(words: string): boolean {
+  return [lastRound, otherAmount, /\b(?:valo\w*|valuation|capital social|budget|prix|price|tickets?)\b/].some(
+    (one) => one.test(words),
+  );
+}
+
+/** Its heading says that it is a total, or it stands beside the last round, or it is only "Funding" and holds amounts. */
 export function raisedToDateColumn(samples: readonly Sample[]): Changes {
   if (samples.some(({ field }) => field === raisedToDateField)) return [];
   const hasLastRound = samples.some(
@@ -30,7 +39,9 @@ export function raisedToDateColumn(samples: readonly Sample[]): Changes {
     if (!raising.test(words) || lastRound.test(words) || otherAmount.test(words)) return false;
     const isTotal = /\btota/.test(words) || namesRunningTotal(heading);
     const isBesideLast = hasLastRound && shareOf(sample.cells, (cell) => /€|\d{5}/.test(cell)) > 0.5;
-    return (isTotal || isBesideLast) && holdsEuros(sample);
+    const isFunding =
+      /^fundings?(?: amount| raised)?$/.test(subjectOf(heading)) && holdsDealAmounts(sample.cells);
+    return (isTotal || isBesideLast || isFunding) && holdsEuros(sample);
   });
   return found ? [[found.index, raisedToDateField]] : [];
 }

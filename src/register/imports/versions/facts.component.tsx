@@ -29,7 +29,7 @@ export async function versionSummary(
   const { ctx, lang } = visit;
   const { replaces = [] } = layout;
   const previous = replaces[0] && state !== 'undone' && (await findImport(ctx.db, territoryId, replaces[0]));
-  if (!previous) return null;
+  if (!previous && !plan?.corrected.length) return null;
   const w = inLang(summaryWords, lang);
   const actors = plan ? [] : await companiesWithoutFacts(ctx.db, id, replaces);
   const changes = [
@@ -44,7 +44,7 @@ export async function versionSummary(
   ];
   return (
     <>
-      <Notice kind="info" text={versionWords.replaces[lang](previous.number)} />
+      {previous && <Notice kind="info" text={versionWords.replaces[lang](previous.number)} />}
       <PagedTable<(typeof changes)[number]>
         visit={visit}
         id="corrections"
@@ -62,7 +62,7 @@ export async function versionSummary(
           },
         ]}
       />
-      {actors.length > 0 && <Left visit={visit} left={{ number: previous.number, actors }} />}
+      {previous && actors.length > 0 && <Left visit={visit} left={{ number: previous.number, actors }} />}
     </>
   );
 }

@@ -59,9 +59,12 @@ export const statusValuesMax = 30;
 /** A column of short words or ticks, which may tell the directory's rows from the others. Null for any other. */
 export function statusColumn(index: number, heading: string, cells: Iterable<string>): StatusColumn | null {
   const written = new Map<string, number>();
+  // A note among statuses does not hide the prospects.
+  const notesMax = statusHeading.test(plainWords(heading)) ? 3 : 0;
+  let notes = 0;
   for (const cell of cells) {
     const count = written.get(cell) ?? 0;
-    if (count === 0 && withoutPageLinks(cell).length > 80) return null;
+    if (count === 0 && withoutPageLinks(cell).length > 80 && ++notes > notesMax) return null;
     written.set(cell, count + 1);
     if (written.size - Number(written.has('')) > 500) return null;
   }
@@ -82,7 +85,10 @@ export function statusColumn(index: number, heading: string, cells: Iterable<str
 /** Whether some of the column's rows are certainly not for the directory. « Privé » alone may be a sector or a kind of company. */
 export function marksTeamRows({ heading, values }: StatusColumn): boolean {
   const keys = [...values.keys()];
-  const isTicks = keys.every((key) => ['yes', 'no', ''].includes(key));
+  const rowsOf = (some: readonly string[]): number =>
+    some.reduce((sum, key) => sum + (values.get(key)?.count ?? 0), 0);
+  const others = keys.filter((key) => !['yes', 'no', ''].includes(key));
+  const isTicks = rowsOf(others) * 2 <= rowsOf(['yes', 'no']);
   const isAboutVisibility = /\b(?:visib|publi|confiden)/.test(plainWords(heading));
   if (isTicks || isAboutVisibility) return keys.some((key) => readStatus(heading, key) === 'team');
   return keys.some((key) => teamWords.test(key.replace(leadTrade, '')));
