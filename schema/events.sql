@@ -23,6 +23,7 @@ CREATE TABLE events.event (
   picture_sha256 text,
   picture jsonb,
   time_zone text,
+  registration_url text,
   PRIMARY KEY (id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (capacity > 0),

@@ -1319,12 +1319,14 @@ CREATE TABLE register.membership (
   payment_method text,
   payment_reference text,
   reminded_on date[],
+  part_paid_cents bigint,
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CONSTRAINT membership_announced CHECK (announced IN ('nothing', 'member', 'paid')),
   CHECK (dues_cents >= 0),
   CHECK (email = lower(email)),
+  CHECK (part_paid_cents > 0),
   CHECK (year >= 1990 AND year <= 2199)
 );
 CREATE INDEX membership_actor ON register.membership (actor_id);

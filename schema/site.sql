@@ -67,6 +67,7 @@ CREATE TABLE site.post (
   placement text,
   sort_order integer,
   label_call text,
+  documents jsonb,
   PRIMARY KEY (id),
   CONSTRAINT post_slug_once UNIQUE NULLS NOT DISTINCT (slug, territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),

@@ -47,7 +47,10 @@ interface Props {
 }
 
 const detailLines = eventDetails.filter(
-  (field) => field !== eventFields.membersOnly && field !== eventFields.timeZone,
+  (field) =>
+    field !== eventFields.membersOnly &&
+    field !== eventFields.timeZone &&
+    field !== eventFields.registrationUrl,
 );
 
 export function EventFacts({ visit, event, showsLink, calendarPath, hasWithdrawn }: Props): VNode {
@@ -73,6 +76,13 @@ export function EventFacts({ visit, event, showsLink, calendarPath, hasWithdrawn
         )}
         <PublicFacts fields={detailLines} record={event} lang={lang} />
       </dl>
+      {isOn && event.registrationUrl && !calendarPath && (
+        <p>
+          <a class="button" href={event.registrationUrl} rel="external">
+            {agendaWords.registerAt[lang](new URL(event.registrationUrl).hostname.replace(/^www\./, ''))}
+          </a>
+        </p>
+      )}
       {!isOver(event, visit.ctx.now()) && (
         <p>
           <a href={visit.href(calendarPath ?? `${publicEventPath(event)}/evenement.ics`)} data-turbo="false">

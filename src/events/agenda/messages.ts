@@ -13,6 +13,7 @@ export const agendaWords = {
   noPast: { fr: 'Aucun événement passé.', en: 'No past events.' },
   subscribe: { fr: 'S’abonner à l’agenda (iCalendar)', en: 'Subscribe to the calendar (iCalendar)' },
   cancelInCalendar: { fr: 'Marquer comme annulé dans mon agenda', en: 'Mark as cancelled in my calendar' },
+  registerAt: { fr: (site: string) => `S’inscrire sur ${site}`, en: (site: string) => `Register on ${site}` },
   addToCalendar: { fr: 'Ajouter à mon agenda', en: 'Add to my calendar' },
   manage: { fr: 'Gérer l’événement', en: 'Manage the event' },
   draft: {

@@ -8,8 +8,9 @@ export function seatsLeft({ capacity, registered }: TerritoryEvent): number | nu
 }
 
 /** Closing the registrations of an online event does not make its link public. */
-export function needsNoSeat({ takesRegistrations, registered, waiting }: TerritoryEvent): boolean {
-  return !takesRegistrations && registered + waiting === 0;
+export function needsNoSeat(event: TerritoryEvent): boolean {
+  const { takesRegistrations, registrationUrl, registered, waiting } = event;
+  return !takesRegistrations && !registrationUrl && registered + waiting === 0;
 }
 
 export function hasPublicLink(event: TerritoryEvent): boolean {

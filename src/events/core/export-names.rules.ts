@@ -23,6 +23,7 @@ export const eventFieldExportNames = {
   membersOnly: { fr: 'Réservé aux adhérents', en: 'Members only' },
   sendsReminder: { fr: 'Rappel la veille', en: 'Reminder the day before' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
+  registrationUrl: { fr: 'Lien d’inscription', en: 'Registration link' },
 } as const satisfies ExportNames;
 
 export const eventExportNames = {

@@ -143,6 +143,16 @@ const declarations = {
     question: { kind: 'picker' },
     apiNote: 'An IANA name, in which its days and hours are shown. Null is the site’s time zone',
   },
+  registrationUrl: {
+    type: 'link',
+    label: { fr: 'Lien d’inscription sur un autre site', en: 'Registration link on another site' },
+    hint: {
+      fr: 'Par exemple sur Luma ou HelloAsso. Il remplace le formulaire d’inscription de ce site.',
+      en: 'For example on Luma or Eventbrite. It replaces this site’s registration form.',
+    },
+    public: true,
+    apiNote: 'Giving it turns takesRegistrations off',
+  },
 } as const satisfies Record<string, FieldDeclaration>;
 
 export const eventFields = declareFields(declarations, eventFieldExportNames);

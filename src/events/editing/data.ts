@@ -7,7 +7,7 @@ export const editingData: DataWithFiles = {
     'events.event': {
       page: "'/agenda/' || id",
       plain: 'state venue picture_sha256 time_zone',
-      text: 'title description place price picture',
+      text: 'title description place price picture registration_url',
       files: {
         hashes: ['picture_sha256'],
         name: { fr: ['image d’événement', 'images d’événement'], en: ['event picture', 'event pictures'] },

@@ -41,6 +41,7 @@ function rareFields(sendsReminder: boolean): string[] {
     'timeZone',
     'price',
     'capacity',
+    'registrationUrl',
     'membersOnly',
     ...(sendsReminder ? [] : ['sendsReminder']),
   ];

@@ -56,6 +56,10 @@ export const editWords = {
 } as const;
 
 export const editRefusals = {
+  REGISTERS_ELSEWHERE: {
+    fr: 'Effacez ce lien pour ouvrir les inscriptions sur ce site.',
+    en: 'Clear this link to open registration on this site.',
+  },
   END_BEFORE_START: { fr: 'La fin doit être après le début.', en: 'The end must be after the start.' },
   LINK_INVALID: {
     fr: 'Saisissez une adresse qui commence par https://.',

@@ -1,4 +1,4 @@
-import { ok, type Result } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import { isWebAddress } from '#kit/formats/markdown.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -18,7 +18,9 @@ export function mayTake(step: Step, { state, registered, waiting }: TerritoryEve
   return (state === 'published') === (step === 'cancel');
 }
 
-export type EventRefusal = FaultAt | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID'>;
+export type EventRefusal =
+  | FaultAt
+  | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID' | 'REGISTERS_ELSEWHERE'>;
 
 /** An all-day event whose zone changes keeps its days. */
 function withDaysKept(
@@ -47,7 +49,16 @@ export function changedEvent(
       found.push({ field: 'place', code: 'LINK_INVALID' });
     return found;
   });
-  return read.ok ? ok({ ...read.value, endsAt: endOf(read.value) }) : read;
+  if (!read.ok) return read;
+  const { registrationUrl, takesRegistrations } = read.value;
+  // A new link replaces the form. Opening the form while the link stays would do nothing.
+  if (registrationUrl && takesRegistrations && registrationUrl === before?.registrationUrl)
+    return refuse({ field: 'registrationUrl', code: 'REGISTERS_ELSEWHERE' });
+  return ok({
+    ...read.value,
+    endsAt: endOf(read.value),
+    takesRegistrations: takesRegistrations && !registrationUrl,
+  });
 }
 
 export function hasMoved(before: EventValues, after: EventValues): boolean {

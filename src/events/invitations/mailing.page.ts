@@ -32,7 +32,7 @@ function offerOf(event: TerritoryEvent, lang: Lang): OfferedEvent {
 function readyText(event: TerritoryEvent, lang: Lang): MailText {
   const w = inLang(readyMessage, lang);
   const facts = publicPlace(event, lang) === '' ? w.opening : `${w.opening}\n${w.place}`;
-  const link = event.takesRegistrations ? w.register : w.details;
+  const link = event.takesRegistrations || event.registrationUrl ? w.register : w.details;
   return { subject: w.subject, body: [facts, link, w.closing].join('\n\n') };
 }
 

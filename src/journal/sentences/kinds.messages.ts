@@ -263,6 +263,8 @@ export const kinds: Phrases = {
     'a retiré la liste des lauréats d’un appel',
     'unpublished a call’s winners',
   ],
+  'post.document_added': ['a ajouté un PDF à une page', 'added a PDF to a page'],
+  'post.document_removed': ['a retiré un PDF d’une page', 'removed a PDF from a page'],
   'post.image_added': ['a ajouté une image à une actualité', 'added an image to a news post'],
   'post.image_removed': ['a retiré une image d’une actualité', 'removed an image from a news post'],
   'presence_code.drawn': ['a tiré un code de présence', 'generated an attendance code'],

@@ -34,6 +34,7 @@ export const frameWords = {
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },
   licence: { fr: 'Totem · Logiciel libre, licence EUPL-1.2', en: 'Totem · Free software, EUPL-1.2 licence' },
+  socialLinks: { fr: 'Réseaux sociaux', en: 'Social networks' },
   openData: { fr: 'Données ouvertes', en: 'Open data' },
   journal: { fr: 'Journal des actes', en: 'Audit log' },
   credentials: { fr: 'Vérifier une attestation', en: 'Check a credential' },

@@ -27,6 +27,8 @@ export interface SiteIdentity {
   readonly logo?: string | undefined;
   /** `#rrggbb`, for its documents. */
   readonly colour?: string | undefined;
+  /** Its pages on social networks. */
+  readonly links?: readonly { readonly label: string; readonly url: string }[];
   /** The CSS variables of its colour. */
   readonly palette?: Readonly<Record<string, string>> | undefined;
 }

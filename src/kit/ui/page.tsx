@@ -365,6 +365,23 @@ function Breadcrumb({ visit, crumbs, title }: { visit: Visit; crumbs: readonly C
   );
 }
 
+function SocialLinks({ visit: { site, lang } }: { visit: Visit }): VNode | null {
+  if (!site.identity.links?.length) return null;
+  return (
+    <nav class="site-sections" aria-label={frameWords.socialLinks[lang]}>
+      <ul>
+        {site.identity.links.map(({ label, url }) => (
+          <li key={url}>
+            <a href={url} rel="external me">
+              {label}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
 function Footer({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   return (
@@ -384,6 +401,7 @@ function Footer({ visit }: { visit: Visit }) {
             </ul>
           </nav>
         )}
+        <SocialLinks visit={visit} />
         <ul>
           <li>{w.licence}</li>
           <li>

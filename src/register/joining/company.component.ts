@@ -3,6 +3,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type CompanyItem, type CompanySource, companyPath } from '../companies/company.rules.ts';
 import { membershipTab, offerKey, priceText } from '../memberships/offer.rules.ts';
+import { amountDue } from '../memberships/rules.ts';
 import { joiningWords } from './messages.ts';
 import { readOwnMemberships } from './queries.ts';
 
@@ -12,9 +13,11 @@ export const duesItems: CompanySource = async ({ ctx, lang, company }) => {
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
   const { held, offer, settings } = await readOwnMemberships(ctx, company);
   const tab = { area: 'members', path: companyPath(company, membershipTab) } as const;
-  const items = held.toReversed().flatMap(({ year, paid, duesCents, category }): CompanyItem[] => {
-    if (!paid && duesCents && year >= thisYear - 1) {
-      const details = [w.toPay(formatAmount(duesCents, lang), company.territory.name)];
+  const items = held.toReversed().flatMap((row): CompanyItem[] => {
+    const { year, paid, category } = row;
+    const due = amountDue(row);
+    if (due && year >= thisYear - 1) {
+      const details = [w.toPay(formatAmount(due, lang), company.territory.name)];
       const payment = settings.paymentUrl && { path: settings.paymentUrl, action: w.pay };
       return [{ ...tab, section: 'todo', title: w.dues(year), details, ...payment }];
     }

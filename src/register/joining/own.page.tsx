@@ -10,10 +10,11 @@ import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
 import { toDuesContacts } from '../memberships/mailed.component.ts';
 import { memberRefusals, memberWords } from '../memberships/messages.ts';
-import { membershipTab, offerKey, priceText } from '../memberships/offer.rules.ts';
+import { balanceText, membershipTab, offerKey, priceText } from '../memberships/offer.rules.ts';
 import { hasAmountDue } from '../memberships/payment-request.rules.ts';
 import { duesDownload } from '../memberships/receipt.page.ts';
 import { earnsReceipt } from '../memberships/receipt.rules.ts';
+import { owesDues } from '../memberships/rules.ts';
 import { cancelMembership, joinOrRenew, requestReceipt } from './actions.ts';
 import { joiningRefusals, joiningWords } from './messages.ts';
 import { type OwnMembership, type OwnMemberships, readOwnMemberships } from './queries.ts';
@@ -102,8 +103,9 @@ function Row({ page, membership }: { page: MembershipPage; membership: OwnMember
   const { visit, settings } = page;
   const { lang, company } = visit;
   const w = inLang(joiningWords, lang);
-  const { id, year, paid, duesCents, hasReceipt, isCancellable } = membership;
-  const isDue = !paid && duesCents !== 0n;
+  const { id, year, paid, partPaidCents, hasReceipt, isCancellable } = membership;
+  const isDue = owesDues(membership);
+  const unpaid = partPaidCents ? balanceText(membership, lang) : isDue && w.unpaid;
   const props = { visit, thing: { ...page, id }, about: w.membership(year) };
   const about = <span class="visually-hidden"> ({w.membership(year)})</span>;
   return (
@@ -111,7 +113,7 @@ function Row({ page, membership }: { page: MembershipPage; membership: OwnMember
       <div>
         <p class="company-row-title">{w.membership(year)}</p>
         <p class="company-row-details">
-          {[priceText(membership, lang), paid ? w.paid : isDue && w.unpaid].filter(Boolean).join(' · ')}
+          {[priceText(membership, lang), paid ? w.paid : unpaid].filter(Boolean).join(' · ')}
         </p>
       </div>
       {isDue && settings.paymentUrl && (

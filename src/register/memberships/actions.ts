@@ -29,7 +29,7 @@ import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
-import { erasedReference, type Payment, paymentNews, paymentOf } from './payment.rules.ts';
+import { erasedReference, paymentNews, paymentOf } from './payment.rules.ts';
 import { readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
@@ -58,7 +58,9 @@ function change<Value, Other = never>(
   });
 }
 
-type MemberFault = Objection<'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED' | 'PAYMENT_UNPAID'>;
+type MemberFault = Objection<
+  'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED' | 'PAYMENT_UNPAID' | 'PART_TOO_LARGE'
+>;
 
 interface Profile {
   readonly id: string;
@@ -87,7 +89,7 @@ async function changedMembership(
   before: Membership | null,
   changes: Changes<MemberValues>,
   chosen: Profile | null,
-): Promise<Result<MembershipValues & Payment, FaultAt | MemberFault>> {
+): Promise<Result<MemberValues & MembershipValues, FaultAt | MemberFault>> {
   const { organisation: typed = before?.organisation ?? null } = changes.values;
   const { profile, faults } = chosen
     ? { profile: chosen, faults: [] }
@@ -100,9 +102,16 @@ async function changedMembership(
       : faults,
   );
   if (!changed.ok) return changed;
-  if (!changed.value.paid && paymentNews(changed.value, before).length > 0)
+  const { duesCents } = changed.value;
+  const part = changed.value.paid ? null : changed.value.partPaidCents || null;
+  if (part !== null && duesCents !== null && part > duesCents)
+    return refuse({ field: 'partPaidCents', code: 'PART_TOO_LARGE' });
+  // The last instalment settles the dues.
+  const paid = changed.value.paid || (part !== null && part === duesCents);
+  const settled = { ...changed.value, paid, partPaidCents: paid ? null : part };
+  if (!paid && paymentNews(settled, before).length > 0)
     return refuse({ field: 'paid', code: 'PAYMENT_UNPAID' });
-  return ok({ ...changed.value, ...paymentOf(changed.value), actorId: profile?.id ?? null });
+  return ok({ ...settled, ...paymentOf(settled), actorId: profile?.id ?? null });
 }
 
 function keepsName(before: Membership | null, { values }: Changes<MemberValues>): boolean {
@@ -196,23 +205,24 @@ export async function storeMemberships(
   const payment = sql.id(keepsPayment ? 'm' : 'excluded');
   const stored = await sql<{ id: string; isNewAddress: boolean }>`insert into register.membership as m
       (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced,
-        paid_on, payment_method, payment_reference)
+        paid_on, payment_method, payment_reference, part_paid_cents)
     select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
       category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported,
       case when imported is null and not ${isAnnounced}::boolean then 'nothing' when paid then 'paid' else 'member' end,
-      "paidOn", "paymentMethod", "paymentReference"
+      "paidOn", "paymentMethod", "paymentReference", "partPaidCents"
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
       organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb,
-      "paidOn" date, "paymentMethod" text, "paymentReference" text)
+      "paidOn" date, "paymentMethod" text, "paymentReference" text, "partPaidCents" bigint)
     on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
       paid_on = ${payment}.paid_on, payment_method = ${payment}.payment_method, payment_reference = ${payment}.payment_reference,
+      part_paid_cents = ${payment}.part_paid_cents,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
       announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
         when excluded.paid and not m.paid and m.announced = 'paid' and not (${keepsPayment}::boolean and ${keepsReceipt}) then 'member'
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
         'paidOn', m.paid_on, 'method', m.payment_method, 'reference', m.payment_reference,
-        'imported', m.imported, 'earlier', m.earlier)
+        'part', m.part_paid_cents, 'imported', m.imported, 'earlier', m.earlier)
     returning id, earlier is null and email is not null as "isNewAddress"`.execute(tx);
   const added = stored.rows.flatMap(({ id, isNewAddress }) => (isNewAddress ? { id, before: null } : []));
   await recordAddresses(tx, added, { at: ctx.now(), data: ctx.data });
@@ -276,6 +286,7 @@ export async function revertMemberships(
   }>`update register.membership as m set category = earlier ->> 'category',
       dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
       paid_on = (earlier ->> 'paidOn')::date, payment_method = earlier ->> 'method', payment_reference = earlier ->> 'reference',
+      part_paid_cents = (earlier ->> 'part')::bigint,
       imported = nullif(earlier -> 'imported', 'null'), announced = ${announcedAfterUndo},
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
     tx,

@@ -21,17 +21,17 @@ import { lockMemberships } from './actions.ts';
 import { isUntold } from './announcements.queries.ts';
 import { aboutDues } from './mail-topics.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
-import { paymentOf } from './payment.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts, receiptSeries } from './receipt.queries.ts';
 import {
   currentReceipt,
   earnsReceipt,
+  printedPayment,
   type Receipt,
   receiptDocument,
   receiptFileName,
 } from './receipt.rules.ts';
-import type { Membership } from './rules.ts';
+import { amountPaid, type Membership } from './rules.ts';
 
 /** The receipt of a paid membership, issued if it has none. The caller holds the memberships' lock. */
 export async function issueReceipt(
@@ -53,8 +53,8 @@ export async function issueReceipt(
     receiptDocument(company, membership, { number, replaces: earlier.at(-1)?.number, at }),
   );
   await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at, payment)
-    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${membership.duesCents},
-      ${document}, ${at}, ${JSON.stringify(paymentOf(membership))}::jsonb)`.execute(tx);
+    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${amountPaid(membership)},
+      ${document}, ${at}, ${JSON.stringify(printedPayment(membership))}::jsonb)`.execute(tx);
   return currentReceipt(membership, await readReceipts(tx, [membership.id]));
 }
 

@@ -100,7 +100,17 @@ export async function writeMembershipCells(
     if (known.some((row) => row.year === year)) return undefined;
     const { holder = newId(at), name = null, email = null } = known[0] ?? {};
     return (
-      deleted.get(id) ?? { ...member, ...noPayment, id: newId(at), slug: null, year, holder, name, email }
+      deleted.get(id) ?? {
+        ...member,
+        ...noPayment,
+        partPaidCents: null,
+        id: newId(at),
+        slug: null,
+        year,
+        holder,
+        name,
+        email,
+      }
     );
   };
   const rows: (Membership & { deleted?: true })[] = [];

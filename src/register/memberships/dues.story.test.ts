@@ -193,7 +193,7 @@ onPeople(
     await api.done('POST', '/memberships', { actorId, year: 2026 });
     await api.done('POST', '/mail-statuses', { email, status: 'objected' });
     const [row] = await exported(team, await team.get(membersPath), 'csv');
-    assert.equal(Object.values(row).at(-1), mailStatusNames.objected.fr);
+    assert.equal(Object.values(row).at(-3), mailStatusNames.objected.fr);
     const [company] = await exported(team, await team.get('/territoire/acteurs'), 'csv');
     assert.equal(Object.values(company).at(-1), mailStatusNames.objected.fr);
     const file = await (await team.raw('/territoire/acteurs.csv')).text();

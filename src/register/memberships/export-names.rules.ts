@@ -19,6 +19,12 @@ export const memberFieldExportNames = {
   paidOn: { fr: 'Date du paiement', en: 'Payment date' },
   paymentMethod: { fr: 'Moyen de paiement', en: 'Payment method' },
   paymentReference: { fr: 'Référence du paiement', en: 'Payment reference' },
+  partPaidCents: { fr: 'Paiement partiel reçu', en: 'Part payment received' },
+} as const satisfies ExportNames;
+
+export const balanceExportNames = {
+  paidCents: { fr: 'Montant payé', en: 'Amount paid' },
+  dueCents: { fr: 'Reste à payer', en: 'Outstanding' },
 } as const satisfies ExportNames;
 
 export const memberExportNames = {

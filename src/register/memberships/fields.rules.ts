@@ -1,6 +1,6 @@
 import { meaningColours } from '#kit/base/colours.ts';
 import { declareFields, type FieldDeclaration, type ValuesOf } from '#kit/fields/record.ts';
-import { memberFieldExportNames } from './export-names.rules.ts';
+import { balanceExportNames, memberFieldExportNames } from './export-names.rules.ts';
 
 // The browser would offer the user's own details.
 const question = { autocomplete: 'off' };
@@ -121,8 +121,35 @@ const declarations = {
     question: ifPaid,
     names: { list: 'reference_paiement' },
   },
+  partPaidCents: {
+    type: 'amount',
+    label: { fr: 'Paiement partiel reçu', en: 'Part payment received' },
+    hint: {
+      fr: 'Le total déjà reçu, si la cotisation n’est pas payée en entier.',
+      en: 'The total received so far, if the dues are not paid in full.',
+    },
+    question,
+    apiNote: 'The total received while paid is false. Null once the dues are paid in full',
+  },
 } as const satisfies Record<string, FieldDeclaration>;
 
 export const memberFields = declareFields(declarations, memberFieldExportNames);
 
 export type MemberValues = ValuesOf<typeof memberFields>;
+
+/** The list's columns that follow from the dues and their payment. The import reads their headings. */
+export const balanceFields = declareFields(
+  {
+    paidCents: {
+      type: 'amount',
+      label: { fr: 'Montant payé', en: 'Amount paid' },
+      names: { list: 'montant_paye' },
+    },
+    dueCents: {
+      type: 'amount',
+      label: { fr: 'Reste à payer', en: 'Outstanding' },
+      names: { list: 'reste_a_payer' },
+    },
+  },
+  balanceExportNames,
+);

@@ -1,15 +1,16 @@
-// A membership is paid or not. What the file says was received may differ from that, and the preview says so.
+// What the file says was received may differ from what is recorded, and the preview says so.
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import type { RowTerms } from './import-terms.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
-import type { Terms } from './rules.ts';
+import { amountPaid, type Balance } from './rules.ts';
 
 const partPaid = {
   name: 'part-paid',
   label: questions.partPaid,
   options: [
+    { value: 'part', label: questions.partKept },
     { value: 'unpaid', label: questions.partUnpaid },
     { value: 'received', label: questions.partReceived },
   ],
@@ -22,12 +23,13 @@ export function withPartPayment<Entry extends RowTerms>(
   who: string,
   ask: Ask,
   lang: Lang,
-): Entry {
+): Entry & Pick<Balance, 'partPaidCents'> {
   if (!entry.isPartPaid) return entry;
   const amounts = [entry.receivedCents, entry.duesCents].map((one) =>
     one === null ? '?' : formatAmount(one, lang),
   );
   const answer = ask(partPaid, `${who} (${amounts.join(' / ')})`);
+  if (answer === 'part') return { ...entry, partPaidCents: entry.receivedCents };
   return answer === 'received' ? { ...entry, duesCents: entry.receivedCents, paid: true } : entry;
 }
 
@@ -51,8 +53,8 @@ export class ReceivedTotals {
   }
 
   /** Adds a membership, as the file gives it and as it will be recorded. Answers the remarks for its row. */
-  add(entry: RowTerms & { readonly line: number }, recorded: Terms): string[] {
-    const counted = recorded.paid ? (recorded.duesCents ?? 0n) : 0n;
+  add(entry: RowTerms & { readonly line: number }, recorded: Balance): string[] {
+    const counted = amountPaid(recorded) ?? 0n;
     const received = entry.receivedCents ?? counted;
     this.#received += received;
     this.#counted += counted;

@@ -1,9 +1,12 @@
 // The questions and remarks of an import of members.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
-import type { Terms } from './rules.ts';
+import { balanceText } from './offer.rules.ts';
+import type { Balance, Terms } from './rules.ts';
 
-export function termsText({ category, duesCents, paid }: Terms, lang: Lang): string {
+export function termsText(row: Terms & Balance, lang: Lang): string {
+  const { category, duesCents, paid } = row;
+  if (!paid && row.partPaidCents) return [category, balanceText(row, lang)].filter(Boolean).join(', ');
   const payment = paid ? { fr: 'payée', en: 'paid' } : { fr: 'non payée', en: 'not paid' };
   return [category, duesCents !== null && formatAmount(duesCents, lang), payment[lang]]
     .filter(Boolean)
@@ -28,8 +31,8 @@ export const remarks = {
     en: `Received according to the file: ${formatAmount(received, 'en')}; counted as paid: ${formatAmount(counted, 'en')}`,
   }),
   receivedRows: (lines: string): Said => ({
-    fr: `Une adhésion est payée en entier ou ne l’est pas. Lignes où les montants diffèrent : ${lines}.`,
-    en: `A membership is either paid in full or not paid. Rows where the amounts differ: ${lines}.`,
+    fr: `Lignes où les montants diffèrent : ${lines}.`,
+    en: `Rows where the amounts differ: ${lines}.`,
   }),
   year: { fr: 'L’année doit avoir quatre chiffres.', en: 'The year must have four digits.' },
   noYear: {
@@ -89,6 +92,7 @@ export const questions = {
     fr: 'Ces cotisations ne sont payées qu’en partie. Comment les enregistrer ?',
     en: 'These dues are only partly paid. How should they be recorded?',
   },
+  partKept: { fr: 'Payées en partie : le reste est dû', en: 'Partly paid: the rest is owed' },
   partUnpaid: { fr: 'Non payées, pour leur montant entier', en: 'Not paid, for their full amount' },
   partReceived: {
     fr: 'Payées, pour le montant reçu : le reste n’est plus dû',

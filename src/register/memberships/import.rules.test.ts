@@ -443,3 +443,36 @@ test('a name that may be a profile’s or another member’s is asked about', as
     );
   }
 });
+
+test('a part payment is kept, and a later file can only raise it', async () => {
+  const parts = async (received: number, all: Membership[] = []): Promise<Membership[]> => [
+    ...(await tried(`Société;Cotisation;Versé\nCorvane;600;${received}`, { 'part-paid': 'part' }, { all }))
+      .items,
+  ];
+  const held = (await parts(300)).map((one) => ({ ...one, id: '1' }));
+  assert.partialDeepStrictEqual(held, [{ duesCents: 60_000n, paid: false, partPaidCents: 30_000n }]);
+  assert.deepEqual([await parts(300, held), await parts(200, held)], [[], []]);
+  assert.partialDeepStrictEqual(await parts(450, held), [{ partPaidCents: 45_000n }]);
+});
+
+test('the export’s amounts paid and outstanding are read back', async () => {
+  const rows = [
+    'Corvane,600,$no,300,300',
+    'Kerlum,600,$yes,600,0',
+    'Algomer,600,$no,0,600',
+    'Orvalys,,$yes,,0',
+  ];
+  for (const [head, yes, no] of [
+    ['Organisation,Cotisation,Paiement,Montant payé,Reste à payer', 'Payée', 'Non payée'],
+    ['Organisation,Dues,Payment,Amount paid,Outstanding', 'Paid', 'Not paid'],
+  ] as const) {
+    const file = [head, ...rows].join('\n').replaceAll('$yes', yes).replaceAll('$no', no);
+    const read = await tried(file, { 'part-paid': 'part' });
+    assert.deepEqual(read.open, []);
+    assert.equal(
+      written(read),
+      'Corvane 2026 600 unpaid; Kerlum 2026 600 paid; Algomer 2026 600 unpaid; Orvalys 2026 - paid',
+    );
+    assert.equal(read.items[0]?.partPaidCents, 30_000n);
+  }
+});

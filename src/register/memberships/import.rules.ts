@@ -37,6 +37,7 @@ interface Entry extends RowTerms {
   readonly line: number;
   readonly member: FoundMember;
   readonly payment: Payment;
+  readonly partPaidCents?: Membership['partPaidCents'];
 }
 
 /** The rows of the file about one membership. */
@@ -72,6 +73,7 @@ function newMembership(member: FoundMember, year: number, id: string, holder = `
     category: null,
     duesCents: null,
     paid: false,
+    partPaidCents: null,
   };
 }
 
@@ -298,8 +300,13 @@ function updatedPayment(group: Group, entry: Entry, terms: Terms, plan: Planning
 function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembership | null {
   const held = group.row;
   const [terms, imported] = updatedTerms(group, entry, plan);
-  const row = { ...held, ...terms, ...updatedPayment(group, entry, terms, plan), imported };
-  const isChanged = [...termNames, ...paymentKeys].some((name) => row[name] !== held[name]);
+  // Part payments only add up, so a smaller one comes from an older file.
+  const isMore = !terms.paid && (entry.partPaidCents ?? 0n) > (held.partPaidCents ?? 0n);
+  const partPaidCents = isMore ? (entry.partPaidCents ?? null) : held.partPaidCents;
+  const row = { ...held, ...terms, ...updatedPayment(group, entry, terms, plan), partPaidCents, imported };
+  const isChanged = [...termNames, ...paymentKeys, 'partPaidCents' as const].some(
+    (name) => row[name] !== held[name],
+  );
   const last = plan.imported.get(held.id);
   const isKept = termNames.some(
     (name) =>
@@ -433,7 +440,13 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
       duesCents: entry.duesCents,
       paid: entry.paid ?? entry.askPaid(),
     };
-    const row = { ...group.row, ...imported, ...paymentOf({ ...entry.payment, ...imported }), imported };
+    const row = {
+      ...group.row,
+      ...imported,
+      ...paymentOf({ ...entry.payment, ...imported }),
+      partPaidCents: entry.partPaidCents ?? null,
+      imported,
+    };
     plan.note(group, [entry], 'added', [describe(row, lang), ...plan.totals.add(entry, row)].join('. '));
     return row;
   };

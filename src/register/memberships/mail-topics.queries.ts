@@ -34,7 +34,8 @@ export const duesTopic: MailTopic = {
 };
 
 function stated(row: Membership): string {
-  return `${row.year} ${row.duesCents} ${owesDues(row) ? 'owed' : 'settled'}`;
+  const part = row.partPaidCents ? ` ${row.partPaidCents}` : '';
+  return `${row.year} ${row.duesCents} ${owesDues(row) ? 'owed' : 'settled'}${part}`;
 }
 
 /** For a request, a reminder or a receipt: it is dropped if the year, the amount or the payment changes while it waits. */

@@ -4,7 +4,7 @@ import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { companyPath, type ListedCompany } from '../companies/company.rules.ts';
 import { membershipTab } from './offer.rules.ts';
-import type { Membership } from './rules.ts';
+import { amountDue, type Balance, type Membership } from './rules.ts';
 
 const words = {
   memberSubject: {
@@ -40,6 +40,10 @@ const words = {
     fr: (amount: string) => `Cotisation à régler : ${amount}.`,
     en: (amount: string) => `Dues to pay: ${amount}.`,
   },
+  partPaid: {
+    fr: (amount: string) => `Nous avons déjà reçu ${amount}.`,
+    en: (amount: string) => `We have already received ${amount}.`,
+  },
   pay: { fr: 'Payer en ligne :', en: 'Pay online:' },
   paid: {
     fr: (amount: string) => `Nous avons bien reçu votre cotisation de ${amount}. Le reçu est joint.`,
@@ -54,7 +58,7 @@ const words = {
 export interface MemberNews {
   readonly company: string;
   readonly territory: string;
-  readonly membership: Pick<Membership, 'year' | 'duesCents' | 'paid'>;
+  readonly membership: Pick<Membership, 'year'> & Balance;
   readonly paymentUrl: string | null;
   readonly paymentDetails: string | null;
 }
@@ -65,10 +69,16 @@ export function memberText(
   lang: Lang,
 ): string {
   const w = inLang(words, lang);
-  const { year, duesCents, paid } = membership;
-  const amount = duesCents ? formatAmount(duesCents, lang) : null;
+  const { year, duesCents, paid, partPaidCents } = membership;
+  const amount = duesCents ? formatAmount(paid ? duesCents : amountDue(membership), lang) : null;
+  const received = partPaidCents ? w.partPaid(formatAmount(partPaidCents, lang)) : null;
   const waysToPay = paid || duesCents === 0n ? [] : [paymentUrl && `${w.pay}\n${paymentUrl}`, paymentDetails];
-  return [w.member(territory, company, year), amount && w[paid ? 'paid' : 'due'](amount), ...waysToPay]
+  return [
+    w.member(territory, company, year),
+    received,
+    amount && w[paid ? 'paid' : 'due'](amount),
+    ...waysToPay,
+  ]
     .filter(Boolean)
     .join('\n\n');
 }

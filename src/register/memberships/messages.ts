@@ -20,6 +20,7 @@ export const memberWords = {
   isPaid: memberFields.paid.label,
   paid: { fr: 'Payée', en: 'Paid' },
   unpaid: { fr: 'Non payée', en: 'Not paid' },
+  partPaid: { fr: 'Payée en partie', en: 'Partly paid' },
   unlisted: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
@@ -158,6 +159,10 @@ export const memberRefusals = {
   ALREADY_MEMBER: {
     fr: 'Cet adhérent a déjà une adhésion pour cette année.',
     en: 'This member already has a membership for that year.',
+  },
+  PART_TOO_LARGE: {
+    fr: 'Le paiement partiel dépasse la cotisation. Corrigez l’un des deux montants.',
+    en: 'The part payment is more than the dues. Correct one of the two amounts.',
   },
   PAYMENT_UNPAID: {
     fr: 'Marquez la cotisation comme payée, ou effacez la date, le moyen et la référence du paiement.',

@@ -2,10 +2,10 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { CompanySettings } from '../companies/settings.rules.ts';
-import type { Membership, Terms } from './rules.ts';
+import { amountDue, type Balance, type Membership } from './rules.ts';
 
-export function hasAmountDue({ paid, duesCents }: Terms): boolean {
-  return !paid && Boolean(duesCents);
+export function hasAmountDue(row: Balance): boolean {
+  return Boolean(amountDue(row));
 }
 
 export function requestFileName({ year }: Membership): string {
@@ -32,14 +32,20 @@ function waysToPay({ issuer, settings: { paymentUrl, paymentDetails } }: Payment
 /** In French, like the receipt. It is not stored: it says what is owed on the day that it is drawn. */
 export function requestDocument(request: PaymentRequest): PdfDocument {
   const { membership, siren, issuer, at } = request;
-  const { organisation, name, year, category, duesCents } = membership;
-  const amount = formatAmount(duesCents, 'fr');
+  const { organisation, name, year, category, duesCents, partPaidCents } = membership;
+  const amount = formatAmount(amountDue(membership), 'fr');
   const title = `Appel de cotisation ${year}`;
   const rows = [
     { label: 'Adhérent', value: organisation ?? name ?? 'Nom effacé' },
     ...(siren ? [{ label: 'SIREN', value: siren }] : []),
     { label: 'Année d’adhésion', value: String(year) },
     ...(category ? [{ label: 'Catégorie', value: category }] : []),
+    ...(partPaidCents
+      ? [
+          { label: 'Cotisation', value: formatAmount(duesCents, 'fr') },
+          { label: 'Déjà reçu', value: formatAmount(partPaidCents, 'fr') },
+        ]
+      : []),
     { label: 'Montant à régler', value: amount },
   ];
   return {
@@ -50,7 +56,7 @@ export function requestDocument(request: PaymentRequest): PdfDocument {
     blocks: [
       {
         kind: 'paragraph',
-        text: `${issuer} vous remercie de régler votre cotisation ${year}, d’un montant de ${amount}.`,
+        text: `${issuer} vous remercie de régler ${partPaidCents ? 'le solde de ' : ''}votre cotisation ${year}, d’un montant de ${amount}.`,
       },
       { kind: 'facts', rows },
       { kind: 'heading', level: 1, text: 'Comment payer' },

@@ -64,7 +64,7 @@ async function membershipsWhere(
     left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
     where ${owned(ctx, 'm')} and m.deleted_at is ${isDeleted ? sql`not null` : sql`null`} and ${condition}
     order by register.plain(coalesce(a.name, m.organisation, m.name)), m.year, m.id`.execute(ctx.db);
-  return rows.map((row) => Object.assign(row, paymentOf(row)));
+  return rows.map((row) => Object.assign(row, paymentOf(row), row.paid && { partPaidCents: null }));
 }
 
 /** What files said of the memberships, and what the team did to them since. */

@@ -3,8 +3,15 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
-import { erasedReference, type Payment, paymentNews } from './payment.rules.ts';
-import type { Membership } from './rules.ts';
+import { erasedReference, type Payment, paymentNews, paymentOf } from './payment.rules.ts';
+import { amountDue, amountPaid, type Membership } from './rules.ts';
+
+/** `dueCents` is what a part payment left to pay. */
+type PrintedPayment = Payment & { readonly dueCents?: string };
+
+export function printedPayment(membership: Membership): PrintedPayment {
+  return { ...paymentOf(membership), ...(!membership.paid && { dueCents: String(amountDue(membership)) }) };
+}
 
 export interface Receipt {
   readonly territoryId: string;
@@ -15,24 +22,27 @@ export interface Receipt {
   readonly year: number;
   readonly cents: Cents;
   /** What it prints of the payment. Null in older receipts. */
-  readonly payment: Payment | null;
+  readonly payment: PrintedPayment | null;
   /** A `PdfDocument` as JSON. */
   readonly document: string;
   readonly at: Date;
 }
 
-export function earnsReceipt({ paid, duesCents }: Membership): boolean {
-  return paid && Boolean(duesCents);
+export function earnsReceipt(membership: Membership): boolean {
+  return Boolean(amountPaid(membership));
 }
 
 /** The membership's last receipt, unless its payment, amount, year or company was corrected since. `receipts` go from the oldest. */
 export function currentReceipt(membership: Membership, receipts: readonly Receipt[]): Receipt | null {
-  const { id, paid, duesCents, year, actorId } = membership;
+  const { id, year, actorId } = membership;
   const last = receipts.findLast((one) => one.membershipId === id);
   // A detail that was added since does not make the receipt wrong.
   const changed = last?.payment ? paymentNews(last.payment, membership) : [];
   if (changed.some((key) => membership[key] !== erasedReference)) return null;
-  return paid && last?.cents === duesCents && last.year === year && last.actorId === actorId ? last : null;
+  if (last?.payment?.dueCents !== printedPayment(membership).dueCents) return null;
+  return last?.cents === amountPaid(membership) && last.year === year && last.actorId === actorId
+    ? last
+    : null;
 }
 
 export function receiptFileName({ year, number }: Receipt): string {
@@ -51,15 +61,18 @@ export function receiptDocument(
   membership: Membership,
   { number, replaces, at }: Issue,
 ): PdfDocument {
-  const { year, category, duesCents, paidOn, paymentMethod, paymentReference } = membership;
-  const [amount, issuer] = [formatAmount(duesCents, 'fr'), company.territory.name];
+  const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference } = membership;
+  const [amount, issuer] = [formatAmount(amountPaid(membership), 'fr'), company.territory.name];
   const [siren] = company.sirens;
+  const isPart = !paid && duesCents !== null;
   const rows = [
     { label: 'Adhérent', value: company.name },
     ...(siren ? [{ label: 'SIREN', value: siren }] : []),
     { label: 'Année d’adhésion', value: String(year) },
     ...(category ? [{ label: 'Catégorie', value: category }] : []),
+    ...(isPart ? [{ label: 'Cotisation', value: formatAmount(duesCents, 'fr') }] : []),
     { label: 'Montant reçu', value: amount },
+    ...(isPart ? [{ label: 'Reste à payer', value: formatAmount(amountDue(membership), 'fr') }] : []),
     ...(paidOn ? [{ label: 'Date du paiement', value: formatPartialDate(paidOn, 'fr') }] : []),
     ...(paymentMethod ? [{ label: 'Moyen de paiement', value: paymentMethod }] : []),
     ...(paymentReference ? [{ label: 'Référence du paiement', value: paymentReference }] : []),
@@ -79,7 +92,9 @@ export function receiptDocument(
     blocks: [
       {
         kind: 'paragraph',
-        text: `${issuer} atteste que ${company.name} a réglé sa cotisation ${year}, d’un montant de ${amount}.`,
+        text: paid
+          ? `${issuer} atteste que ${company.name} a réglé sa cotisation ${year}, d’un montant de ${amount}.`
+          : `${issuer} atteste que ${company.name} a versé ${amount} sur sa cotisation ${year}.`,
       },
       { kind: 'facts', rows },
       ...notes.map((text) => ({ kind: 'note', text }) as const),

@@ -5,7 +5,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hasAmountDue, type PaymentRequest } from './payment-request.rules.ts';
-import type { Membership } from './rules.ts';
+import { amountDue, type Membership } from './rules.ts';
 
 export const remindersMax = 3;
 
@@ -42,6 +42,12 @@ const words = {
     en: (year: number, terms: string) =>
       `We have not yet received your ${year} dues (${terms}). The request for payment is attached.`,
   },
+  rest: {
+    fr: (year: number, terms: string, received: string, due: string) =>
+      `Nous avons reçu ${received} de votre cotisation ${year} (${terms}). Il reste ${due} à régler. L’appel de cotisation est joint.`,
+    en: (year: number, terms: string, received: string, due: string) =>
+      `We have received ${received} of your ${year} dues (${terms}), which leaves ${due} to pay. The request for payment is attached.`,
+  },
   pay: { fr: 'Payer en ligne :', en: 'Pay online:' },
   ifPaid: {
     fr: 'Si vous avez déjà payé, ou ne souhaitez plus adhérer, répondez à ce message.',
@@ -53,12 +59,15 @@ export function reminderMail(
   { membership, issuer, settings }: PaymentRequest,
   name: string | null,
 ): TranslatedMail {
-  const { organisation, year, duesCents } = membership;
+  const { organisation, year, duesCents, partPaidCents } = membership;
   return translatedMail((lang) => {
     const w = inLang(words, lang);
+    const terms = [organisation, formatAmount(duesCents, lang)].filter(Boolean).join(', ');
     const texts = [
       name && w.greeting(name),
-      w.owed(year, [organisation, formatAmount(duesCents, lang)].filter(Boolean).join(', ')),
+      partPaidCents
+        ? w.rest(year, terms, formatAmount(partPaidCents, lang), formatAmount(amountDue(membership), lang))
+        : w.owed(year, terms),
       settings.paymentUrl && `${w.pay}\n${settings.paymentUrl}`,
       settings.paymentDetails,
       w.ifPaid,

@@ -19,12 +19,16 @@ export interface Terms {
   readonly paid: boolean;
 }
 
-export interface MembershipValues extends Omit<MemberValues, keyof Payment> {
+/** Terms, with what was received of dues that are not paid in full. */
+export type Balance = Pick<Terms, 'duesCents' | 'paid'> & { readonly partPaidCents?: Cents | null };
+
+export interface MembershipValues extends Omit<MemberValues, keyof Payment | 'partPaidCents'> {
   readonly actorId: string | null;
 }
 
 export interface Membership extends MembershipValues, Payment {
   readonly id: string;
+  readonly partPaidCents: Cents | null;
   /** The same for one member in every year. It outlives an erasure. */
   readonly holder: string;
   /** Null unless the organisation is listed in the directory. */
@@ -196,7 +200,7 @@ export interface MembershipYear {
   readonly count: number;
   /** Largest first. A null category was not provided. */
   readonly byCategory: readonly { readonly category: string | null; readonly count: number }[];
-  /** Of the paid memberships that have an amount; null if some are paid and none has one. */
+  /** Of the paid memberships that have an amount, with part payments; null if some are paid and none has one. */
   readonly duesPaidCents: Cents | null;
   /** Paid memberships that `duesPaidCents` leaves out. */
   readonly paidWithoutAmount: number;
@@ -214,13 +218,16 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
   const paid = rows.filter((row) => row.paid);
   const payers = new Set(paid.flatMap((row) => [row.holder, row.actorId ?? row.holder]));
   const amounts = paid.flatMap((row) => row.duesCents ?? []);
+  const parts = rows.flatMap((row) => row.partPaidCents ?? []);
   return {
     count: members.length,
     byCategory: [...Map.groupBy(members, (row) => row.category)]
       .map(([category, own]) => ({ category, count: own.length }))
       .sort((a, b) => b.count - a.count),
     duesPaidCents:
-      paid.length > 0 && amounts.length === 0 ? null : amounts.reduce((sum, one) => sum + one, 0n),
+      paid.length > 0 && amounts.length + parts.length === 0
+        ? null
+        : [...amounts, ...parts].reduce((sum, one) => sum + one, 0n),
     paidWithoutAmount: paid.length - amounts.length,
     unpaid: members.filter((row) => !payers.has(row.holder) && !payers.has(row.actorId ?? '')).length,
     joined: all.some((row) => row.year < year) ? joined.length : null,
@@ -241,6 +248,7 @@ export function additions(
     const row = {
       ...values,
       ...paymentOf(values),
+      partPaidCents: null,
       id: newId(),
       holder: values.holder ?? (index.isAmbiguous(values) ? null : known[0]?.holder) ?? newId(),
       slug: null,
@@ -251,6 +259,19 @@ export function additions(
 }
 
 /** An unknown amount may be owed; a free membership is not. */
-export function owesDues({ paid, duesCents }: Terms): boolean {
-  return !paid && duesCents !== 0n;
+export function owesDues(row: Balance): boolean {
+  return amountDue(row) !== 0n;
+}
+
+/** Null for paid dues of an unknown amount. */
+export function amountPaid({ paid, duesCents, partPaidCents }: Balance): Cents | null {
+  return paid ? duesCents : (partPaidCents ?? 0n);
+}
+
+/** What is left to pay. Null for unpaid dues of an unknown amount. */
+export function amountDue({ paid, duesCents, partPaidCents }: Balance): Cents | null {
+  if (paid) return 0n;
+  if (duesCents === null) return null;
+  const rest = duesCents - (partPaidCents ?? 0n);
+  return rest > 0n ? rest : 0n;
 }

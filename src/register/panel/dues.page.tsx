@@ -7,7 +7,7 @@ import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
-import { renewalPrice } from '../memberships/offer.rules.ts';
+import { balanceText, renewalPrice } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersPath, withoutDuplicates } from '../memberships/rules.ts';
 import { Block, type BlockProps } from './block.component.tsx';
@@ -63,10 +63,12 @@ function Memberships({ visit, record, rows, counted }: MembershipsProps): VNode 
   return (
     <ul class="record-rows">
       {rows.map((membership) => {
-        const { id, year, category, duesCents, paid } = membership;
+        const { id, year, category, duesCents, paid, partPaidCents } = membership;
         const thing = { actor: record, membership };
         const about = `${w.dues} ${year}`;
-        const unpaid = counted.includes(membership) ? w.unpaid : panelWords.duplicateDues[lang];
+        const unpaid = counted.includes(membership)
+          ? w[partPaidCents ? 'partPaid' : 'unpaid']
+          : panelWords.duplicateDues[lang];
         return (
           <li key={id}>
             <div class="record-dues">
@@ -75,7 +77,13 @@ function Memberships({ visit, record, rows, counted }: MembershipsProps): VNode 
                 {paid ? w.paid : unpaid}
               </span>{' '}
               <span>
-                {[duesCents !== null && formatAmount(duesCents, lang), category].filter(Boolean).join(' · ')}
+                {[
+                  duesCents !== null && formatAmount(duesCents, lang),
+                  partPaidCents && balanceText(membership, lang),
+                  category,
+                ]
+                  .filter(Boolean)
+                  .join(' · ')}
               </span>
               {!paid && counted.includes(membership) && (
                 <paymentForm.Form visit={visit} thing={thing} about={about} />

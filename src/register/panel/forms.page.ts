@@ -171,10 +171,20 @@ async function loadDues(visit: Visit): Promise<DuesOnActor> {
   return { actor, membership: rowWithId(await readMemberships(visit.ctx, [actor.id]), id) };
 }
 
-const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference } = memberFields;
+const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference, partPaidCents } =
+  memberFields;
 
 export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
-  fields: ask.record({ year, category, duesCents, paid, paidOn, paymentMethod, paymentReference }),
+  fields: ask.record({
+    year,
+    category,
+    duesCents,
+    paid,
+    paidOn,
+    paymentMethod,
+    paymentReference,
+    partPaidCents,
+  }),
   load: loadDues,
   form: (visit, thing) => ({
     ...sentTo(visit, 'dues', thing, thing.membership?.id),

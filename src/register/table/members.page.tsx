@@ -4,7 +4,9 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { foldedText } from '#kit/base/text.ts';
+import type { ValuesOf } from '#kit/fields/record.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List, ListColumn, Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
@@ -19,7 +21,7 @@ import type { OpenPanel } from '../core/panel.page.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
-import { memberFields } from '../memberships/fields.rules.ts';
+import { balanceFields, memberFields } from '../memberships/fields.rules.ts';
 import {
   askedRows,
   askedYear,
@@ -33,7 +35,14 @@ import {
 } from '../memberships/list.page.tsx';
 import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
-import { type Membership, membersPath, withoutDuplicates, yearTotals } from '../memberships/rules.ts';
+import {
+  amountDue,
+  amountPaid,
+  type Membership,
+  membersPath,
+  withoutDuplicates,
+  yearTotals,
+} from '../memberships/rules.ts';
 import { actingOf } from './change.actions.ts';
 import { closureOf, type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
 import { choiceFilters, removedFilters } from './list.page.tsx';
@@ -41,7 +50,7 @@ import { readActors, readTableFields, readTableYears } from './rows.queries.ts';
 import { newColumnAction } from './table.page.tsx';
 
 /** `editedId` is the organisation's id, or the membership's for a row that has only the membership's cells. */
-type MemberRow = Membership & StoredActor & { readonly editedId: string };
+type MemberRow = Membership & StoredActor & ValuesOf<typeof balanceFields> & { readonly editedId: string };
 
 interface MemberTable extends GridSource<MemberRow> {
   readonly all: readonly Membership[];
@@ -52,6 +61,14 @@ const paymentColumns: readonly Field[] = [
   tableField('date_paiement', memberFields.paidOn.label, 'date'),
   tableField('moyen_paiement', memberFields.paymentMethod.label, 'text'),
   tableField('reference_paiement', memberFields.paymentReference.label, 'text'),
+  {
+    ...tableField('montant_paye', balanceFields.paidCents.label, 'number'),
+    show: balanceFields.paidCents.show,
+  },
+  {
+    ...tableField('reste_a_payer', balanceFields.dueCents.label, 'number'),
+    show: balanceFields.dueCents.show,
+  },
 ].map((field) => ({ ...field, editable: false }));
 
 const shownShipped = ['kind', 'commune'];
@@ -81,6 +98,7 @@ async function memberRows(
     // Two merged organisations may each have had a membership. The organisation's cells edit the first.
     const editedId = actor && !met.has(actor.id) ? actor.id : membership.id;
     met.add(editedId);
+    const [paidCents, dueCents] = [amountPaid(membership), amountDue(membership)];
     const own = {
       ...membershipRow(membership).values,
       name: memberName(membership, visit.lang),
@@ -88,11 +106,15 @@ async function memberRows(
       date_paiement: membership.paidOn,
       moyen_paiement: membership.paymentMethod,
       reference_paiement: membership.paymentReference,
+      montant_paye: paidCents?.toString() ?? null,
+      reste_a_payer: dueCents?.toString() ?? null,
       [reminderColumn.key]: reminders.get(membership.actorId ?? '') ?? null,
       archived: membership.actorId && !membership.slug ? 'yes' : null,
     };
     return {
       ...membership,
+      paidCents,
+      dueCents,
       editedId,
       slug: actor?.slug ?? '',
       rank: actor?.rank ?? 0,
@@ -138,6 +160,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     ctx,
     searched.map((row) => row.slug),
   );
+  const hasParts = rows.some((row) => row.partPaidCents);
   const released = listOf(visit, rows, listed);
   const list: List<MemberRow> = {
     ...released,
@@ -152,6 +175,10 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
         pageOnly: true,
       })),
       { ...(await mailStatusColumn(visit, rows, shownAddress)), exportOnly: true },
+      ...Object.values(fieldColumns(balanceFields, lang)).map((column) => ({
+        ...column,
+        exportOnly: !hasParts,
+      })),
     ],
     alsoSearched: (row) => foldedText(former.get(row.slug)?.join(' ') ?? ''),
     filters: await choiceFilters(visit, others),

@@ -9,7 +9,13 @@ import { mailPath } from '#kit/lists/list.ts';
 import { cachedByActor } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { readMemberships } from '../memberships/queries.ts';
-import { type Membership, membersPath, owesDues, withoutDuplicates } from '../memberships/rules.ts';
+import {
+  amountDue,
+  type Membership,
+  membersPath,
+  owesDues,
+  withoutDuplicates,
+} from '../memberships/rules.ts';
 import { readUnreachableDues } from './dues.queries.ts';
 
 export const duesWords = {
@@ -36,7 +42,7 @@ const yearsShown = 3;
 function yearLine(year: number, unpaid: readonly Membership[]): HomeLine[] {
   const owing = unpaid.filter(owesDues);
   if (owing.length === 0) return [];
-  const amounts = owing.flatMap((one) => one.duesCents ?? []);
+  const amounts = owing.flatMap((one) => amountDue(one) ?? []);
   const total = amounts.reduce((sum, one) => sum + one, 0n);
   const detail = (lang: Lang): string =>
     [

@@ -49,6 +49,12 @@ export const editorWords = {
     fr: 'Les images s’affichent après le texte de la section.',
     en: 'Images appear after the section’s text.',
   },
+  portraits: { fr: 'Portraits', en: 'Portraits' },
+  portraitsLead: {
+    fr: 'Une photo s’affiche en rond à côté du titre de son élément, par exemple le nom d’une personne. Elle remplace la précédente.',
+    en: 'A photo appears in a circle beside its item’s title, such as a person’s name. It replaces the previous one.',
+  },
+  noPhoto: { fr: 'Aucune', en: 'None' },
   imageHint: {
     fr: 'JPEG ou PNG de 40 Mo au plus, ou SVG de 15 Mo.',
     en: 'JPEG or PNG up to 40 MB, or SVG up to 15 MB.',

@@ -42,6 +42,21 @@ export function urlField(label: Said): FormField<string> {
     .check((url) => !isWebAddress(url) && 'URL_INVALID');
 }
 
+/** Web addresses, one a line. */
+export function urlLinesField(label: Said, hint: Said, most: number): FormField<readonly string[]> {
+  return ask
+    .long(label, { hint, max: 4000 })
+    .map<readonly string[]>(
+      (text) => [...new Set(text.split(/\s+/).map(withScheme))],
+      (urls) => urls.join('\n'),
+    )
+    .check((urls) => {
+      const text = urls.find((url) => !isWebAddress(url) || !URL.canParse(url))?.slice(0, 80);
+      if (text !== undefined) return { code: 'LINE_NOT_URL', text };
+      return urls.length > most && { code: 'TOO_MANY_LINKS', text: String(most) };
+    });
+}
+
 export function dateField(label: Said): FormField<PartialDate> {
   return plainText(label)
     .parse((text) => readDate(text).date, 'DATE_INVALID', String)

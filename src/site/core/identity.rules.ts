@@ -29,6 +29,41 @@ export interface Identity {
   readonly logo?: Logo | undefined;
   /** What the menu calls the home page. */
   readonly homeLabel?: Said | undefined;
+  /** The addresses of its pages on social networks. */
+  readonly links?: readonly string[] | undefined;
+}
+
+const networks: ReadonlyMap<string, string> = new Map([
+  ['bsky.app', 'Bluesky'],
+  ['discord.com', 'Discord'],
+  ['discord.gg', 'Discord'],
+  ['facebook.com', 'Facebook'],
+  ['github.com', 'GitHub'],
+  ['instagram.com', 'Instagram'],
+  ['linkedin.com', 'LinkedIn'],
+  ['lu.ma', 'Luma'],
+  ['luma.com', 'Luma'],
+  ['meetup.com', 'Meetup'],
+  ['slack.com', 'Slack'],
+  ['t.me', 'Telegram'],
+  ['tiktok.com', 'TikTok'],
+  ['twitter.com', 'X'],
+  ['whatsapp.com', 'WhatsApp'],
+  ['x.com', 'X'],
+  ['youtube.com', 'YouTube'],
+]);
+
+/** Each link under its network's name, or else its host. Two of one network also give the end of their address. */
+export function socialLinks(urls: readonly string[] = []): { label: string; url: string }[] {
+  const named = urls.map((url) => {
+    const { hostname, pathname } = new URL(url);
+    const name = networks.get(hostname.split('.').slice(-2).join('.')) ?? hostname.replace(/^www\./, '');
+    return { url, name, end: pathname.split('/').findLast(Boolean) };
+  });
+  return named.map(({ url, name, end }) => ({
+    url,
+    label: end && named.some((one) => one.name === name && one.url !== url) ? `${name} (${end})` : name,
+  }));
 }
 
 export const logoLimits: FileLimits = { maxBytes: 500_000, allowed: ['png', 'jpeg', 'svg'] };

@@ -96,6 +96,8 @@ export interface SectionItem {
   /** Slugs of actors to name. */
   readonly actors?: readonly string[] | undefined;
   readonly unknown?: true | undefined;
+  /** The id of one of its section's images. */
+  readonly image?: string | undefined;
 }
 
 export interface SectionSource {
@@ -142,9 +144,27 @@ export function isHighlight(kind: SectionKind): kind is HighlightKind {
   return highlightKinds.some((one) => one === kind);
 }
 
-export function takesImages({ kind }: Section): boolean {
-  return kind === 'text' || kind === 'column' || kind === 'partners';
+/** Its images are shown on its items, beside their titles. */
+export function takesPortraits({ kind }: Section): boolean {
+  return kind === 'cards' || kind === 'highlights';
 }
+
+export function takesImages(section: Section): boolean {
+  const { kind } = section;
+  return kind === 'text' || kind === 'column' || kind === 'partners' || takesPortraits(section);
+}
+
+/** Without the portraits that no item shows, which would otherwise stay public, nor the ids of those that were removed. */
+export function withShownPortraits(section: Section): Section {
+  if (!takesPortraits(section) || !section.images) return section;
+  const { items = [] } = section;
+  const images = section.images.filter(({ id }) => items.some((item) => item.image === id));
+  const shown = items.map((item) => ({ ...item, image: images.find(({ id }) => id === item.image)?.id }));
+  return { ...section, images, items: shown };
+}
+
+/** The most PDF files of one of the team's pages. */
+export const documentsMax = 20;
 
 /** Stands for the heading where a section's id is expected. */
 export const headingId = 'en-tete';
@@ -155,7 +175,10 @@ export function imagesOf({ heading, sections }: PageContent, id: string): readon
 
 export function withImages(content: PageContent, id: string, images: readonly PageImage[]): PageContent {
   if (id === headingId) return { ...content, heading: { ...content.heading, images } };
-  return { ...content, sections: content.sections.map((one) => (one.id === id ? { ...one, images } : one)) };
+  return {
+    ...content,
+    sections: content.sections.map((one) => (one.id === id ? withShownPortraits({ ...one, images }) : one)),
+  };
 }
 
 /** Where a page's editors see its draft. */

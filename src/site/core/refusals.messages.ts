@@ -19,6 +19,11 @@ export const siteRefusals = {
     fr: 'Saisissez une date, par exemple 31/12/2026, 12/2026 ou 2026.',
     en: 'Enter a date, for example 31/12/2026, 12/2026 or 2026.',
   },
+  LINE_NOT_URL: {
+    fr: '« {text} » n’est pas une adresse web. Collez le lien de votre page.',
+    en: '“{text}” is not a web address. Paste the link to your page.',
+  },
+  TOO_MANY_LINKS: { fr: 'Saisissez {text} liens au plus.', en: 'Enter {text} links or fewer.' },
   ACTOR_UNKNOWN: {
     fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la page.',
     en: 'Not found in the directory: {text}. Paste the link to the page.',

@@ -15,7 +15,7 @@ import { callsTopic, publicCallOwners } from '#outreach/public.ts';
 import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts';
 import { subscribePath, subscribeTopic, territoriesTakingSubscribers } from '#register/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
-import { type Identity, paletteOf } from './identity.rules.ts';
+import { type Identity, paletteOf, socialLinks } from './identity.rules.ts';
 import { accessibilityLevel, type LegalSettings } from './legal.rules.ts';
 import { type MenuEntry, menuOf, ownPagePath, type Placement, sectionsOf } from './menu.rules.ts';
 import { type Activity, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
@@ -239,7 +239,7 @@ function pageEntries(state: SiteState, territory: Scope | undefined, placement: 
 }
 
 function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): SiteLinks {
-  const { name, signature, logo, colour, palette } = identityOf(state, territory);
+  const { name, signature, logo, colour, palette, links } = identityOf(state, territory);
   const sections = siteSections(state, territory);
   const menuPages = pageEntries(state, territory, 'menu');
   const linkTo = (entry: MenuEntry): NavLink => ({
@@ -254,6 +254,7 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
       name,
       colour,
       palette,
+      links: socialLinks(links),
       home: sitePath(state, territory, '/'),
       signature: signature?.[lang],
       logo: logo && `/logos/${logo.sha256}`,

@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
@@ -11,6 +12,14 @@ export interface PostSource {
   readonly title: string;
   /** Empty for an internal document. */
   readonly url: string;
+}
+
+/** A PDF file of a team's page. */
+export interface PageDocument {
+  readonly id: string;
+  readonly sha256: string;
+  readonly title: Said;
+  readonly bytes: number;
 }
 
 /** A news item, or a page that the team added to its site. */
@@ -47,6 +56,7 @@ export type SiteTables = {
     placement: Placement | null;
     sort_order: number | null;
     label_call: string | null;
+    documents: Jsonb<PageDocument[]> | null;
   };
   'site.page_address': { post_id: string; address: string; territory_id: string | null };
   'site.post_version': {

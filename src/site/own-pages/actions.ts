@@ -167,7 +167,7 @@ export async function deletePage(ctx: Ctx, viewer: Viewer, { id }: Post): Outcom
     once: null,
     work: async (tx) => {
       const { rows } = await sql`update site.post
-        set kind = 'deleted_page', address = null, placement = null, sort_order = null
+        set kind = 'deleted_page', address = null, placement = null, sort_order = null, documents = null
         where id = ${id} and kind = 'page' returning id`.execute(tx);
       if (rows.length === 0) return refuse(alreadyDone);
       await sql`delete from site.page_address where post_id = ${id}`.execute(tx);

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Placement } from '../core/menu.rules.ts';
+import { documentsMax } from '../core/page.rules.ts';
 
 export const ownPageWords = {
   title: { fr: 'Autres pages', en: 'Other pages' },
@@ -83,5 +84,29 @@ export const ownPageRefusals = {
   ADDRESS_TAKEN: {
     fr: 'Cette adresse mène déjà à une autre page du site, qui l’utilise ou l’a utilisée. Saisissez-en une autre.',
     en: 'This address already leads to another page of the site, which uses it or used to. Enter a different one.',
+  },
+} as const;
+
+export const documentWords = {
+  documents: { fr: 'Documents', en: 'Documents' },
+  add: { fr: 'Ajouter un PDF', en: 'Add a PDF' },
+  addLead: {
+    fr: 'Ceux qui voient la page peuvent le télécharger. Il remplace le PDF qui a le même titre, et en garde le lien.',
+    en: 'Anybody who sees the page can download it. It replaces a PDF with the same title, and keeps its link.',
+  },
+  file: { fr: 'Fichier', en: 'File' },
+  fileHint: { fr: 'Un PDF de 20 Mo au plus.', en: 'A PDF of up to 20 MB.' },
+  remove: { fr: 'Retirer le PDF', en: 'Remove the PDF' },
+} as const;
+
+export const documentRefusals = {
+  FILE_TOO_LARGE: {
+    fr: 'Ce PDF est trop lourd : 20 Mo au plus.',
+    en: 'This PDF is too large: 20 MB at most.',
+  },
+  FILE_TYPE_NOT_ALLOWED: { fr: 'Choisissez un fichier PDF.', en: 'Choose a PDF file.' },
+  TOO_MANY_DOCUMENTS: {
+    fr: `Une page a ${documentsMax} PDF au plus. Retirez-en un, ou ajoutez une page.`,
+    en: `A page has ${documentsMax} PDFs at most. Remove one, or add a page.`,
   },
 } as const;

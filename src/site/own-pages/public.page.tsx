@@ -14,7 +14,8 @@ import { postImageResponse } from '../posts/images.page.tsx';
 import { siteWords } from '../posts/messages.ts';
 import type { Post } from '../posts/queries.ts';
 import { summaryOf } from '../posts/text.rules.ts';
-import { ownPageWords } from './messages.ts';
+import { DocumentList } from './documents.page.tsx';
+import { documentWords, ownPageWords } from './messages.ts';
 import { pageFormPath, pageListPath } from './paths.rules.ts';
 import { findPageAt } from './queries.ts';
 
@@ -55,6 +56,7 @@ export const showOwnPage: Screen = async (visit) => {
         )}
         {figures[0]}
         <PageText visit={visit} text={own.body} topHeading={2} />
+        <DocumentList visit={visit} page={own} isEditor={isEditor} />
         {figures.slice(1)}
       </article>
     ),
@@ -73,6 +75,7 @@ function editorActions(visit: Visit, own: Post): PageAction[] {
     <Menu key="menu" id="page-menu" icon="more" label={frameWords.moreActions[lang]}>
       {own.withdrawn && link(pageFormPath('save', own), w.edit)}
       {link(pageFormPath('add-image', own), shared.addImage)}
+      {link(`${own.path}/documents`, documentWords.add[lang])}
       {!own.withdrawn && link(pageFormPath('unpublish', own), shared.unpublish)}
       {link(pageFormPath('delete', own), w.delete)}
       {link(pageListPath, w.title)}

@@ -57,18 +57,21 @@ export async function savePage(
   });
 }
 
+const imageSizes = {
+  logos: { width: 360, height: 160, trim: true },
+  portraits: { width: 400, height: 400 },
+  photo: { width: 1600, height: 1600 },
+  images: { width: 1600, height: 1600 },
+} as const;
+
 /** Stores a logo without its margins, or a picture with a smaller copy for phones. */
 export async function storePageImage(
   ctx: Ctx,
   bytes: Buffer,
-  isLogo: boolean,
+  shape: keyof typeof imageSizes,
 ): Promise<Result<PageImage['files'], Fault<ImageRefusal>>> {
   const onFile = (code: ImageRefusal): Fault<ImageRefusal> => ({ field: 'files', code });
-  const large = await storeImage(
-    ctx.files,
-    bytes,
-    isLogo ? { width: 360, height: 160, trim: true } : { width: 1600, height: 1600 },
-  );
+  const large = await storeImage(ctx.files, bytes, imageSizes[shape]);
   if (!large.ok) return refuse(...large.refusals.map(onFile));
   if (large.value.width <= 800) return ok([large.value]);
   const small = await storeImage(ctx.files, bytes, { width: 800, height: 1600 });

@@ -6,7 +6,14 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { editorWords, sectionNames } from '../core/editor.messages.ts';
-import { pages, type Section, sectionKinds, withoutSection, withSection } from '../core/page.rules.ts';
+import {
+  pages,
+  type Section,
+  sectionKinds,
+  withoutSection,
+  withSection,
+  withShownPortraits,
+} from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { formPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
 import { headingFields, type IndicatorNames, sectionFields } from './fields.component.ts';
@@ -55,7 +62,12 @@ export const sectionScreens: ActScreens = fieldScreens({
   },
   act: (visit, edited, sent) => {
     const { id, kind, images } = edited.section;
-    const section = { ...sent.values.section, id, kind, images };
+    const heldImages = new Map(edited.section.items?.map((one) => [one.title.fr, one.image]));
+    const items = sent.values.section.items?.map((one) => ({
+      ...one,
+      image: one.image ?? heldImages.get(one.title.fr),
+    }));
+    const section = withShownPortraits({ ...sent.values.section, items, id, kind, images });
     return saveEdit(visit, edited, withSection(edited.content, section, sent.values.position), sent);
   },
   refusals: siteRefusals,

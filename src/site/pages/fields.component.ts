@@ -96,6 +96,7 @@ function actorsField(visit: Visit, section: Section): FormField<readonly string[
 function itemFields(
   actors: FormField<Section['actors']>,
   indicators: IndicatorNames,
+  { images = [] }: Section,
 ): FormField<SectionItem> {
   const extras = {
     address: addressField.or(undefined),
@@ -107,6 +108,12 @@ function itemFields(
   return ask.group<SectionItem>({
     title: plainSaid(w.title),
     text: plainSaid(w.text, { lines: 2, max: 1000 }).or(undefined),
+    // Blank removes the photo, and a post that lacks the field leaves it undefined.
+    image: ask
+      .choice(w.photo, Object.fromEntries(images.map(({ id, alt }) => [id, alt])), { prompt: w.noPhoto })
+      .or('')
+      .ifAbsent(undefined)
+      .askedIf(images.length > 0),
     ...ask.section(w.itemMore, extras, { kind: 'group', folded: true }),
   });
 }
@@ -129,7 +136,7 @@ export function sectionFields(
       text: isText ? text.ifBlank(undefined) : text.or(undefined),
       actors: actors.askedIf(isText),
       items: ask
-        .rows(w.item, itemFields(actors, indicators), { hint: w.rowHint, more: w.addItem })
+        .rows(w.item, itemFields(actors, indicators, section), { hint: w.rowHint, more: w.addItem })
         .ifBlank(undefined)
         .askedIf(itemKinds.some((one) => one === kind)),
       indicators: ask

@@ -14,7 +14,17 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import { addressField } from '../core/fields.component.ts';
-import { headingId, imagesOf, type PageImage, pages, takesImages, withImages } from '../core/page.rules.ts';
+import {
+  headingId,
+  imagesOf,
+  type PageContent,
+  type PageImage,
+  pages,
+  type SectionItem,
+  takesImages,
+  takesPortraits,
+  withImages,
+} from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
@@ -34,7 +44,8 @@ const refusals = {
 /** The heading or a section of a page. */
 interface Part extends Page {
   readonly id: string;
-  readonly holds: 'photo' | 'logos' | 'images';
+  readonly holds: 'photo' | 'logos' | 'images' | 'portraits';
+  readonly items: readonly SectionItem[];
   readonly images: readonly PageImage[];
 }
 
@@ -57,7 +68,8 @@ export const addImageScreens: ActScreens = fieldScreens({
   load: loadPart,
   fields: (_, part) => ({
     files: ask.file(siteWords.image, { hint: editorWords.imageHint, accept: pictureAccept }),
-    description: descriptionFields(part),
+    description: part.holds === 'portraits' ? ask.fixed(null) : descriptionFields(part),
+    item: part.holds === 'portraits' ? itemField(part) : ask.fixed(null),
     saving: savingFields(part),
   }),
   page: (visit, part) => {
@@ -84,16 +96,21 @@ export const addImageScreens: ActScreens = fieldScreens({
   },
   act: async (visit, part, sent) => {
     const bytes = await readFile(sent.values.files.path);
-    const files = await storePageImage(visit.ctx, bytes, part.holds === 'logos');
+    const files = await storePageImage(visit.ctx, bytes, part.holds);
     if (!files.ok) return files;
-    const image = { ...sent.values.description, id: newId(visit.ctx.now()), files: files.value };
+    const { description, item } = sent.values;
+    const image = {
+      ...(description ?? { alt: found(item).title }),
+      id: newId(visit.ctx.now()),
+      files: files.value,
+    };
     const images = part.holds === 'photo' ? [image] : [...part.images, image];
-    return saveEdit(visit, part, withImages(part.content, part.id, images), sent);
+    return saveEdit(visit, part, withImages(withPortrait(part, item, image.id), part.id, images), sent);
   },
   refusals,
   reloads: true,
   files: { maxBytes: 15_000_000, allowed: ['png', 'jpeg', 'svg'] },
-  next: (path, _, part) => (part.holds === 'logos' ? imagesPath(part) : path),
+  next: (path, _, part) => (part.holds === 'logos' || part.holds === 'portraits' ? imagesPath(part) : path),
 });
 
 /** Corrects an image's description, moves it or removes it. */
@@ -108,7 +125,7 @@ export const editImageScreens: ActScreens = fieldScreens({
       .integer(editorWords.imagePosition, { min: 1, max: 999 })
       .optional()
       .onlyWith('remove', [''])
-      .askedIf(part.images.length > 1),
+      .askedIf(part.images.length > 1 && part.holds !== 'portraits'),
     saving: savingFields(part),
   }),
   page: (visit, { image, ...part }) => {
@@ -144,15 +161,39 @@ async function loadPart(visit: Visit): Promise<Part> {
   const edited = await loadPage(visit);
   const id = visit.params['section'] ?? '';
   const images = imagesOf(edited.content, id);
-  if (id === headingId) return { ...edited, id, images, holds: 'photo' };
-  const { kind } = found(edited.content.sections.find((one) => one.id === id && takesImages(one)));
-  return { ...edited, id, images, holds: kind === 'partners' ? 'logos' : 'images' };
+  if (id === headingId) return { ...edited, id, images, items: [], holds: 'photo' };
+  const section = found(edited.content.sections.find((one) => one.id === id && takesImages(one)));
+  const others = section.kind === 'partners' ? 'logos' : 'images';
+  return {
+    ...edited,
+    id,
+    images,
+    items: section.items ?? [],
+    holds: takesPortraits(section) ? 'portraits' : others,
+  };
+}
+
+/** An item is known by its place and its title, so that a form opened before the items moved is refused. */
+function itemField({ items }: Part): FormField<SectionItem> {
+  return ask.one(editorWords.item, items, (item, lang) => ({
+    value: `${items.indexOf(item) + 1} ${item.title.fr}`,
+    label: item.title[lang],
+  }));
+}
+
+function withPortrait({ content, id, items }: Part, chosen: SectionItem | null, image: string): PageContent {
+  if (!chosen) return content;
+  const shown = items.map((item) => (item === chosen ? { ...item, image } : item));
+  return {
+    ...content,
+    sections: content.sections.map((one) => (one.id === id ? { ...one, items: shown } : one)),
+  };
 }
 
 function descriptionFields({ holds }: Part): FormField<Omit<PageImage, 'id' | 'files'>> {
   return ask.group<Omit<PageImage, 'id' | 'files'>>({
     alt: altField(),
-    credit: creditField.or(undefined).askedIf(holds !== 'logos'),
-    address: addressField.or(undefined).askedIf(holds !== 'photo'),
+    credit: creditField.or(undefined).askedIf(holds === 'photo' || holds === 'images'),
+    address: addressField.or(undefined).askedIf(holds === 'logos' || holds === 'images'),
   });
 }

@@ -4,7 +4,7 @@ import { figuresOf } from '#evidence/public.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { actorNames, countActors, everyActor } from '#register/public.ts';
-import type { Section, SectionItem } from '../core/page.rules.ts';
+import type { PageImage, Section, SectionItem } from '../core/page.rules.ts';
 import { hrefOf, langOf, TextLink } from '../core/text.component.tsx';
 import { pageWords } from './messages.ts';
 
@@ -39,8 +39,17 @@ export function LinkCards({
 }
 
 /** The items of a section, as cards, highlights, layers or steps. */
-export async function itemList(visit: Visit, { kind, items = [] }: Section): Promise<VNode> {
-  const drawn = await Promise.all(items.map((item) => drawItem(visit, kind, item)));
+export async function itemList(visit: Visit, { kind, items = [], images = [] }: Section): Promise<VNode> {
+  const drawn = await Promise.all(
+    items.map((item) =>
+      drawItem(
+        visit,
+        kind,
+        item,
+        images.find(({ id }) => id === item.image),
+      ),
+    ),
+  );
   if (kind === 'cards') return <ul class="cards">{drawn}</ul>;
   return <ol class={kind === 'layers' ? 'strata' : kind === 'steps' ? 'thread' : 'axes'}>{drawn}</ol>;
 }
@@ -64,7 +73,12 @@ export async function actorLinks(visit: Visit, slugs: readonly string[] = []): P
   );
 }
 
-async function drawItem(visit: Visit, kind: Section['kind'], item: SectionItem): Promise<VNode> {
+async function drawItem(
+  visit: Visit,
+  kind: Section['kind'],
+  item: SectionItem,
+  image: PageImage | undefined,
+): Promise<VNode> {
   const title = <span lang={langOf(item.title, visit)}>{item.title[visit.lang]}</span>;
   const text = item.text && (
     <span class={item.unknown && 'unknown'} lang={langOf(item.text, visit)}>
@@ -110,7 +124,14 @@ async function drawItem(visit: Visit, kind: Section['kind'], item: SectionItem):
     );
   return (
     <li class={kind === 'cards' ? 'card' : 'axis'}>
-      <h3>{linked(title)}</h3>
+      {image ? (
+        <div class="item-portrait">
+          <img src={`/images/${image.files[0].sha256}`} alt="" width={80} height={80} loading="lazy" />
+          <h3>{linked(title)}</h3>
+        </div>
+      ) : (
+        <h3>{linked(title)}</h3>
+      )}
       {rest}
     </li>
   );

@@ -21,6 +21,7 @@ import {
   sectionAreas,
   sectionKinds,
   takesImages,
+  takesPortraits,
   withSection,
 } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
@@ -112,7 +113,11 @@ export const showEditor: Screen = async (visit) => {
     <div class="row">
       {link(section, `sections/${section.id}`, w.edit)}
       {takesImages(section) &&
-        link(section, `images/${section.id}`, section.kind === 'partners' ? w.logos : w.images)}
+        link(
+          section,
+          `images/${section.id}`,
+          section.kind === 'partners' ? w.logos : w[takesPortraits(section) ? 'portraits' : 'images'],
+        )}
       {link(section, `sections/${section.id}/retrait`, w.remove)}
     </div>
   );

@@ -4,7 +4,14 @@ import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
-import { isHighlight, pages, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
+import {
+  isHighlight,
+  pages,
+  type Section,
+  type SectionKind,
+  sectionAreas,
+  takesPortraits,
+} from '../core/page.rules.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { drawHighlight } from './highlights.component.tsx';
 import { PageFigure } from './image.component.tsx';
@@ -88,9 +95,8 @@ async function drawSection(
     <>
       {text && <PageText visit={visit} text={text} topHeading={title ? 3 : 2} />}
       {body}
-      {section.images?.map((image) => (
-        <PageFigure key={image.id} visit={visit} image={image} />
-      ))}
+      {!takesPortraits(section) &&
+        section.images?.map((image) => <PageFigure key={image.id} visit={visit} image={image} />)}
       {await actorLinks(visit, section.actors)}
       {section.links
         ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))

@@ -1,4 +1,5 @@
 import type { DataWithFiles } from '#kit/http/territory-files.ts';
+import { documentsMax } from '../core/page.rules.ts';
 import { postFiles } from './download.page.ts';
 
 export const postsData: DataWithFiles = {
@@ -8,7 +9,11 @@ export const postsData: DataWithFiles = {
     'site.post': {
       page: "case kind when 'news' then '/actualites/' || slug when 'page' then '/pages/' || address end",
       plain: 'slug happened_on kind placement label_call',
-      text: 'source address',
+      text: 'source address documents',
+      files: {
+        hashes: Array.from({ length: documentsMax }, (_, rank) => `documents #>> '{${rank},sha256}'`),
+        name: { fr: ['PDF de page', 'PDF de page'], en: ['page PDF', 'page PDFs'] },
+      },
       authors: { publishing: 'author_id' },
     },
     'site.post_draft': {},

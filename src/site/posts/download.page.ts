@@ -27,6 +27,9 @@ export async function* postFiles({ ctx }: Visit): AsyncGenerator<ZipEntry> {
     yield { path: [`${name}.csv`], content: spreadsheetText(toCsv(heads, posts.map(cellsOf))) };
     for (const { id, sha256 } of posts.flatMap((post) => post.images))
       yield { path: ['images', `${id}.webp`], content: await ctx.files.get(sha256) };
+    for (const { slug, documents } of posts)
+      for (const [rank, { sha256 }] of documents.entries())
+        yield { path: ['site', `${slug}-${rank + 1}.pdf`], content: await ctx.files.get(sha256) };
   }
 }
 

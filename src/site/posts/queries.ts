@@ -8,7 +8,7 @@ import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { languageOf } from '#register/public.ts';
 import { ownPagePath, type Placement } from '../core/menu.rules.ts';
 import { ownedBySite } from '../core/site.queries.ts';
-import type { PostKind, PostSource, SiteTables } from '../core/tables.ts';
+import type { PageDocument, PostKind, PostSource, SiteTables } from '../core/tables.ts';
 
 export interface PostImage {
   readonly id: string;
@@ -42,6 +42,7 @@ export interface Post {
   /** Never published yet. */
   readonly draft: boolean;
   readonly images: readonly PostImage[];
+  readonly documents: readonly PageDocument[];
   /** The slug of the call whose labels it announces. */
   readonly labelCall: string | null;
 }
@@ -79,7 +80,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     .leftJoin('site.post_draft as draft', 'draft.post_id', 'post.id')
     .selectAll('version')
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
-    .select(['post.address', 'post.placement', 'post.label_call'])
+    .select(['post.address', 'post.placement', 'post.label_call', 'post.documents'])
     .select(['withdrawal.at as withdrawn_at', 'draft.post_id as draft_id', images.as('images')])
     .select(plainParts('post', 'version.post_id', 'version.number').as('plain'))
     .where(await ownedBySite(ctx))
@@ -121,6 +122,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     withdrawn: row.withdrawn_at !== null,
     draft: row.draft_id !== null,
     images: row.images,
+    documents: row.documents ?? [],
     labelCall: row.label_call,
   }));
 }

@@ -9,7 +9,8 @@ import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { pictureAccept } from '#kit/files/photo-upload.ts';
-import { plainSaid, plainText } from '../core/fields.component.ts';
+import { frameWords } from '#kit/http/messages.ts';
+import { plainSaid, plainText, urlLinesField } from '../core/fields.component.ts';
 import { type Identity, logoFault } from '../core/identity.rules.ts';
 import {
   type Activity,
@@ -31,7 +32,8 @@ export const signatureField: FormField<Said | undefined> = plainSaid(w.signature
 
 export const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel, { max: 30 }).or(undefined);
 
-export function identityFields(lang: Lang): FormField<Omit<Identity, 'logo'>> {
+/** A post without the links keeps `heldLinks`. */
+export function identityFields(lang: Lang, heldLinks: Identity['links']): FormField<Omit<Identity, 'logo'>> {
   return ask.group<Omit<Identity, 'logo'>>({
     name: siteNameField,
     ...ask.section(
@@ -40,6 +42,7 @@ export function identityFields(lang: Lang): FormField<Omit<Identity, 'logo'>> {
       { folded: 'always' },
     ),
     colour: colourField(lang),
+    links: urlLinesField(frameWords.socialLinks, w.linksHint, 10).or(undefined).ifAbsent(heldLinks),
   });
 }
 

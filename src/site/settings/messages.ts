@@ -75,6 +75,10 @@ export const settingsWords = {
   colourHint: { fr: 'Par exemple #0b5c8a.', en: 'For example #0b5c8a.' },
   pickColour: { fr: 'Choisir dans la palette', en: 'Pick from the palette' },
   useShade: { fr: 'Utiliser cette teinte plus foncée', en: 'Use this darker shade' },
+  linksHint: {
+    fr: 'LinkedIn, Instagram, WhatsApp… Une adresse par ligne. Elles figurent au bas de chaque page.',
+    en: 'LinkedIn, Instagram, WhatsApp… One address per line. They appear at the bottom of every page.',
+  },
   logo: { fr: 'Logo', en: 'Logo' },
   logoHint: {
     fr: 'PNG ou JPEG de 40 Mo au plus, ou SVG de 500 ko.',

@@ -69,8 +69,8 @@ export const identityScreens: ActScreens = fieldScreens({
     await requireEditor(ctx, viewer, 'identity.edit');
     return identityOf(await siteState(ctx), ctx.territory);
   },
-  fields: ({ lang }, { logo }) => ({
-    identity: identityFields(lang),
+  fields: ({ lang }, { logo, links }) => ({
+    identity: identityFields(lang, links),
     removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
     file: logoField,
   }),

@@ -12,6 +12,9 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   // The example's team has added no page.
   '/pages/:slug': null,
   '/pages/:slug/images/:id': null,
+  '/pages/:slug/documents': null,
+  '/pages/:slug/documents/:id': null,
+  '/pages/:slug/documents/:id/retrait': null,
   '/recherche': '/recherche?q=grenoble',
   '/oembed': null,
   // A job's address lasts for minutes: src/kit/jobs/jobs.story.test.ts reads its pages.

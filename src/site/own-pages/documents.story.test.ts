@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { sampleFiles } from '#kit/files/sample-files.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { siteWords } from '../posts/messages.ts';
+import { documentRefusals, documentWords as w } from './messages.ts';
+import { pageListPath } from './paths.rules.ts';
+
+onPeople('a page’s PDF is public with its page, replaced under its title, and removed', async (world) => {
+  const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
+  const once = crypto.randomUUID();
+  await team.post(pageListPath, {
+    act: 'save',
+    titleFr: 'Association',
+    bodyFr: 'Texte',
+    placement: 'menu',
+    once,
+  });
+  const path = '/pages/association';
+  const add = async (bytes: Uint8Array<ArrayBuffer> | string) =>
+    team.send((await team.follow(await team.get(path), w.add)).form(w.add), {
+      titleFr: 'Statuts',
+      files: new File([bytes], 'statuts.pdf'),
+    });
+  assert.deepEqual((await add('Du texte')).refusals(documentRefusals), { files: 'FILE_CONTENT_MISMATCH' });
+  const links = (await add(sampleFiles.pdf)).root.querySelectorAll('a[download]');
+  const address = links[0]?.getAttribute('href') ?? assert.fail('no link to the PDF');
+  assert.equal((await visitor.raw(address)).status, 404);
+
+  await team.send((await team.follow(await team.get(path), siteWords.publish)).form(siteWords.publish));
+  const later = Buffer.concat([sampleFiles.pdf, Buffer.from('% 2027')]);
+  await add(later);
+  assert.deepEqual(Buffer.from(await (await visitor.raw(address)).arrayBuffer()), later);
+  assert.equal((await visitor.get(path)).root.querySelectorAll('a[download]').length, 1);
+
+  await team.send((await team.get(`${address}/retrait`)).form(w.remove));
+  assert.equal((await visitor.raw(address)).status, 404);
+});
