@@ -40,9 +40,11 @@ CREATE TABLE label.announcement (
   draft jsonb NOT NULL,
   published jsonb,
   published_at timestamptz,
+  personal_supporters integer,
   PRIMARY KEY (candidature_id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
-  CHECK ((published IS NULL) = (published_at IS NULL))
+  CHECK ((published IS NULL) = (published_at IS NULL)),
+  CHECK (personal_supporters >= 0)
 );
 
 CREATE TABLE label.answer (
@@ -860,13 +862,15 @@ CREATE TABLE label.letter_offer (
   token_hash text,
   at timestamptz NOT NULL,
   confirmed_at timestamptz,
+  supporter_hash text,
   PRIMARY KEY (id),
   UNIQUE (token_hash),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (email = lower(email)),
-  CHECK (state IN ('unconfirmed', 'waiting', 'accepted', 'declined'))
+  CHECK (state IN ('unconfirmed', 'waiting', 'accepted', 'declined', 'counted'))
 );
 CREATE INDEX letter_offer_candidature ON label.letter_offer (candidature_id, at);
+CREATE UNIQUE INDEX letter_offer_supporter_once ON label.letter_offer (candidature_id, supporter_hash) WHERE state = 'counted';
 
 CREATE TABLE label.letter_opening (
   invitation_id uuid NOT NULL,

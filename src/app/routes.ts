@@ -105,6 +105,7 @@ import { resultRoutes } from '#results/routes.ts';
 import { sireneRoutes } from '#sirene/directory/routes.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { showVisitorGuide, withGuides } from '#site/guides/guides.page.tsx';
+import { siteNews } from '#site/news-mail/source.page.ts';
 import { programmePageRoute } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
 import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
@@ -198,6 +199,7 @@ export function routesWith(
       firstNames: readFirstNames,
       templates: messageTemplates,
       events: invitedEvents,
+      news: siteNews,
     }),
   ]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));

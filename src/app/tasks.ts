@@ -27,9 +27,9 @@ import { duesRemindersTask, membershipsTask } from '#register/memberships/tasks.
 import { monthlyMailTask } from '#register/monthly-mail/tasks.ts';
 import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
-import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import { siteState } from '#site/core/site.queries.ts';
 import { healthTasks } from '#site/health/tasks.ts';
+import { mailingLookOf } from '#site/news-mail/cards.component.ts';
 import { pageViewsTask } from '#site/page-views/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
@@ -66,7 +66,7 @@ function unlessHeld(task: RecurringTask, mayRun = siteMaySendUnasked): Recurring
 export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
   const tasks: RecurringTask[] = [
-    ...(mailer ? [mailTask(mailer, senderLookOf), claimContactsTask] : []),
+    ...(mailer ? [mailTask(mailer, mailingLookOf), claimContactsTask] : []),
     // A restore pauses each endpoint, and its owner may resume it.
     unlessHeld(webhooksTask(webhookSources, parts), (ctx) => siteMay(ctx, 'send')),
     followedListsTask,

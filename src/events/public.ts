@@ -1,4 +1,11 @@
-export { eventsHeld, eventYear, nextEvents, territoriesWithAgenda } from './core/queries.ts';
+export {
+  countParticipants,
+  eventsHeld,
+  eventYear,
+  findEvent,
+  nextEvents,
+  territoriesWithAgenda,
+} from './core/queries.ts';
 export { registrants } from './core/registrants.queries.ts';
-export { agendaTopic, publicPlace } from './core/rules.ts';
-export { firstDayOf, whenText } from './core/schedule.rules.ts';
+export { agendaTopic, picturePath, publicEventPath, publicPlace } from './core/rules.ts';
+export { firstDayOf, whenAndZone, whenText } from './core/schedule.rules.ts';

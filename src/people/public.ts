@@ -89,10 +89,15 @@ export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
 export { countMail } from './outbox/failures.queries.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
-export type { SenderLook } from './outbox/look.queries.ts';
+export type { MailingDetails, SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { languagesOf, type MessageState, messageStates, undeliveredAbout } from './outbox/queries.ts';
-export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
+export type {
+  MessageTemplate,
+  NewsSource,
+  TemplateRefusal,
+  TemplateStore,
+} from './outbox/templates.rules.ts';
 export { listPasskeys } from './passkeys/queries.ts';
 export { passkeysPath } from './passkeys/rules.ts';
 export { readErasedAddresses, readErasedPeople } from './privacy/addresses.queries.ts';

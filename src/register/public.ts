@@ -338,6 +338,7 @@ export { abroadRefusals, abroadWords, readTerritoryAbroad } from './settings/abr
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
+export { countSubscribers, isSubscriber } from './subscribers/counts.queries.ts';
 export { territoriesTakingSubscribers } from './subscribers/queries.ts';
 export type { SubscriberValues } from './subscribers/rules.ts';
 export { consentWording, subscribePath, subscribersSubject, subscribeTopic } from './subscribers/rules.ts';

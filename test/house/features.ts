@@ -344,6 +344,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'settings',
     'organisations',
     'posts',
+    'news-mail',
     'api',
     'own-pages',
     'legal',

@@ -54,6 +54,9 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/lettres/:token/lien': 'the secret link is the right',
   '/lettres/:token/affichage': 'the secret link is the right',
   '/lettres/propositions/:token': 'the secret link is the right',
+  '/candidatures/:slug/soutien-personnel':
+    'anybody may give their support, once the team has opened the form',
+  '/candidatures/:slug/soutien-personnel/:token': 'the secret link is the right',
   '/candidatures/:slug/soutenir': 'anybody may offer a letter, once the team has opened the form',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token/logo': 'the secret link is the right',

@@ -77,3 +77,21 @@ export async function territoriesWithAgenda({ db }: Pick<Ctx, 'db'>): Promise<Se
   }>`select distinct territory_id as id from events.event where state <> 'draft'`.execute(db);
   return new Set(rows.map((row) => row.id));
 }
+
+/**
+ * The different people at these events: those who came or, where nobody was checked in, those who had a place. Null if there is none,
+ * since registrations may have been taken elsewhere. Somebody who was erased counts at each event.
+ */
+export async function countParticipants(
+  { db }: Reader,
+  held: readonly TerritoryEvent[],
+): Promise<number | null> {
+  const ids = (isCheckedIn: boolean): string[] =>
+    held.flatMap(({ id, attended }) => ((attended !== null) === isCheckedIn ? id : []));
+  const { rows } = await sql<{ count: number }>`
+    select count(distinct coalesce(lower(email), lower(name), id::text))::int as count from events.registration
+    where seat is not null and (event_id = any(${ids(false)}::uuid[]) or attended and event_id = any(${ids(true)}::uuid[]))`.execute(
+    db,
+  );
+  return rows[0]?.count || null;
+}

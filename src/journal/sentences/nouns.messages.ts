@@ -146,6 +146,7 @@ export const nouns: Phrases = {
   letter_file: ['le PDF d’une lettre de soutien retirée', 'the PDF of a withdrawn letter of support'],
   letter_listing: ['l’affichage d’un soutien', 'whether a supporter is shown'],
   letter_model: ['un modèle de lettre de soutien', 'a model letter of support'],
+  personal_support: ['un soutien à titre personnel', 'a person’s support'],
   letter_offer: ['une proposition de lettre de soutien', 'an offered letter of support'],
   letter_copy: ['la copie d’une lettre de soutien', 'a copy of a letter of support'],
   letter_link: ['un nouveau lien vers une lettre de soutien', 'a new link to a letter of support'],

@@ -3,9 +3,11 @@ import MarkdownIt from 'markdown-it';
 import { type ComponentChildren, h, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Lang, Said } from '../base/i18n.ts';
+import { cardsAndTexts, type MailCard } from '../formats/mail-cards.ts';
 import { type MailFormat, mailTokens, splitSignature } from '../formats/mail-markdown.ts';
 import { isWebAddress, type MarkdownToken } from '../formats/markdown.ts';
 import { documentColours } from '../pdf/document-colours.ts';
+import { Card, type MailImage } from './mail-card.tsx';
 
 export interface MailPage {
   readonly subject: string;
@@ -15,9 +17,13 @@ export interface MailPage {
   readonly sender: string;
   /** `#rrggbb`. Totem's own without one. */
   readonly colour: string | null;
-  /** An image that travels with the mail, and its size on the screen. */
-  readonly logo: { readonly cid: string; readonly width: number; readonly height: number } | null;
+  readonly logo: MailImage | null;
   readonly unsubscribeUrl: string | null;
+  readonly cards?: readonly MailCard[];
+  /** The cards' pictures, by their hash. */
+  readonly images?: ReadonlyMap<string, MailImage>;
+  /** The lines above the link to unsubscribe. */
+  readonly footer?: readonly string[];
 }
 
 const words = {
@@ -124,7 +130,8 @@ function formatted(
   return nodes;
 }
 
-function Letter({ text, format, lang, sender, colour, logo, unsubscribeUrl }: MailPage): VNode {
+function Letter(mail: MailPage): VNode {
+  const { text, format, lang, sender, colour, logo, unsubscribeUrl, cards = [], images, footer = [] } = mail;
   // `deep` can be read on white and on `wash`, and white can be read on it.
   const { deep, wash } = documentColours(colour ?? undefined);
   const [markdown, plain] = format === 'markdown' ? splitSignature(text) : ['', text];
@@ -149,13 +156,33 @@ function Letter({ text, format, lang, sender, colour, logo, unsubscribeUrl }: Ma
         </tr>
         <tr>
           <td style={`padding:24px 24px 8px;font-size:16px;line-height:1.5;color:${ink};${wrapping}`}>
-            {formatted(mailTokens(markdown).values(), { lang, deep })}
+            {cardsAndTexts(markdown, cards).map((part, rank) =>
+              typeof part === 'string' ? (
+                formatted(mailTokens(part).values(), { lang, deep })
+              ) : (
+                <Card
+                  key={rank}
+                  card={part}
+                  image={images?.get(part.picture?.sha256 ?? '')}
+                  lang={lang}
+                  deep={deep}
+                />
+              ),
+            )}
             {paragraphs.map((one, rank) => (
               <Paragraph key={rank} text={one} lang={lang} deep={deep} />
             ))}
           </td>
         </tr>
       </table>
+      {footer.map((line) => (
+        <p
+          key={line}
+          style={`margin:12px auto 0;max-width:560px;text-align:center;font-family:${font};font-size:13px;color:${softInk};${wrapping}`}
+        >
+          {line}
+        </p>
+      ))}
       {unsubscribeUrl && (
         <p style={`margin:16px 0;text-align:center;font-family:${font};font-size:13px`}>
           <a href={unsubscribeUrl} style={`color:${deep}`}>

@@ -12,6 +12,8 @@ export interface Mail {
   readonly html?: string;
   /** A PNG that `html` shows as `cid:…`. It travels in the message, so opening it calls no server. */
   readonly logo?: { readonly cid: string; readonly content: Uint8Array };
+  /** JPEGs that travel in the same way. */
+  readonly pictures?: readonly { readonly cid: string; readonly content: Uint8Array }[];
   /** Shown beside the sender's address, unless `MAIL_FROM` has its own name. */
   readonly fromName?: string;
   /** One address. */
@@ -20,6 +22,8 @@ export interface Mail {
   readonly id?: string;
   /** For bulk mail: the address that unsubscribes the recipient in one click (RFC 8058). */
   readonly unsubscribeUrl?: string;
+  /** For bulk mail: names its sender's list, such as `armor.totem.example` (RFC 2919). */
+  readonly listId?: string;
   /** The extension of each name gives its media type. */
   readonly attachments?: readonly { readonly filename: string; readonly content: Uint8Array }[];
 }
@@ -121,7 +125,7 @@ function concernsSession({ responseCode }: SmtpError, { failure, affectsAll }: M
 }
 
 function messageOf(mail: Mail, from: string): SendMailOptions {
-  const { to, subject, text, html, fromName, replyTo, id, unsubscribeUrl } = mail;
+  const { to, subject, text, html, fromName, replyTo, id } = mail;
   const domain = /@([\w.-]+)>?\s*$/.exec(from)?.[1] ?? 'localhost';
   return {
     from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : readSender(from),
@@ -132,24 +136,31 @@ function messageOf(mail: Mail, from: string): SendMailOptions {
     text,
     html,
     attachments: attachmentsOf(mail),
-    headers: headersOf(unsubscribeUrl),
+    headers: headersOf(mail),
   };
 }
 
 function attachmentsOf({
   attachments = [],
   logo,
+  pictures = [],
 }: Mail): { filename: string; content: Buffer; cid?: string }[] {
-  const all = [...attachments, ...(logo ? [{ ...logo, filename: 'logo.png' }] : [])];
+  const all = [
+    ...attachments,
+    ...(logo ? [{ ...logo, filename: 'logo.png' }] : []),
+    ...pictures.map((one, rank) => ({ ...one, filename: `image-${rank + 1}.jpg` })),
+  ];
   return all.map((one) => ({ ...one, content: Buffer.from(one.content) }));
 }
 
-function headersOf(
-  unsubscribeUrl: string | undefined,
-): Record<string, string | { prepared: true; value: string }> {
+function headersOf({
+  unsubscribeUrl,
+  listId,
+}: Mail): Record<string, string | { prepared: true; value: string }> {
   return {
     // RFC 3834 §5: asks absence responders and the like not to answer.
     'Auto-Submitted': 'auto-generated',
+    ...(listId && { 'List-Id': { prepared: true, value: `<${listId}>` } }),
     ...(unsubscribeUrl && {
       // Prepared, so that the address stays on the header's first line.
       'List-Unsubscribe': { prepared: true, value: `<${unsubscribeUrl}>` },

@@ -326,3 +326,11 @@ export function isInvitation(query: URLSearchParams): boolean {
 
 /** Tells a list's `recipients` whether the sender chose a dues reminder: `oui` or `non`. A post without that question lacks it. */
 export const reminderParameter = 'relance';
+
+/** As the `modele` of a mailing, in place of a template's id: the month's posts and coming events. */
+export const newsTemplate = 'actualites';
+
+/** The form that writes the month's news to a whole list. */
+export function newsMailPath(listPath: string): string {
+  return `${mailPath(listPath)}?selection=tout&modele=${newsTemplate}`;
+}

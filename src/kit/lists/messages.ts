@@ -83,6 +83,7 @@ export const listWords = {
     en: (count: number) => `${counted(count, 'en', 'row')} updated.`,
   },
   invite: { fr: 'Inviter à un événement', en: 'Invite to an event' },
+  writeNews: { fr: 'Écrire les nouvelles du mois', en: 'Write this month’s news' },
   write: { fr: 'Écrire à la sélection', en: 'Email selection' },
   followMailing: { fr: 'Suivre ou arrêter l’envoi', en: 'Follow or stop the mailing' },
   queued: {

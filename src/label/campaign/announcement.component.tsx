@@ -15,6 +15,8 @@ import { deadlineText } from '../letters/deadline/messages.ts';
 import { letterWords } from '../letters/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { offerWords } from '../letters/offers/messages.ts';
+import { PersonalCount } from '../letters/offers/personal.component.tsx';
+import { personalWords } from '../letters/offers/personal.messages.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
 import { fileId } from '../model/rich-answer.rules.ts';
 import { sourceLine } from '../model/rich-answer-text.rules.ts';
@@ -84,7 +86,7 @@ function SupportButton({ visit, shown, isPreview }: Props): VNode | null {
 function Hero(props: Props): VNode {
   const {
     visit: { lang, href },
-    shown: { slug, content, supporters, supporterCount },
+    shown: { slug, content, supporters, supporterCount, personalCount },
     isPreview,
   } = props;
   const w = inLang(campaignWords, lang);
@@ -109,6 +111,11 @@ function Hero(props: Props): VNode {
                 <Logo key={name} name={name} logo={logo} />
               ))}
               <strong>{w.supporterCount(supporterCount)}</strong>
+            </a>
+          )}
+          {personalCount > 0 && (
+            <a class="campaign-count" href="#soutiens">
+              <strong>{personalWords.count[lang](personalCount)}</strong>
             </a>
           )}
         </div>
@@ -190,22 +197,28 @@ function Champions({ visit: { lang, href }, shown }: Props): VNode | null {
   );
 }
 
-function Supporters({ visit: { lang, href }, shown: { supporters, supporterCount } }: Props): VNode | null {
-  if (supporterCount === 0) return null;
+function Supporters({ visit: { lang, href }, shown }: Props): VNode | null {
+  const { supporters, supporterCount, personalCount } = shown;
+  if (supporterCount + personalCount === 0) return null;
   return (
     <section aria-labelledby="soutiens">
       <h2 id="soutiens">{campaignWords.supporters[lang]}</h2>
-      <ul class="campaign-supporters">
-        {supporters.map(({ name, path, logo }) => (
-          <li key={name}>
-            <Logo name={name} logo={logo} size="medium" />
-            {path ? <a href={href(path)}>{name}</a> : <span>{name}</span>}
-          </li>
-        ))}
-      </ul>
-      <p class="answer-note">
-        {letterWords.supportedBy[lang](supporterCount, supporterCount - supporters.length)}
-      </p>
+      {supporters.length > 0 && (
+        <ul class="campaign-supporters">
+          {supporters.map(({ name, path, logo }) => (
+            <li key={name}>
+              <Logo name={name} logo={logo} size="medium" />
+              {path ? <a href={href(path)}>{name}</a> : <span>{name}</span>}
+            </li>
+          ))}
+        </ul>
+      )}
+      {supporterCount > 0 && (
+        <p class="answer-note">
+          {letterWords.supportedBy[lang](supporterCount, supporterCount - supporters.length)}
+        </p>
+      )}
+      <PersonalCount lang={lang} count={personalCount} />
     </section>
   );
 }

@@ -44,6 +44,7 @@ async function firstDraft({ ctx }: Visit, candidature: Candidature): Promise<Ann
     blocks: ['figures', 'champions'],
     indicators: [],
     takesOffers: false,
+    takesPersonal: true,
   };
 }
 
@@ -59,6 +60,7 @@ interface Typed
   extends Pick<AnnouncementDraft, 'hashtag' | 'blocks' | 'indicators' | 'takesOffers'>,
     Record<'pitch' | 'why' | 'pitchEn' | 'whyEn' | 'alt' | 'altEn', string> {
   readonly credit: string | null;
+  readonly takesPersonal: boolean;
   readonly removesPicture: boolean;
   readonly files: IncomingFile | null;
 }
@@ -82,6 +84,9 @@ function fields({ lang }: Visit, { draft, figures }: Edited): FormField<Typed> {
         .or([])
         .askedIf(figures.length > 0),
       takesOffers: ask.tick(w.takesOffers, { hint: w.takesOffersHint }),
+      takesPersonal: ask
+        .tick(w.takesPersonal, { hint: w.takesPersonalHint })
+        .shownWhen('takesOffers', ['yes']),
       ...ask.section(
         w.more,
         {
@@ -125,12 +130,25 @@ export const announcementForm: ActScreens = fieldScreens({
     };
   },
   act: async ({ ctx }, { candidature, draft }, { values }) => {
-    const { pitch, pitchEn, why, whyEn, alt, altEn, credit, files, removesPicture, ...choices } = values;
+    const {
+      pitch,
+      pitchEn,
+      why,
+      whyEn,
+      alt,
+      altEn,
+      credit,
+      files,
+      removesPicture,
+      takesPersonal,
+      ...choices
+    } = values;
     const stored = files && (await storePicture(ctx, files));
     if (stored && !stored.ok) return refuse(...stored.refusals.map((code) => ({ field: 'files', code })));
     const image = stored?.value ?? (removesPicture ? null : draft.picture);
     return saveAnnouncement(ctx, candidature.id, {
       ...choices,
+      ...(takesPersonal && { takesPersonal }),
       pitch: { fr: pitch, en: pitchEn },
       why: { fr: why, en: whyEn },
       picture: image && { ...image, credit, alt: { fr: alt, en: altEn || alt } },

@@ -28,6 +28,14 @@ export const campaignWords = {
     fr: 'Toute organisation pourra proposer sa lettre. Vous l’acceptez ou la refusez.',
     en: 'Any organisation can then offer a letter, which you accept or decline.',
   },
+  takesPersonal: {
+    fr: 'Recueillir aussi les soutiens à titre personnel',
+    en: 'Also let people support it in their own name',
+  },
+  takesPersonalHint: {
+    fr: 'Chacun confirme son adresse par courriel. Ils sont comptés à part, et jamais nommés.',
+    en: 'Each confirms their address by email. They are counted apart, and never named.',
+  },
   more: { fr: 'Version anglaise et crédit de l’image', en: 'English version and picture credit' },
   pitchEn: {
     fr: 'La candidature en une ou deux phrases, en anglais',

@@ -24,6 +24,7 @@ import { letterBodyMax } from '../letters/letter-form.rules.ts';
 import { textIn, withOrganisation } from '../letters/model/rules.ts';
 import { confirmOffer, offerLetter, withdrawOffer } from '../letters/offers/actions.ts';
 import { offerRefusals, offerWords } from '../letters/offers/messages.ts';
+import { personalWords } from '../letters/offers/personal.messages.ts';
 import { findOffer } from '../letters/offers/queries.ts';
 import { isUndecided, type Offer, type OfferContent, offerLimits } from '../letters/offers/rules.ts';
 import { offeredPdf } from '../letters/offers/team.page.tsx';
@@ -31,7 +32,7 @@ import { privateHeaders } from '../letters/paths.rules.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
 import { announcedAt } from './public.page.tsx';
 import { listAnnounced, takesOffers } from './queries.ts';
-import { publicPath, supportPath } from './rules.ts';
+import { offersPersonalSupport, personalSupportPath, publicPath, supportPath } from './rules.ts';
 
 const pdfLimits: FileLimits = { maxBytes: offerLimits.pdfBytes, allowed: ['pdf'] };
 const missingText = { field: 'body', code: 'BODY_REQUIRED' } as const;
@@ -79,6 +80,12 @@ export const offerForm: ActScreens = fieldScreens({
       crumbs: [{ path: publicPath(slug), label: content.title[lang] }],
       closed: isOpen ? null : w.closed,
       sent: isSent ? thanks : null,
+      before: isOpen && !isSent && offersPersonalSupport(content, site.mail) && (
+        <p>
+          {personalWords.instead[lang]}{' '}
+          <a href={visit.href(personalSupportPath(slug))}>{personalWords.title[lang]}</a>
+        </p>
+      ),
       values: { body: content.model && textIn(content.model, lang) },
       button: w.send,
       after: isSent ? (

@@ -12,6 +12,7 @@ import { readFiling } from '../filing/queries.ts';
 import { letterDeadline } from '../letters/deadline/queries.ts';
 import type { LetterDeadline } from '../letters/deadline/rules.ts';
 import { readModel } from '../letters/model/queries.ts';
+import { countPersonalSupporters } from '../letters/offers/queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
 import type { NamedSupporter } from '../letters/supporters/rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
@@ -124,6 +125,7 @@ export interface ShownPage extends Page {
   readonly supporters: readonly Supporter[];
   /** With those that are not named. */
   readonly supporterCount: number;
+  readonly personalCount: number;
   readonly deadline: LetterDeadline | null;
   readonly championsPath: string;
   readonly isOpen: boolean;
@@ -141,6 +143,7 @@ export async function readShownPage(reader: Ctx, page: Page): Promise<ShownPage>
     blocks: blocks.flatMap((one) => (one?.fr.items.length ? one : [])),
     supporters: await withLogos(ctx, named),
     supporterCount: count,
+    personalCount: await countPersonalSupporters(ctx, page.id),
     deadline: await letterDeadline(ctx, page.id),
     championsPath: scopedPath('territory', territory, '/champions'),
     isOpen: await takesOffers(ctx, page),

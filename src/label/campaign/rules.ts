@@ -17,6 +17,8 @@ export interface AnnouncementDraft {
   /** The keys of the dossier's figures to show. */
   readonly indicators: readonly string[];
   readonly takesOffers: boolean;
+  /** People may also support it in their own name. Absent when they may not. */
+  readonly takesPersonal?: boolean;
 }
 
 export interface AnnouncedFigure {
@@ -46,4 +48,16 @@ export function publicPath(slug: string): string {
 
 export function supportPath(slug: string): string {
   return `${publicPath(slug)}/soutenir`;
+}
+
+export function personalSupportPath(slug: string): string {
+  return `${publicPath(slug)}/soutien-personnel`;
+}
+
+/** A person's address must be confirmed, which needs mail. */
+export function offersPersonalSupport(
+  { takesPersonal }: Announcement,
+  mail: 'smtp' | 'outbox' | 'none',
+): boolean {
+  return takesPersonal === true && mail !== 'none';
 }

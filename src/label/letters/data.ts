@@ -34,7 +34,7 @@ export const lettersData: DataDeclaration = {
     'label.letter_model': { text: 'content' },
     'label.letter_offer': {
       plain: 'state token_hash',
-      personal: 'content pdf',
+      personal: 'content pdf supporter_hash',
       people: { email: { kind: 'outside', erase: 'delete', exported: 'rows', omit: 'pdf' } },
       addressFrom: 'owner',
       address: { email: 'email', name: `content ->> 'signatoryName'` },

@@ -29,7 +29,8 @@ import { letterWords } from './messages.ts';
 import { mergedText } from './model/fields.component.ts';
 import { modelWords } from './model/messages.ts';
 import { offerWords } from './offers/messages.ts';
-import { countWaitingOffers } from './offers/queries.ts';
+import { PersonalCount } from './offers/personal.component.tsx';
+import { countPersonalSupporters, countWaitingOffers } from './offers/queries.ts';
 import { pairQuestions } from './pairs/page.tsx';
 import { directoryTablePath, lettersPath, offersPath } from './paths.rules.ts';
 import { mayRecordRefusal, teamRefusals } from './refusals/page.ts';
@@ -173,6 +174,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
             </p>
           </Notice>
         )}
+        <PersonalCount lang={lang} count={await countPersonalSupporters(ctx, candidature.id)} />
         {questions.open}
         {isOpen && deadlineLine(visit, requests)}
         {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}

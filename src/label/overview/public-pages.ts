@@ -61,6 +61,7 @@ export const labelPages: PublicPages = {
     '/appels/:slug/imprimer',
     '/appels/:slug/inscription',
     '/candidatures/:slug/soutenir',
+    '/candidatures/:slug/soutien-personnel',
     '/candidatures/:slug/suivi/preuves/:id',
     '/sujets/label/candidature/:id',
     '/sujets/label/candidature/:id/suivi',

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 
 const footer: Said = {
@@ -27,4 +28,43 @@ export function withoutUnsubscribeUrl(body: string): { body: string; lang: Lang 
 
 export function unsubscribeUrlIn(body: string): string {
   return body.slice(body.lastIndexOf('\n') + 1);
+}
+
+const reasons = {
+  subscriber: {
+    fr: (sender: string) =>
+      `Vous recevez ce message parce que vous avez accepté les actualités ${de(sender)}.`,
+    en: (sender: string) => `You are getting this because you agreed to receive news from ${sender}.`,
+  },
+  other: {
+    fr: (sender: string) => `Vous recevez ce message en tant que contact, adhérent ou invité ${de(sender)}.`,
+    en: (sender: string) => `You are getting this as a contact, member or guest of ${sender}.`,
+  },
+} as const;
+
+interface Footer {
+  readonly sender: string;
+  readonly postalAddress: string | null;
+  readonly isSubscriber: boolean;
+}
+
+/** Why the reader gets a bulk message, and its sender's postal address. Mail with a subscription of its own says why itself. */
+export function footerLines(body: string, { sender, postalAddress, isSubscriber }: Footer): string[] {
+  const { lang } = withoutUnsubscribeUrl(body);
+  const isGeneral = unsubscribeUrlIn(body).includes('/desabonnement/');
+  return [
+    ...(isGeneral ? [reasons[isSubscriber ? 'subscriber' : 'other'][lang](sender)] : []),
+    ...(postalAddress ? [`${sender}, ${postalAddress.trim().replace(/\s*\n\s*/g, ', ')}`] : []),
+  ];
+}
+
+/** The link to unsubscribe stays last. */
+export function withFooterLines(text: string, lines: readonly string[]): string {
+  const end = text.lastIndexOf('\n\n');
+  return lines.length === 0 ? text : `${text.slice(0, end)}\n\n${lines.join('\n')}${text.slice(end)}`;
+}
+
+export function listIdOf(body: string, slug: string): string | undefined {
+  const url = unsubscribeUrlIn(body);
+  return URL.canParse(url) ? `${slug}.${new URL(url).hostname.replace(/[^\w.-]/g, '')}` : undefined;
 }

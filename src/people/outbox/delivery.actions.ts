@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { type MailFormat, plainMail } from '#kit/formats/mail-markdown.ts';
+import type { MailFormat } from '#kit/formats/mail-markdown.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { isDeadAddress } from '../mail-status/rules.ts';
@@ -16,14 +16,8 @@ import { dropMessages } from '../waiting-mail/writes.ts';
 import { attachmentBytes } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { unsubscribeUrlIn } from './bulk.rules.ts';
-import {
-  isSendersFault,
-  namingSender,
-  retryTime,
-  withoutAddresses,
-  withoutSecrets,
-} from './delivery.rules.ts';
-import { htmlPart } from './html-part.actions.ts';
+import { isSendersFault, retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
+import { mailParts } from './html-part.actions.ts';
 import type { FindLook, SenderLook } from './look.queries.ts';
 import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
@@ -228,8 +222,7 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       replyTo: message.replyTo,
       subject: message.subject,
       fromName: message.senderName,
-      text: namingSender({ ...message, body: plainMail(message.body, message.format) }, message.senderName),
-      ...(look && (await htmlPart(ctx, message, look))),
+      ...(await mailParts(ctx, message, look)),
       ...(attachment &&
         content && {
           attachments: [{ filename: attachment.name, content }],

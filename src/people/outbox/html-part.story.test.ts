@@ -63,5 +63,6 @@ onPeople(
       'application/pdf',
     ]);
     assert.match(raw, /^List-Unsubscribe-Post: /m);
+    assert.match(raw, /^List-Id: <site\.totem\.example>/im);
   },
 );

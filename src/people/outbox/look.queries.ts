@@ -4,11 +4,22 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ResizedImage } from '#kit/files/image-child.ts';
 import { resizeImage } from '#kit/files/images.ts';
+import type { MailCard } from '#kit/formats/mail-cards.ts';
 
 export interface SenderLook {
   readonly colour: string | null;
   /** The SHA-256 of a stored file. */
   readonly logo: string | null;
+  /** Read when a mailing leaves. `urls` are the addresses that its text marks as cards. */
+  readonly mailing?: (ctx: Ctx, recipient: string, urls: readonly string[]) => Promise<MailingDetails>;
+}
+
+export interface MailingDetails {
+  /** The territory's. */
+  readonly slug: string;
+  readonly postalAddress: string | null;
+  readonly isSubscriber: boolean;
+  readonly cards: readonly MailCard[];
 }
 
 /** The site's module knows it, and `app/` passes it in. */
@@ -26,4 +37,18 @@ export function mailLogo({ files }: Pick<Ctx, 'files'>, sha256: string): Promise
     return image.ok && !image.value.isBlankOnWhite ? image.value : null;
   };
   return logos.get(sha256, '', load).catch(() => null);
+}
+
+const pictures = createCache<ResizedImage | null>(20);
+
+/** A card's picture, as a JPEG, since some mail programs do not draw WebP. It never holds back a mail either. */
+export function mailPicture({ files }: Pick<Ctx, 'files'>, sha256: string): Promise<ResizedImage | null> {
+  const load = async (): Promise<ResizedImage | null> => {
+    const stream = await files.get(sha256);
+    if (!stream) return null;
+    const image = await resizeImage(await buffer(stream), { width: 825, height: 620, format: 'jpeg' });
+    if (!image.ok && image.refusals.includes('IMAGE_BUSY')) throw new Error('The image decoder is busy.');
+    return image.ok ? image.value : null;
+  };
+  return pictures.get(sha256, '', load).catch(() => null);
 }

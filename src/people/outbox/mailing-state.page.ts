@@ -1,10 +1,12 @@
 // What the form of a message to a selection shows and sends, worked out again for each request.
 
+import type { MailText } from '#kit/base/mail-text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { readValues } from '#kit/fields/submitted.ts';
+import { loneAddresses, type MailCard, withCardMarks } from '#kit/formats/mail-cards.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
@@ -32,6 +34,7 @@ import { isReminder, withoutAddresses, withoutSettled } from './mailing.rules.ts
 import {
   type Composed,
   compose,
+  type Draft,
   draftOf,
   endingWith,
   type FirstNameOf,
@@ -46,7 +49,7 @@ import { withReadyTranslation } from './ready-translation.rules.ts';
 import { type Chosen, type ClosedAmong, chooseRecipients, withoutUnsubscribed } from './recipients.page.ts';
 import { signatureOf } from './signature.component.ts';
 import { readTemplates, type Templates } from './templates.page.tsx';
-import type { TemplateStore } from './templates.rules.ts';
+import type { NewsSource, TemplateStore } from './templates.rules.ts';
 
 /** What a mailing needs of higher modules. */
 export interface MailingSources extends Pick<MailingRequest, 'recordMailing'> {
@@ -57,6 +60,7 @@ export interface MailingSources extends Pick<MailingRequest, 'recordMailing'> {
   filtersOnUnpaid(query: URLSearchParams): boolean;
   readonly templates: TemplateStore;
   readonly events: EventSource;
+  readonly news: NewsSource;
 }
 
 interface Invitation {
@@ -72,6 +76,8 @@ interface Selected extends Chosen, Pick<MailingRequest, 'reminderChoice'> {
 export interface MailingState extends Selected {
   readonly form: FormField<DraftValues>;
   readonly templates: Templates;
+  /** The month's news, if there is any. Its second version is for those who read the other language. */
+  readonly news: Omit<Draft, 'missing'> | null;
   readonly invitation: Invitation | null;
   readonly query: string;
   readonly pause: Pause | null;
@@ -79,6 +85,7 @@ export interface MailingState extends Selected {
   readonly typed: {
     readonly values: DraftValues;
     readonly merged: Composed;
+    readonly cards: readonly MailCard[];
     readonly ownAddress: string | null;
   } | null;
 }
@@ -157,12 +164,46 @@ async function readSelected(
   return isCurrent ? { ...inferred, mailing: { ...inferred.mailing, version: seen } } : inferred;
 }
 
+async function readNews(
+  visit: Visit,
+  source: NewsSource,
+  otherReaders: number,
+): Promise<MailingState['news']> {
+  const { lang } = visit;
+  const texts = await source.draft(visit);
+  return texts && { lang, main: texts[lang], other: otherReaders > 0 ? texts[otherLang(lang)] : null };
+}
+
+/** With marks on the addresses that become cards. The plain text of an earlier release's post has none. */
+async function readDraft(
+  visit: Visit,
+  source: NewsSource | null,
+  values: DraftValues,
+  event: InvitedEvent | null,
+): Promise<{ draft: Draft; cards: MailCard[] }> {
+  const { lang, site } = visit;
+  const draft = withReadyTranslation(linkingTo(site.publicUrl, draftOf(values, lang)), event, lang);
+  if (!source || values.format !== 'markdown') return { draft, cards: [] };
+  const { main, other } = draft;
+  const cards = await source.cards(
+    visit,
+    [main, other].flatMap((one) => (one ? loneAddresses(one.body) : [])),
+  );
+  const mark = ({ subject, body }: MailText): MailText => ({ subject, body: withCardMarks(body, cards) });
+  return { draft: { ...draft, main: mark(main), other: other && mark(other) }, cards };
+}
+
+async function ownAddressOf({ ctx, viewer }: Visit): Promise<string | null> {
+  const ownId = viewer.personId ?? '';
+  return (await addressesOf(ctx, [ownId])).get(ownId) ?? null;
+}
+
 export async function readMailing(
   visit: Visit,
   list: MailedList,
   sources: MailingSources,
 ): Promise<MailingState> {
-  const { ctx, lang, viewer } = visit;
+  const { ctx, lang } = visit;
   const selection = await withSelection(visit);
   const isBulk = isBulkList(list);
   const invitation =
@@ -205,6 +246,7 @@ export async function readMailing(
     obstacle,
     form: draftFields(options, lang),
     templates: await readTemplates(selection, sources.templates),
+    news: isBulk && !invitation ? await readNews(visit, sources.news, others) : null,
     invitation,
     query: selection.url.search,
     pause: await findPause(ctx),
@@ -212,20 +254,18 @@ export async function readMailing(
   const form = await postedForm(visit);
   const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
-  const draft = withReadyTranslation(linkingTo(visit.site.publicUrl, draftOf(read.value, lang)), event, lang);
   const ending =
     link ?? (read.value.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
+  const { draft, cards } = await readDraft(visit, isBulk ? sources.news : null, read.value, event);
   const merged = compose(
     ending ? endingWith(draft, ending, fields) : draft,
     addressees,
     fields,
     await signatureOf(visit),
   );
-  const ownId = viewer.personId ?? '';
-  const ownAddress = (await addressesOf(ctx, [ownId])).get(ownId) ?? null;
   return {
     ...state,
     form: draftFields({ ...options, gaps: merged.gaps }, lang),
-    typed: { values: read.value, merged, ownAddress },
+    typed: { values: read.value, merged, cards, ownAddress: await ownAddressOf(visit) },
   };
 }

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { cardsAndTexts, type MailCard } from '#kit/formats/mail-cards.ts';
 import { splitSignature } from '#kit/formats/mail-markdown.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -10,7 +11,15 @@ import { type Merged, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 const namesShown = 10;
 
-export function Preview({ lang, merged: { messages } }: { lang: Lang; merged: Merged }): VNode {
+export function Preview({
+  lang,
+  merged: { messages },
+  cards,
+}: {
+  lang: Lang;
+  merged: Merged;
+  cards: readonly MailCard[];
+}): VNode {
   const w = inLang(mailingWords, lang);
   const french = messages.filter((one) => one.lang === 'fr').length;
   const unnamed = messages.filter((one) => one.lacksFirstName);
@@ -45,19 +54,46 @@ export function Preview({ lang, merged: { messages } }: { lang: Lang; merged: Me
             {w.previewFor} <bdi>{one.name}</bdi>
           </p>
           <h3 class="panel-title">{one.subject}</h3>
-          <MessageBody {...one} />
+          <MessageBody {...one} cards={cards} />
         </article>
       ))}
     </section>
   );
 }
 
-function MessageBody({ body, format }: MergedMessage): VNode {
+function CardPreview({
+  card: { title, when, summary, picture },
+  lang,
+}: {
+  card: MailCard;
+  lang: Lang;
+}): VNode {
+  return (
+    <div class="card mail-card">
+      {picture && <img src={picture.path} alt={picture.alt[lang]} />}
+      <strong>{title[lang]}</strong>
+      <p class="muted">{when[lang]}</p>
+      {summary[lang] && <p>{summary[lang]}</p>}
+    </div>
+  );
+}
+
+function MessageBody({ body, format, lang, cards }: MergedMessage & { cards: readonly MailCard[] }): VNode {
   const [markdown, plain] = format === 'markdown' ? splitSignature(body) : ['', body];
   return (
     <>
-      {markdown && (
-        <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(markdown, { topHeading: 4 }) }} />
+      {cardsAndTexts(markdown, cards).map((part, rank) =>
+        typeof part === 'string' ? (
+          part.trim() && (
+            <div
+              key={rank}
+              class="prose"
+              dangerouslySetInnerHTML={{ __html: markdownHtml(part, { topHeading: 4 }) }}
+            />
+          )
+        ) : (
+          <CardPreview key={rank} card={part} lang={lang} />
+        ),
       )}
       <div class="prose">
         <TypedText text={plain.trim()} />

@@ -164,6 +164,15 @@ export const mailingRefusals = {
 
 export const templateWords = {
   startFrom: { fr: 'Partir d’un modèle', en: 'Start from a template' },
+  news: { fr: 'Les nouvelles du mois', en: 'This month’s news' },
+  newsHint: {
+    fr: 'L’adresse d’une actualité ou d’un événement, seule sur sa ligne, devient une carte avec son image. Cliquez sur « Aperçu » pour les voir.',
+    en: 'The address of a post or an event, alone on its line, becomes a card with its picture. Press “Preview” to see them.',
+  },
+  noNews: {
+    fr: 'Aucune actualité n’a été publiée depuis un mois, et aucun événement n’est prévu dans les deux mois.',
+    en: 'No post was published in the past month, and no event is planned in the next two months.',
+  },
   section: { fr: 'Nommer le modèle', en: 'Name the template' },
   title: { fr: 'Nom du modèle', en: 'Template name' },
   titleHint: {

@@ -1,4 +1,5 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import { fieldScreens, type WithValues } from '#kit/fields/field-form.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
@@ -9,6 +10,7 @@ import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { newsTemplate } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -17,7 +19,7 @@ import { ChosenEvent, EventChoice } from './invitation.component.tsx';
 import { AddressesToCopy } from './mail-notice.component.tsx';
 import { sendMailing, sendTest } from './mailing.actions.ts';
 import { Preview, Recipients } from './mailing.component.tsx';
-import { mailingRefusals, mailingWords } from './mailing.messages.ts';
+import { mailingRefusals, mailingWords, templateWords } from './mailing.messages.ts';
 import { isBulkList, type MailingSources, type MailingState, readMailing } from './mailing-state.page.ts';
 import { typedMessage } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
@@ -29,7 +31,7 @@ import {
   templateButtons,
   templateDeletion,
 } from './templates.page.tsx';
-import { templateVersion } from './templates.rules.ts';
+import { templateParameter, templateVersion } from './templates.rules.ts';
 
 /** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
 export function mailingForm(list: MailedList, sources: MailingSources): ActScreens {
@@ -86,10 +88,22 @@ async function submit(
   return done.ok ? ok(`${back}${back.includes('?') ? '&' : '?'}envoyes=${done.value}`) : done;
 }
 
-function startingValues(
-  { lang }: Visit,
-  { templates: { open }, invitation }: MailingState,
-): Partial<DraftValues> {
+function startsFromNews({ query, invitation }: MailingState): boolean {
+  return !invitation && new URLSearchParams(query).get(templateParameter) === newsTemplate;
+}
+
+function NewsNotice({ lang, state }: { lang: Lang; state: MailingState }): VNode | null {
+  if (!startsFromNews(state) || state.typed) return null;
+  return <Notice kind="info" text={templateWords[state.news ? 'newsHint' : 'noNews'][lang]} />;
+}
+
+function startingValues({ lang }: Visit, state: MailingState): Partial<DraftValues> {
+  const {
+    templates: { open },
+    invitation,
+    news,
+  } = state;
+  if (news && startsFromNews(state)) return { closed: 'skip', ...typedMessage(news, lang) };
   if (open) return { closed: 'skip', ...typedMessage(open, lang), templateTitle: open.title };
   const main = invitation?.event?.text;
   return { closed: 'skip', ...(main && typedMessage({ lang, main, other: null }, lang)) };
@@ -128,10 +142,11 @@ function mailingPage(
         {invitation?.event && (
           <ChosenEvent visit={visit} query={query} event={invitation.event} mailing={mailing} />
         )}
-        {tried && <Preview lang={lang} merged={tried.merged} />}
+        {tried && <Preview lang={lang} merged={tried.merged} cards={tried.cards} />}
         {obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}
         {!hasGaps && recipients}
-        {!hasGaps && !closed && <TemplateLinks visit={visit} {...templates} />}
+        {!hasGaps && !closed && <TemplateLinks visit={visit} {...templates} hasNews={state.news !== null} />}
+        <NewsNotice lang={lang} state={state} />
       </>
     ),
     // Nothing stands between the preview and the question about missing values.

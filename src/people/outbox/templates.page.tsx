@@ -10,6 +10,7 @@ import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { newsTemplate } from '#kit/lists/list.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import type { DraftValues } from './draft.component.tsx';
@@ -38,17 +39,25 @@ export async function readTemplates(selection: Visit, store: TemplateStore): Pro
   return { all, open: all.find((one) => one.id === id) ?? null, query: selection.url.search };
 }
 
-export function TemplateLinks({ visit, all, open, query }: Templates & { visit: Visit }): VNode | null {
-  if (all.length === 0) return null;
+export function TemplateLinks({
+  visit,
+  all,
+  open,
+  query,
+  hasNews,
+}: Templates & { visit: Visit; hasNews: boolean }): VNode | null {
+  const links = [...(hasNews ? [{ id: newsTemplate, title: templateWords.news[visit.lang] }] : []), ...all];
+  if (links.length === 0) return null;
+  const openId = open?.id ?? new URLSearchParams(query).get(templateParameter);
   return (
     <nav class="mail-templates" aria-labelledby="templates">
       <h2 id="templates">{templateWords.startFrom[visit.lang]}</h2>
       <ul>
-        {all.map(({ id, title }) => (
+        {links.map(({ id, title }) => (
           <li key={id}>
             <a
               href={visit.href(formAddress(visit.path, query, templateParameter, id))}
-              aria-current={id === open?.id ? 'true' : undefined}
+              aria-current={id === openId ? 'true' : undefined}
             >
               {title}
             </a>

@@ -41,6 +41,17 @@ export function memberMeasures({ members, today }: YearData): Measure[] {
   ];
 }
 
+export function subscriberMeasures({ subscribers, today }: YearData): Measure[] {
+  if (subscribers === null) return [];
+  const measure = measuresFrom('members', { perimeter: w.allPeople, source: w.peopleList, day: today });
+  return [
+    {
+      ...measure('subscribers', figure(subscribers)),
+      basis: both((lang) => w.onDay[lang](formatPartialDate(today, lang))),
+    },
+  ];
+}
+
 const eventsListed = 12;
 
 /** The events that drew the most people, by date, then one line for all the others. */
@@ -66,7 +77,7 @@ export function eventItems(held: YearData['eventsHeld']): DatedItem[] {
   ];
 }
 
-export function eventMeasures({ events, eventsHeld, today }: YearData): Measure[] {
+export function eventMeasures({ events, eventsHeld, participants, today }: YearData): Measure[] {
   if (!events) return [];
   const { count, registered, attended, withAttendance } = events;
   const measure = measuresFrom('events', {
@@ -90,6 +101,7 @@ export function eventMeasures({ events, eventsHeld, today }: YearData): Measure[
       ...measure('eventList', { kind: 'timeline', items: eventItems(eventsHeld) }),
       basis: count > eventsListed ? both((lang) => w.largestEvents[lang](eventsListed)) : undefined,
     },
+    ...(participants === null ? [] : [measure('distinctParticipants', figure(participants))]),
   ];
 }
 

@@ -120,6 +120,26 @@ export const measureNames = {
     ],
     en: ['Attendance', 'People checked in. A person is counted once for each event.'],
   },
+  distinctParticipants: {
+    fr: [
+      'Participants différents',
+      'Personnes présentes, ou inscrites là où les présences n’ont pas été notées, comptées une fois par adresse. Une personne dont les données sont effacées compte à chaque événement.',
+    ],
+    en: [
+      'Unique participants',
+      'People checked in, or registered where nobody was checked in, counted once by address. A person whose data was erased counts at each event.',
+    ],
+  },
+  subscribers: {
+    fr: [
+      'Abonnés aux actualités',
+      'Personnes qui ont accepté de recevoir les actualités, hors désabonnements et adresses invalides.',
+    ],
+    en: [
+      'Subscribers',
+      'People who agreed to receive the news, excluding those who unsubscribed and invalid addresses.',
+    ],
+  },
   eventList: {
     fr: ['Les temps forts', 'Avec leurs présences ou, à défaut, leurs inscriptions.'],
     en: ['Main events', 'With their attendance or, failing that, their registrations.'],
@@ -222,6 +242,8 @@ export const singularNames: Readonly<Partial<Record<keyof typeof measureNames, S
   events: { fr: 'Événement', en: 'Event' },
   registered: { fr: 'Inscription', en: 'Registration' },
   attended: { fr: 'Présence', en: 'Attendance' },
+  distinctParticipants: { fr: 'Participant', en: 'Participant' },
+  subscribers: { fr: 'Abonné aux actualités', en: 'Subscriber' },
   pageViews: { fr: 'Page vue', en: 'Page view' },
   englishPageViews: { fr: 'Page vue en anglais', en: 'Page view in English' },
   booklets: { fr: 'Livret téléchargé', en: 'Booklet downloaded' },
@@ -363,6 +385,12 @@ export const measureWords = {
   },
   memberList: { fr: 'Liste des adhérents tenue par l’équipe', en: 'The team’s list of members' },
   allMembers: { fr: 'Adhérents du territoire.', en: 'The territory’s members.' },
+  peopleList: { fr: 'Liste des personnes tenue par l’équipe', en: 'The team’s list of people' },
+  allPeople: {
+    fr: 'Abonnés du territoire, le jour du décompte.',
+    en: 'The territory’s subscribers, on the day of the count.',
+  },
+  onDay: { fr: (day: string) => `au ${day}`, en: (day: string) => `on ${day}` },
   agenda: { fr: 'Agenda et inscriptions', en: 'Events calendar and registrations' },
   allEvents: {
     fr: (count: number) => `Événements de l’agenda, dont ${count} dans les locaux du territoire.`,

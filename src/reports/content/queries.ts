@@ -6,7 +6,7 @@ import {
   membersOf,
   withoutTeamOnlyNames,
 } from '#champions/public.ts';
-import { eventsHeld, eventYear } from '#events/public.ts';
+import { countParticipants, eventsHeld, eventYear } from '#events/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type TerritoryCommitment, territoryCommitments } from '#label/public.ts';
@@ -14,6 +14,7 @@ import { type HeldMission, missionsHeld } from '#outreach/public.ts';
 import {
   type Actor,
   actorLogos,
+  countSubscribers,
   introductionYear,
   listedActors,
   membershipYear,
@@ -37,6 +38,9 @@ export interface YearData {
   readonly members: Awaited<ReturnType<typeof membershipYear>>;
   readonly events: Awaited<ReturnType<typeof eventYear>>;
   readonly eventsHeld: Awaited<ReturnType<typeof eventsHeld>>;
+  readonly participants: number | null;
+  /** Today's, since a list keeps no history: null for any year but the report's, and in a report of long ago. */
+  readonly subscribers: number | null;
   readonly missions: readonly HeldMission[];
   readonly introductions: Awaited<ReturnType<typeof introductionYear>>;
   /** The months of the year in which views were counted. */
@@ -66,26 +70,28 @@ export async function yearReader(
   const candidates = picked ? cohorts.slice(cohorts.indexOf(picked) + 1) : cohorts;
   return (year) => {
     const cohort = picked && year === draft.year ? picked : cohortOfYear(candidates, year, reportedIn);
-    return readYear(ctx, territoryId, year, { cohorts, cohort, goals });
+    return readYear(ctx, territoryId, year, { cohorts, cohort, goals, isReported: year === draft.year });
   };
 }
 
 interface SharedData extends Pick<YearData, 'goals'> {
   readonly cohorts: readonly Cohort[];
   readonly cohort: Cohort | undefined;
+  readonly isReported: boolean;
 }
 
 async function readYear(
   ctx: Ctx,
   territoryId: string,
   year: number,
-  { cohorts, cohort, goals }: SharedData,
+  { cohorts, cohort, goals, isReported }: SharedData,
 ): Promise<YearData> {
   const today = civilDay(ctx.now());
   const until = today < `${year}-12-31` ? today : `${year}-12-31`;
   const earlier = cohort && cohortBefore(cohorts, cohort);
   const members = cohort ? withoutTeamOnlyNames(await membersOf(ctx, cohort)) : [];
   const listed = members.filter((one) => one.status === 'listed').map((one) => one.slug);
+  const held = await eventsHeld(ctx, year);
   return {
     year,
     today,
@@ -93,7 +99,9 @@ async function readYear(
     register: await registerYear(ctx, year),
     members: await membershipYear(ctx, year),
     events: await eventYear(ctx, year),
-    eventsHeld: await eventsHeld(ctx, year),
+    eventsHeld: held,
+    participants: await countParticipants(ctx, held),
+    subscribers: isReported && today <= `${year + 1}-12-31` ? await countSubscribers(ctx) : null,
     missions: await missionsHeld(ctx, territoryId, `${year}-01-01`, until),
     introductions: await introductionYear(ctx, year),
     views: (await viewsByMonth(ctx)).filter(({ month, fr }) => fr !== null && month.startsWith(`${year}-`)),

@@ -12,7 +12,13 @@ import {
   entriesOf,
   type Measure,
 } from '../core/rules.ts';
-import { commitmentMeasures, eventMeasures, goalMeasures, memberMeasures } from './activity.component.ts';
+import {
+  commitmentMeasures,
+  eventMeasures,
+  goalMeasures,
+  memberMeasures,
+  subscriberMeasures,
+} from './activity.component.ts';
 import {
   type Omission,
   omissionsOf,
@@ -56,6 +62,7 @@ export async function draftContent(
     return [
       ...ofDirectory.map((one) => ({ ...one, countedIn })),
       ...memberMeasures(data),
+      ...subscriberMeasures(data),
       ...eventMeasures(data),
       ...missionMeasures(data),
       ...introductionMeasures(data),

@@ -25,8 +25,11 @@ const narrowTitles = {
   commitments: { fr: 'Engagements', en: 'Commitments' },
 } as const;
 
+const communityTitle: Said = { fr: 'Communauté', en: 'Community' };
+
 /** A section that has two subjects is named after the one that it shows, if it shows only one. */
 export function sectionTitle(section: SectionKey, shown: readonly Pick<Measure, 'key'>[]): Said {
+  if (section === 'members' && shown.some(({ key }) => key === 'subscribers')) return communityTitle;
   const titleOf = ({ key }: Pick<Measure, 'key'>): Said => {
     if (section === 'jobs') return narrowTitles[key.startsWith('turnover') ? 'turnover' : 'headcount'];
     if (section === 'goals')

@@ -2,17 +2,22 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { SenderLook } from '#people/public.ts';
 
+type TerritoryLook = SenderLook & { readonly territoryId: string };
+
 /**
  * The colour and logo of the territory of the message's author or office. A message in the site's name has the main territory's, if the site
  * bears that territory's name. Null for any other sender. Until the main territory has an identity, it has the instance's.
  */
-export async function senderLookOf({ db }: Pick<Ctx, 'db'>, messageId: string): Promise<SenderLook | null> {
-  const { rows } = await sql<SenderLook>`
+export async function senderLookOf(
+  { db }: Pick<Ctx, 'db'>,
+  messageId: string,
+): Promise<TerritoryLook | null> {
+  const { rows } = await sql<TerritoryLook>`
     with sender as (
       select o.id from people.outbox_message as m left join people.mandate as held on held.id = m.mandate_id
       join people.organisation as o on o.id = coalesce(held.organisation_id, m.organisation_id)
       where m.id = ${messageId} and o.kind not in ('instance', 'company', 'applicant'))
-    select content ->> 'colour' as colour, content -> 'logo' ->> 'sha256' as logo
+    select territory.id as "territoryId", content ->> 'colour' as colour, content -> 'logo' ->> 'sha256' as logo
     from people.organisation as territory
     cross join lateral (select territory.id in (select organisation_id from people.main_organisation)
       and not exists (select from site.settings where not runs @> '["territory"]') as is_root) as site

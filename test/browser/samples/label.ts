@@ -59,6 +59,8 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
     '/candidatures/digital-grenoble-repetition/dossier/lettres/propositions',
   // Files, and pages that support-campaign.test.ts checks.
   '/candidatures/:slug/soutenir': null,
+  '/candidatures/:slug/soutien-personnel': null,
+  '/candidatures/:slug/soutien-personnel/:token': null,
   '/candidatures/:slug/image.jpg': null,
   '/candidatures/:slug/dossier/annonce/image.jpg': null,
   '/candidatures/:slug/dossier/lettres/modele.docx': null,

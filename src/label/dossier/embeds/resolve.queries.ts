@@ -7,11 +7,13 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
+import { countPersonalSupporters } from '../../letters/offers/queries.ts';
 import type { AnswerBlock, AnswerImage, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
 import { directoryReader, presentedOwnFigures } from '../figures/counts.queries.ts';
 import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
+import { communityBlock, communityId, communityWords } from './community.queries.ts';
 import { readAssets } from './queries.ts';
 
 type Dossier = Pick<Candidature, 'id'>;
@@ -25,7 +27,9 @@ export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): P
   const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return [];
   const champions = hasArea(ctx, 'champions') ? [{ id: championsId, label: championsWords.title[lang] }] : [];
-  return (await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions);
+  const hasCommunity = (await countedBlock(reader, dossier, communityId)) !== null;
+  const community = hasCommunity ? [{ id: communityId, label: communityWords.title[lang] }] : [];
+  return [...(await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions), ...community];
 }
 
 export async function findBlock(
@@ -63,6 +67,7 @@ export async function countedBlock(reader: Ctx, dossier: Dossier, id: string): P
   const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return null;
   if (id === championsId) return championsBlock(ctx);
+  if (id === communityId) return communityBlock(ctx, await countPersonalSupporters(ctx, dossier.id));
   const block = await directoryBlock(ctx, id);
   return block && { ...block, id };
 }

@@ -119,6 +119,8 @@ export async function reachedOffers({ db }: Reader, { addresses }: ErasedPerson)
   const { rows } = await sql<NamedLetter>`
     select offer.id, content ->> 'structureName' as organisation, ${title}, content ->> 'signatoryName' as name, email
     from label.letter_offer as offer join label.candidature as candidature on candidature.id = candidature_id
-    where offer.state <> 'accepted' and email = any(${addresses}::text[]) order by offer.id`.execute(db);
+    where offer.state <> 'accepted' and supporter_hash is null and email = any(${addresses}::text[]) order by offer.id`.execute(
+    db,
+  );
   return rows;
 }

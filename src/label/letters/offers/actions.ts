@@ -40,17 +40,25 @@ async function whyRefused(tx: Tx, candidatureId: string, { file }: SentOffer): P
   return rows.length > 0 ? 'NO_ROOM' : null;
 }
 
-async function retryTime(tx: Tx, candidatureId: string, email: string, at: Date): Promise<Date | null> {
+/** Personal supports have their own allowance, so that a popular page still takes letters. */
+export async function retryTime(
+  tx: Tx,
+  candidatureId: string,
+  email: string,
+  at: Date,
+  isPersonal = false,
+): Promise<Date | null> {
   const { rows } = await sql<{ retryAt: Date }>`
     select at + interval '24 hours' as "retryAt" from label.letter_offer
     where candidature_id = ${candidatureId} and at > ${at}::timestamptz - interval '24 hours'
+      and (supporter_hash is not null) = ${isPersonal} and state <> 'counted'
     order by at desc offset ${offerLimits.perCandidature - 1} limit 1`.execute(tx);
   return (
     rows[0]?.retryAt ?? countMailboxRequest(tx, email, at, { form: 'letter', max: offerLimits.perMailbox })
   );
 }
 
-interface Supported {
+export interface Supported {
   readonly id: string;
   readonly organisationId: string;
   /** As it was published. */

@@ -1,14 +1,16 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { hasSecret } from '#people/public.ts';
-import { type Offer, offerLimits, offerLinkKind } from './rules.ts';
+import { type Offer, offerLimits, offerLinkKind, type PersonalSupport } from './rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
 async function readOffers(ctx: Reader, which: RawBuilder<unknown>): Promise<Offer[]> {
   const { rows } = await sql<Offer>`
     select id, candidature_id as "candidatureId", state, email, content, at, confirmed_at as "confirmedAt"
-    from label.letter_offer as link where ${which} order by at, id`.execute(ctx.db);
+    from label.letter_offer as link where supporter_hash is null and ${which} order by at, id`.execute(
+    ctx.db,
+  );
   return rows;
 }
 
@@ -38,4 +40,25 @@ export async function offerPdf(ctx: Reader, { id }: Offer): Promise<Uint8Array |
     pdf: Uint8Array | null;
   }>`select pdf from label.letter_offer where id = ${id}`.execute(ctx.db);
   return rows[0]?.pdf ?? null;
+}
+
+export async function findPersonalSupport(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  secret: string,
+): Promise<PersonalSupport | undefined> {
+  const { rows } = await sql<PersonalSupport>`
+    select link.id, candidature_id as "candidatureId", c.organisation_id as "organisationId", link.state, email, content
+    from (select * from label.letter_offer as link
+      where supporter_hash is not null and ${hasSecret(offerLinkKind, secret)} and not ${isExpiredOffer(ctx.now())}) as link
+    join label.candidature as c on c.id = candidature_id`.execute(ctx.db);
+  return rows[0];
+}
+
+/** The people who support a candidature in their own name. They are counted, and never named. */
+export async function countPersonalSupporters(ctx: Reader, candidatureId: string): Promise<number> {
+  const { rows } = await sql<{ count: number | null }>`
+    select personal_supporters as count from label.announcement where candidature_id = ${candidatureId}`.execute(
+    ctx.db,
+  );
+  return rows[0]?.count ?? 0;
 }

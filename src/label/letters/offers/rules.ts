@@ -46,3 +46,15 @@ export function offerKey({ id, content }: Offer): string {
 export function isUndecided({ state }: Offer): boolean {
   return state === 'unconfirmed' || state === 'waiting';
 }
+
+/** A person's support in their own name. Nobody reviews it, and nobody else sees who gave it. */
+export interface PersonalSupport extends Pick<Offer, 'id' | 'candidatureId' | 'email'> {
+  readonly organisationId: string;
+  readonly state: 'unconfirmed' | 'counted';
+  readonly content: {
+    readonly signatoryName: string;
+    readonly lang: Lang;
+    /** The words of the news box, if it was ticked. */
+    readonly news: string | null;
+  };
+}

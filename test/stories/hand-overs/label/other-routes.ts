@@ -59,6 +59,8 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ]),
   ...because('It is written to supporters, or by them.', [
     'soutenir',
+    'soutien-personnel',
+    'soutien-personnel/:token',
     'dossier/annonce',
     'dossier/annonce/modification',
     'dossier/lettres/:id/rappel',

@@ -1,0 +1,99 @@
+// What a territory's mailings show of its site: cards of posts and events, and the lines of their footer.
+import { findEvent, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { splitScope } from '#kit/context/scope.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { MailCard } from '#kit/formats/mail-cards.ts';
+import { findScope, letterheadAt, type MailingDetails, type SenderLook } from '#people/public.ts';
+import { isSubscriber } from '#register/public.ts';
+import { senderLookOf } from '../core/mail-look.queries.ts';
+import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
+import { imagePath } from '../posts/content.component.tsx';
+import { listPosts } from '../posts/queries.ts';
+import { summaryOf } from '../posts/text.rules.ts';
+import { newsMailWords as w } from './messages.ts';
+
+type Content = Omit<MailCard, 'url'>;
+
+function both(text: (lang: Lang) => string): Said {
+  return { fr: text('fr'), en: text('en') };
+}
+
+async function postCard(ctx: Ctx, slug: string): Promise<Content | null> {
+  const [post] = await listPosts(ctx, { slug, limit: 1 });
+  if (!post) return null;
+  const [image] = post.images;
+  const { happenedOn, publishedAt } = post;
+  return {
+    title: post.title,
+    when: both((lang) => (happenedOn ? formatPartialDate(happenedOn, lang) : formatDay(publishedAt, lang))),
+    summary: both((lang) => summaryOf(post.body[lang])),
+    button: w.read,
+    picture: image ? { ...image, path: imagePath(post, image) } : null,
+  };
+}
+
+async function eventCard(ctx: Ctx, id: string): Promise<Content | null> {
+  const event = await findEvent(ctx, id);
+  if (event?.state !== 'published') return null;
+  const isOpen = (event.takesRegistrations || event.registrationUrl !== null) && event.startsAt > ctx.now();
+  return {
+    title: both(() => event.title),
+    when: both((lang) => [whenAndZone(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
+    summary: both(() => summaryOf(event.description)),
+    button: isOpen ? w.register : w.open,
+    picture: event.picture && { ...event.picture, path: picturePath(event) },
+  };
+}
+
+/** For those of this instance's addresses that lead to a published post or event of `ctx.territory`. */
+export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
+  const { territory } = ctx;
+  if (!territory || urls.length === 0) return [];
+  const state = await siteState(ctx);
+  const cards: MailCard[] = [];
+  for (const url of new Set(urls.filter((one) => URL.canParse(one)))) {
+    const { slug, path } = splitScope(new URL(url).pathname.replace(/^\/en(?=\/)/, ''));
+    const [, section, key = ''] = /^\/(actualites|agenda)\/([\w-]+)$/.exec(path) ?? [];
+    const isOwn = slug === null ? isRoot(state, territory) : slug === territory.slug;
+    if (!section || !isOwn || !hasArea(state, section === 'agenda' ? 'events' : 'posts')) continue;
+    const card = await (section === 'agenda' ? eventCard : postCard)(ctx, key);
+    if (!card) continue;
+    const picture = card.picture && { ...card.picture, path: sitePath(state, territory, card.picture.path) };
+    cards.push({ ...card, picture, url });
+  }
+  return cards;
+}
+
+/** The postal address is the letterhead's, or else that of the legal notice for the site at `/`. */
+async function mailingDetails(ctx: Ctx, recipient: string, urls: readonly string[]): Promise<MailingDetails> {
+  const territory = present(ctx.territory, 'a mailing has a territory');
+  const state = await siteState(ctx);
+  const legal = isRoot(state, territory) ? state.legal.contacts?.address : undefined;
+  return {
+    slug: territory.slug,
+    postalAddress: (await letterheadAt(ctx, territory.id)).address || legal || null,
+    isSubscriber: await isSubscriber(ctx, recipient),
+    cards: await readCards(ctx, urls),
+  };
+}
+
+/** A territory's look, which also reads what its mailings need. */
+export async function mailingLookOf(reader: Pick<Ctx, 'db'>, messageId: string): Promise<SenderLook | null> {
+  const look = await senderLookOf(reader, messageId);
+  if (!look) return null;
+  return {
+    ...look,
+    mailing: async (ctx, recipient, urls) => {
+      const territory = present(
+        await findScope(ctx, 'territory', look.territoryId),
+        'a look has a territory',
+      );
+      return mailingDetails({ ...ctx, territory }, recipient, urls);
+    },
+  };
+}
