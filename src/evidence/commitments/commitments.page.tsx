@@ -42,6 +42,7 @@ export const showPublicCommitments: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
   const groups = await groupsOf(visit);
   const real = groups.filter((one) => !one.subject?.isRehearsal);
+  const rehearsals = groups.filter((one) => one.subject?.isRehearsal);
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -57,14 +58,16 @@ export const showPublicCommitments: Screen = async (visit) => {
           {groups.map((group, at) => (
             <GroupFold key={group.commitments[0]?.id} visit={visit} group={group} isOpen={at === 0} />
           ))}
-          {real.length > 0 && (
-            <Fold title={<h2 id="sommes">{w.sums}</h2>}>
-              <p>
-                {w.sumsLead} {real.length < groups.length && w.withoutRehearsals}
-              </p>
-              <Sums visit={visit} commitments={real.flatMap((one) => one.commitments)} />
-            </Fold>
-          )}
+          <Fold title={<h2 id="sommes">{w.sums}</h2>}>
+            <p>{w.sumsLead}</p>
+            {real.length > 0 && <Sums visit={visit} groups={real} />}
+            {rehearsals.length > 0 && (
+              <>
+                <h3>{w.rehearsals}</h3>
+                <Sums visit={visit} groups={rehearsals} />
+              </>
+            )}
+          </Fold>
           <Fold title={w.method}>
             <p>{w.methodText}</p>
             <MarksKey visit={visit} />
@@ -97,7 +100,8 @@ function GroupFold({ visit, group, isOpen }: { visit: Visit; group: Group; isOpe
   );
 }
 
-function Sums({ visit, commitments }: { visit: Visit; commitments: readonly Commitment[] }): VNode {
+function Sums({ visit, groups }: { visit: Visit; groups: readonly Group[] }): VNode {
+  const commitments = groups.flatMap((one) => one.commitments);
   const w = inLang(commitmentPageWords, visit.lang);
   const sums = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: pledgedAmount(one) })));
   return (

@@ -187,7 +187,7 @@ export const commitmentPageWords = {
     fr: (kept: number, all: number) => `${kept} ${kept > 1 ? 'tenus' : 'tenu'} sur ${all}`,
     en: (kept: number, all: number) => `${kept} of ${all} kept`,
   },
-  withoutRehearsals: { fr: 'Les répétitions ne sont pas comptées.', en: 'Rehearsals are not counted.' },
+  rehearsals: { fr: 'Répétitions, comptées à part', en: 'Rehearsals, counted separately' },
   method: { fr: 'Méthode', en: 'Method' },
   methodText: {
     fr: 'Le texte d’origine de chaque engagement est conservé. Le montant, les changements d’échéance et la réalisation sont ajoutés ensuite, avec leur date et leur source.',
