@@ -42,6 +42,7 @@ import { benchSmallHost } from './small-host.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
 import { benchStockImport } from './stock-import.ts';
+import { benchStory } from './story.ts';
 import { benchTableBrowser } from './table-browser.ts';
 import { benchTableFirstUse } from './table-first-use.ts';
 import { benchTableMemory } from './table-memory.ts';
@@ -66,6 +67,7 @@ const benches = {
   photos: benchPhotos,
   site: benchSite,
   'contact-sheet': benchContactSheet,
+  story: benchStory,
   campaign: benchCampaign,
   hall: benchHall,
   crash: benchCrash,

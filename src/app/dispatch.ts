@@ -23,6 +23,7 @@ import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { withNoIndex } from '#kit/ui/indexing.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
 import { frenchTextsOn, isKeptFromIndex, withinAreas } from '#site/public.ts';
+import { storyFrame } from './example-story/bar.component.tsx';
 import { withOwnSite } from './own-sites.ts';
 import type { MenuReader } from './workspace-menu.ts';
 import { withWriterLimits } from './writer-access.ts';
@@ -99,7 +100,8 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
     const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
     const frenchTexts = await frenchTextsFor(route, visit, parts.log);
-    const framed = { ...visit, person: request.viewer, site: { ...site, menu, frenchTexts } };
+    const story = await storyFrame(route, visit);
+    const framed = { ...visit, person: request.viewer, site: { ...site, menu, frenchTexts, story } };
     keepFrame(framed);
     const response = await runScreen(await withOwnSite(route, framed), framed, parts.log);
     const isPage = response.status === 200 && response.headers.get('content-type')?.startsWith('text/html');

@@ -26,7 +26,7 @@ import { postPages } from '#site/posts/public-pages.ts';
 
 /** Every feature's declaration. Pages read them as `site.publicPages`. */
 export const publicPages: readonly PublicPages[] = [
-  { notIndexed: ['/en-direct', '/traitements/:id'] },
+  { notIndexed: ['/en-direct', '/parcours', '/traitements/:id'] },
   journalPages,
   peoplePages,
   sirenePages,

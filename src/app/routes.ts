@@ -108,6 +108,7 @@ import { showVisitorGuide, withGuides } from '#site/guides/guides.page.tsx';
 import { siteNews } from '#site/news-mail/source.page.ts';
 import { programmePageRoute } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
+import { storyRoutes } from './example-story/routes.ts';
 import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
 
 /** A page whose drawing can be kept until the journal moves. */
@@ -170,6 +171,7 @@ const fixedRoutes: readonly Route[] = [
   ...proofRoutes(pinnedIssuers),
   ...networkRoutes,
   ...threadRoutes(candidatureThread),
+  ...storyRoutes,
 ];
 
 /** The whole site map, where `online` is whom the pages that offer it may ask about legal units; null: nobody. */

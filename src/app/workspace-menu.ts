@@ -16,7 +16,8 @@ import { type MenuPage, menuAt, menuPagesOf, waitingCounts } from '#people/works
 import { readTasks, readTools, sources, type UnderMandate, underMandate } from './workspace.ts';
 
 /** Files, streams, personal links, sign-in and a company's own pages never have the menu. */
-const noPage = /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|sortie|mon-entreprise)\b/;
+const noPage =
+  /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|parcours|sortie|mon-entreprise)\b/;
 
 /** The live desks and members' phones are fetched again at every ballot: they keep the public frame, which reads nothing. */
 const liveSitting =

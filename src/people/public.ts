@@ -4,7 +4,7 @@ export type { StoredChange as AddressQuestion } from './addresses/plan.rules.ts'
 export { type LaterAddress, readAddressQuestions, readLaterAddresses } from './addresses/queries.ts';
 export { compareNames } from './addresses/same-person.rules.ts';
 export { addressesHiddenFromDemo, hiddenFromDemo, mayInvite, uninvitableAmong } from './core/demo.queries.ts';
-export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
+export { isDemoAddress, isLoopbackUrl, storySubject } from './core/demo.rules.ts';
 export {
   findOrganisation,
   findScope,

@@ -1,15 +1,18 @@
 // On the example as a first start loads it, each role does what its card suggests: alone, by links, in three submissions at most.
+// The example's story is played here too, which saves loading that example again.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import type { Locator } from 'playwright-core';
+import type { APIResponse, Locator } from 'playwright-core';
+import { actions } from '#app/example-story/rules.ts';
 import { loadExampleYear } from '#app/example-year/example.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { peopleWords } from '#people/core/messages.ts';
 import { demoWords, suggestions } from '#people/sign-in/demo.messages.ts';
 import { type ExampleRole, exampleRoles } from '../harness/readers.ts';
-import { lastEntries } from '../harness/stored.ts';
+import { lastEntries, lastEntry } from '../harness/stored.ts';
 import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
+import { doneInStory, fillStoryForm, openNextAction } from './example-story-steps.ts';
 import { startWorld } from './start-world.ts';
 import { streetOf, type Walker } from './walk.ts';
 
@@ -234,6 +237,39 @@ for (const role of exampleRoles)
     );
     assert.deepEqual(complaints.splice(0), []);
   });
+
+test('the story is played from the home page on a phone: in order, out of order and twice', async (t) => {
+  t.after(() => closeWindows(browser));
+  const who = await street.passerBy({ viewport: { width: 390, height: 844 } });
+  const { page } = who;
+  page.setDefaultTimeout(90_000);
+  const post = (step: string): Promise<APIResponse> =>
+    page.request.post('/parcours', { form: { step }, headers: { origin: world.url }, maxRedirects: 0 });
+  await who.opens('/');
+  await page.locator('[data-story-link]').click();
+  for (const [index, { key }] of actions.entries()) {
+    const later = actions[index + 1];
+    if (later) assert.equal((await post(later.key)).status(), 409, `${later.key} before ${key}`);
+    await openNextAction(who, key);
+    if (key === 'vote') {
+      assert.deepEqual(await axeViolations(page), []);
+      // The visitor leaves, and comes back to the same open vote.
+      const seat = page.url();
+      await page.context().clearCookies();
+      await who.opens('/parcours');
+      assert.deepEqual(await axeViolations(page), []);
+      await openNextAction(who, key);
+      assert.equal(page.url(), seat);
+    }
+    await fillStoryForm[key](who);
+    await doneInStory(who, key);
+    const last = await lastEntry(world);
+    assert.equal((await post(key)).status(), 303);
+    assert.deepEqual(await lastEntry(world), last, `${key} a second time`);
+  }
+  await page.locator('.story-bar [data-story-end]').waitFor();
+  assert.deepEqual(complaints.splice(0), []);
+});
 
 test('a French page offers English to an English browser, until its reader chooses', async () => {
   const english = await street.passerBy({ locale: 'en-GB' });

@@ -15,6 +15,7 @@ const exceptions = {
     funding/selections/award-acts.page.ts funding/selections/payment-acts.page.ts label/calls/late-filing.page.ts
     outreach/review/jury.page.ts funding/applicants/contact.page.tsx outreach/applications/contact.page.ts
     register/access/merge.page.ts`,
+  'it exists only in a demo, whose mail never leaves': 'app/example-story/play.page.ts',
   'it shares code that mails, and has nothing to send': `events/attendance/check-in.page.tsx
     funding/de-minimis/difference.page.ts funding/envelopes/forms.page.tsx`,
 };

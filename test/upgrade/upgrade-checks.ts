@@ -145,7 +145,9 @@ async function assertStarts({ label, snapshot, dataFolder }: Upgrade): Promise<v
     ).includes('sarclune-fictive');
     const ofYear = await fetch(`${app.url}/acteurs/sarclune-fictive`, { redirect: 'manual' });
     assert.equal(ofYear.ok, hadYear, 'a stored example gets no fictitious year');
-    assert.equal((await fetch(app.url, { redirect: 'manual' })).status, 200);
+    const home = await fetch(app.url, { redirect: 'manual' });
+    assert.equal(home.status, 200);
+    assert.doesNotMatch(await home.text(), /data-story/, 'a stored example gets no story');
     // A label recorded by the release gets its credential.
     const bundle = `${app.url}/attestations/label_digital-grenoble-2014/2/lot.json`;
     if (snapshot.content === 'example') await until(async () => (await fetch(bundle)).ok);

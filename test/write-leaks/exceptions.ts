@@ -23,6 +23,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
 /** Routes on which anybody may write, and why. */
 export const openRoutes: Readonly<Record<string, string>> = {
   '/entrer-comme': 'demo entry, as a fictitious person',
+  '/parcours': 'the demo’s story, played as fictitious people',
   '/connexion': 'asks for a sign-in link, sent to its owner only',
   '/connexion/:token': 'the secret link is the right',
   '/connexion/cle': 'the passkey’s signature is the right',

@@ -1,13 +1,9 @@
-import { addRehearsalPapers } from '#council/example/council.example.ts';
 import { chainedRows } from '#journal/public.ts';
 import { record, recordAsOne } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { announceRehearsal } from '#label/example/announcement.example.ts';
-import { prepareRehearsalNote } from '#label/example/council-note.example.ts';
-import { illustrateRehearsal } from '#label/example/dossier.example.ts';
-import { noteSlides, sentNote } from '#label/parts.tsx';
 import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -20,6 +16,7 @@ import { addIntroductions } from './introductions.example.ts';
 import { addLabels } from './labels.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
 import { prepareReport } from './report.example.ts';
+import { addStory } from './story.example.ts';
 import { addSurvey } from './survey.example.ts';
 import { addPaymentOrder, addWaitingWork, isUnused } from './waiting.example.ts';
 import { type AddPart, companyId, signedBy, viewerOf, type Year } from './year.ts';
@@ -66,18 +63,11 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   if (!(await isUnused(loader))) return added;
   added += await loadOnce(loader, 'network/example/labels', (joined) => addLabels({ ...year, ctx: joined }));
   added += await loadOnce(ctx, 'register/example-year/dossier', (joined) =>
-    illustrateRehearsal(joined, lead),
+    addStory({ ...year, ctx: joined }),
   );
   added += await loadOnce(ctx, 'register/example-year/announcement', (joined) =>
     announceRehearsal(joined, lead),
   );
-  added += await loadPrepared(ctx, 'register/example-year/council-note', async () => {
-    const send = await prepareRehearsalNote(ctx, async (note, facts) => ({
-      ...sentNote(note, facts),
-      deck: await noteSlides(ctx, note, facts, null),
-    }));
-    return async (joined) => (send ? addRehearsalPapers(joined, await send(joined)) : 0);
-  });
   added += await addPaymentOrder(loader);
   return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }

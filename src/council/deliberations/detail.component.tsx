@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import type { Commitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -378,6 +379,36 @@ export function GroupPositions({
           />
         </>
       )}
+    </section>
+  );
+}
+
+/** The short form, for another module's page: who presented, and what each group that spoke said. */
+export function GroupStances({ visit, deliberation }: Props): VNode {
+  const w = inLang(deliberationWords, visit.lang);
+  const { rapporteur, positions } = deliberation;
+  return (
+    <section class="stack" data-gap="small" aria-labelledby="positions">
+      <h2 id="positions">{w.positions}</h2>
+      <p>{w.positionsLead}</p>
+      <dl class="facts">
+        {rapporteur && (
+          <Fact term={w.rapporteur}>
+            {rapporteur.name}
+            {rapporteur.capacity && `, ${rapporteur.capacity[visit.lang]}`}
+          </Fact>
+        )}
+        {positions
+          .filter(({ position }) => position !== 'not_mentioned')
+          .map(({ group, position, mark, objection }) => (
+            <Fact key={group} term={group}>
+              <span class="badge" data-tone={tones[position]}>
+                {positionWords[position][visit.lang]}
+              </span>{' '}
+              <Mark visit={visit} mark={mark} /> {objection === 'public_money' && w.publicMoney}
+            </Fact>
+          ))}
+      </dl>
     </section>
   );
 }

@@ -113,16 +113,14 @@ export async function loadDeliberationExample(ctx: Ctx): Promise<number> {
 /** A rehearsal has no meeting notice, so the note is the report of the item about the example's candidature. */
 export async function addRehearsalPapers(
   ctx: Ctx,
+  { assemblyId, itemId }: { readonly assemblyId: string; readonly itemId: string },
   { note, text, deck, subject }: ItemPapers & { readonly subject: string },
-): Promise<number> {
-  const rank = readCouncilExample().rehearsal.items.findIndex((item) => item.subject !== null) + 1;
-  await record(ctx, { event: 'example.loaded', subject: 'council/example' }, async (tx) => {
-    const id = exampleId(`council-item/repetition/${rank}`);
-    await storeText(tx, id, { ...text, report: note }, ctx.now());
-    await shareText(tx, id, 'with_notice', ctx.now());
-    await storeSlides(tx, id, deck && { deck, subject, note, articles: text.articles });
-    await setSlidesPublic(tx, id, true);
+): Promise<void> {
+  await record(ctx, { event: 'item_text.saved', subject: `council/assembly/${assemblyId}` }, async (tx) => {
+    await storeText(tx, itemId, { ...text, report: note }, ctx.now());
+    await shareText(tx, itemId, 'with_notice', ctx.now());
+    await storeSlides(tx, itemId, deck && { deck, subject, note, articles: text.articles });
+    await setSlidesPublic(tx, itemId, true);
     return ok(null);
   });
-  return 1;
 }

@@ -66,7 +66,7 @@ const transmissionForm = fieldForm({
 
 export const publicationRefusals = { ...recordRefusals, ...preparingRefusals };
 
-async function prepareExtract(
+export async function prepareExtract(
   { ctx, site }: Visit,
   act: Deliberation,
   held?: HeldRecord,

@@ -304,6 +304,16 @@ async function listStartups(
   assert(done.ok, 'the example lists its startups');
 }
 
+const projectTexts: Fields = {
+  description:
+    'Douze jeunes entreprises préparent ensemble leurs premières ventes à l’étranger. / Twelve young companies prepare their first sales abroad together.',
+  answer0:
+    'Chacune a un mentor et des rendez-vous avec des clients. / Each has a mentor and meetings with customers.',
+  answer1: 'L’équipe a déjà mené trois éditions. / The team has already run three editions.',
+  reasons: 'Le projet remplit les critères de l’appel. / The project meets the call’s criteria.',
+  said: 'Le projet a commencé à la date prévue. / The project began on schedule.',
+};
+
 /** Takes a project as far as it says, within 25 days. Answers the id of its application. */
 export async function rehearseProject(stage: Stage, project: Project): Promise<string> {
   const { key, by, days, tranches, until, title, instrument } = project;
@@ -314,9 +324,8 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
   ];
   const call = present(await findCall(stage.ctx, project.call), 'the call is published');
   const asked = tranches.reduce((sum, one) => sum + one);
-  const text = 'Texte de répétition. / Rehearsal text.';
   const fields: Fields = {
-    ...{ title, instrument, description: text, answer0: text, answer1: text, reasons: text, said: text },
+    ...{ title, instrument, ...projectTexts },
     ...{ beneficiary: applicant.viewer.acting?.organisationName ?? '', siret: rehearsalSirets[by] },
     ...{ territory: `Territoire ${2 - (by % 2)} (fictif)`, iban: rehearsalIbans[by], deMinimis: '0' },
     ...{ track: '0', asked: `${asked}`, cost: `${asked * 3}`, attests: 'yes', met0: 'yes', met1: 'yes' },
@@ -377,7 +386,7 @@ export async function loadFundingFactsExample(ctx: Ctx): Promise<number> {
 }
 
 /** The application that these fields of a project describe. */
-function requestOf({ rules }: Call, fields: Fields): Request {
+export function requestOf({ rules }: Call, fields: Fields): Request {
   const text = (name: string): string => fields[name]?.trim() ?? '';
   const cents = (name: string): Cents => {
     const read = readAmount(text(name));

@@ -50,6 +50,7 @@ export function CallRows({ visit: { lang }, calls, applications }: RowsProps): V
     <ul class="call-rows">
       {calls.map((call) => {
         const filed = applications?.get(call.path);
+        const isMarked = call.title[lang].toLowerCase().endsWith(`(${words.rehearsal[lang].toLowerCase()})`);
         return (
           <li key={call.path}>
             <div>
@@ -58,7 +59,7 @@ export function CallRows({ visit: { lang }, calls, applications }: RowsProps): V
               </a>
               <p>
                 {callOrigin(call, lang)}
-                {call.isRehearsal && ` · ${words.rehearsal[lang]}`}
+                {call.isRehearsal && !isMarked && ` · ${words.rehearsal[lang]}`}
               </p>
             </div>
             {filed && <a href={addressIn(lang, filed.path)}>{words.count[lang](filed.count)}</a>}

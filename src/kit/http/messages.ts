@@ -18,8 +18,8 @@ export const frameWords = {
   account: { fr: 'Mon compte', en: 'My account' },
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
-    fr: 'Données d’exemple : les séances d’essai, les comptes d’essai et les personnes dont le nom contient un numéro sont fictifs. Chaque fait historique a sa source.',
-    en: 'Example data: rehearsal meetings, rehearsal accounts and people with a number in their name are fictitious. Each historical fact has a source.',
+    fr: 'Données d’exemple : les personnes numérotées et les répétitions sont inventées, même quand un organisme réel y agit. Chaque fait historique a sa source.',
+    en: 'Example data: numbered people and rehearsals are invented, even where a real body acts in them. Each historical fact has a source.',
   },
   mailHeldDetail: {
     fr: 'Seul l’administrateur du site peut rétablir leur envoi.',
@@ -32,6 +32,7 @@ export const frameWords = {
   },
   testCopy: { fr: 'Copie d’essai du site', en: 'Test copy of the site' },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
+  playStory: { fr: 'Suivre une candidature en dix minutes', en: 'Play an application in ten minutes' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },
   licence: { fr: 'Totem · Logiciel libre, licence EUPL-1.2', en: 'Totem · Free software, EUPL-1.2 licence' },
   socialLinks: { fr: 'Réseaux sociaux', en: 'Social networks' },

@@ -114,6 +114,8 @@ export interface SiteFrame {
     /** Whether the reader may follow a crumb. */
     opens(path: string): boolean;
   };
+  /** Set on a demo's pages when its example has a story. `bar` says where it stands, while it is being played. */
+  readonly story?: { readonly path: string; readonly bar: VNode | null } | undefined;
   /** Set on public English pages: the texts to mark as French. */
   readonly frenchTexts?: readonly FrenchTexts[] | undefined;
   readonly identity: SiteIdentity;

@@ -62,6 +62,17 @@ export function DemoBanner({ visit: { lang, site } }: { visit: Visit }): VNode {
   );
 }
 
+/** Leads to the example's story, where there is one. */
+export function StoryLink({ visit }: { readonly visit: Visit }): VNode | null {
+  const { story } = visit.site;
+  if (!story) return null;
+  return (
+    <a class="button" href={visit.href(story.path)} data-story-link>
+      {frameWords.playStory[visit.lang]}
+    </a>
+  );
+}
+
 export function SignOut({ visit }: { visit: Visit }): VNode {
   return (
     <form method="post" action={visit.href('/sortie')} data-author={personAuthor(visit.viewer.personId)}>

@@ -231,6 +231,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         <body {...shellAttributes(visit)} {...brand} {...liveOf(visit, options)}>
           {skipLink}
           <ShellHeader visit={visit} menu={site.menu} />
+          {site.story?.bar}
           <SectionTabs visit={visit} menu={site.menu} />
           <Main visit={visit} options={options} />
         </body>
@@ -238,6 +239,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         <body {...brand} {...liveOf(visit, options)}>
           {skipLink}
           <Header visit={visit} />
+          {site.story?.bar}
           <Main visit={visit} options={options} />
           <Footer visit={visit} />
         </body>

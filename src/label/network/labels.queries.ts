@@ -5,7 +5,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { departmentOf } from '#register/public.ts';
-import { isExampleLabel } from '../candidatures/example-label.queries.ts';
+import { isExampleLabel, isStoryLabel } from '../candidatures/example-label.queries.ts';
 import { isGrantedRenewal, selectGrantedLabel } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent, SourceRef } from '../model/call-content.rules.ts';
@@ -135,7 +135,7 @@ export async function readCandidatures(
         'details', t.details, 'sources', t.sources) order by t.number)
         from label.corrected_transition as t where t.candidature_id = c.id), '[]') as steps
     from label.candidature as c join e on e.id = c.edition_id
-    where (c.standing <> 'rehearsal' or ${withFictitious} and ${isExampleLabel('c')})
+    where (c.standing <> 'rehearsal' or ${withFictitious} and (${isExampleLabel('c')} or ${isStoryLabel('c')}))
       and c.known_from <> 'never' and not ${isWithdrawn('label/candidature', 'c.id')}
       and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.variants) as v
         where v ->> 'key' = coalesce(${selectGrantedLabel('c')} ->> 'key', c.variant, v ->> 'key')) is not false

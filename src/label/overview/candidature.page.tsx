@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { DeliberationCard } from '#council/parts.tsx';
-import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
+import { DeliberationCard, GroupStances } from '#council/parts.tsx';
+import { type CitedDeliberation, citedDeliberations, deliberationsOf } from '#council/public.ts';
 import { Corrections, Mark, MarksKey } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
@@ -308,6 +308,7 @@ async function recordPage(
   const hasSources = mayInstruct(visit.viewer) && (await pastSources(ctx, candidature)).length > 0;
   const isPast = candidature.standing === 'historical';
   const steps = history.flatMap((item) => (item.kind === 'known' ? item.step : []));
+  const opensOnVote = isPast && deliberations.length > 0;
   const council = <CouncilSupport visit={visit} deliberations={deliberations} />;
   const pledges = <PublicCommitments visit={visit} published={commitments} />;
   const decided = <PublicDecisions {...{ visit, candidature, decisions, ours }} />;
@@ -327,6 +328,8 @@ async function recordPage(
       <>
         {!isPast && !isAnnounced && <StandingNotice visit={visit} candidature={candidature} />}
         {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
+        {opensOnVote && (await pastVote(visit, subject, council))}
+        {opensOnVote && commitments.length > 0 && pledges}
         <div class="columns">
           <Case visit={visit} candidature={candidature} map={map} />
           {
@@ -339,10 +342,10 @@ async function recordPage(
           }
         </div>
         <div class="columns">
-          {deliberations.length > 0 && council}
+          {!opensOnVote && deliberations.length > 0 && council}
           {await standingSection(visit, candidature, steps, isLabelled)}
         </div>
-        {commitments.length > 0 && pledges}
+        {!opensOnVote && commitments.length > 0 && pledges}
         <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />
         {ours
           ? decided
@@ -363,6 +366,17 @@ async function recordPage(
       </>
     ),
   };
+}
+
+/** A past application's dossier is not known, so its page opens on the vote and on what the groups said. */
+async function pastVote(visit: Visit, subject: string, council: VNode): Promise<VNode> {
+  const debated = (await deliberationsOf(visit.ctx, subject)).find((one) => one.positions.length > 0);
+  return (
+    <div class="columns">
+      {council}
+      {debated && <GroupStances visit={visit} deliberation={debated} />}
+    </div>
+  );
 }
 
 function dayOf(step: RecordedStep): string | null {

@@ -41,3 +41,6 @@ export function fictitiousSeat(name: string): number | null {
 
 /** The journal's subject for the work that the example leaves waiting for each role. */
 export const waitingWorkSubject = 'people/example/waiting-work';
+
+/** The journal's subject that says that the example was loaded with its story. */
+export const storySubject = 'people/example/story';

@@ -3,6 +3,11 @@ import type { Role } from '#kit/context/viewer.ts';
 
 export const demoWords = {
   toTry: { fr: 'À essayer dans ce rôle', en: 'Try this in your role' },
+  startHere: { fr: 'Commencez ici', en: 'Start here' },
+  story: {
+    fr: 'Menez une candidature des champions au paiement : chaque étape vous donne le bon rôle. Vous pourrez ensuite essayer les rôles un par un.',
+    en: 'Take one application from its champions to its payment: each step gives you the right role. You can then try the roles one by one.',
+  },
   begin: { fr: 'Commencer', en: 'Start' },
   otherRole: { fr: 'Essayer un autre rôle', en: 'Try another role' },
   others: {
@@ -14,8 +19,8 @@ export const demoWords = {
 /** What a visitor of the demo can try first in each role. */
 export const suggestions: Readonly<Record<Role, Said>> = {
   territory_lead: {
-    fr: 'Commencez ici : cochez un rappel du jour, puis acceptez une réponse à l’enquête.',
-    en: 'Start here: tick off one of today’s follow-ups, then accept a survey answer.',
+    fr: 'Cochez un rappel du jour, puis acceptez une réponse à l’enquête.',
+    en: 'Tick off one of today’s follow-ups, then accept a survey answer.',
   },
   territory_editor: {
     fr: 'Modifiez une cellule du tableau des organisations, ou importez votre propre liste.',

@@ -5,6 +5,7 @@ import { type FormState, untouched } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
+import { StoryLink } from '#kit/ui/frame-parts.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { listPlayers, type Player } from '../core/demo.queries.ts';
@@ -182,7 +183,18 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
           <p>{w.noneHint}</p>
         </div>
       ) : (
-        <PlayerGroups visit={visit} players={players} state={state} />
+        <>
+          {visit.site.story && (
+            <section class="panel">
+              <h2 class="panel-title">{demoWords.startHere[visit.lang]}</h2>
+              <p>{demoWords.story[visit.lang]}</p>
+              <p>
+                <StoryLink visit={visit} />
+              </p>
+            </section>
+          )}
+          <PlayerGroups visit={visit} players={players} state={state} />
+        </>
       ),
   });
 }

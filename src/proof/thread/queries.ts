@@ -10,7 +10,7 @@ import { findScope } from '#people/public.ts';
 
 export interface Thread extends CandidatureThread {
   readonly territory: Scope | null;
-  /** The territory's public figures for the call's indicators, read when the file cannot be. */
+  /** The territory's public figures for the call's indicators, read when the file cannot be. A rehearsal has none. */
   readonly published: readonly IndicatorFigures[];
   readonly deliberations: readonly CitedDeliberation[];
   readonly commitments: readonly Commitment[];
@@ -35,7 +35,8 @@ export async function completeThread(
   return {
     ...label,
     territory,
-    published: territory && !label.file ? await figuresOf({ ...ctx, territory }, slugs) : [],
+    published:
+      territory && !label.file && books === 'real' ? await figuresOf({ ...ctx, territory }, slugs) : [],
     deliberations: hasMeetings ? (await citedDeliberations(ctx, subject)).toReversed() : [],
     commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
     awards: awards.filter((one) => {

@@ -59,7 +59,7 @@ story(
     }
     for (const reader of [world.visitor(), expert]) {
       const page = await reader.get(rehearsal);
-      assert.match(step(page, 'figure'), /3 published values/);
+      assert.doesNotMatch(step(page, 'figure'), /\d/, 'a rehearsal shows no real figure');
       assert.equal(step(page, 'commitment'), 'No published commitment.');
       assert.doesNotMatch(page.body, /depots|dossier/);
     }

@@ -13,6 +13,7 @@ import { type NewFact, storeFacts } from '../company-facts/facts.actions.ts';
 import { givenFact, readFact } from '../company-facts/read-fact.rules.ts';
 import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { factTypes } from '../figure-data/fact.rules.ts';
+import { storeLinks } from '../links/store.actions.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
 import { exampleOrigin, exampleTerritory, sourcesShape, valuesOf } from './actors.example.ts';
@@ -118,6 +119,27 @@ export async function storeFictitiousActors(
     readOn: exampleDay(now),
   } as const;
   await storeValues(tx, actors.flatMap(valuesOf), origin);
+}
+
+/** Says that these fictitious actors work in a fictitious building. */
+export async function storeOccupants(
+  tx: Tx,
+  building: string,
+  occupants: readonly string[],
+  at: Date,
+): Promise<void> {
+  const link = { type: 'located_in', fromDate: null, untilDate: null, line: null, mark: 'S' } as const;
+  const toId = exampleId(`actor/${building}`);
+  await storeLinks(
+    tx,
+    occupants.map((slug) => ({
+      ...link,
+      fromId: exampleId(`actor/${slug}`),
+      toId,
+      sourceId: fictitiousSource,
+    })),
+    { importId: null, mandateId: null, at },
+  );
 }
 
 function actorOf(one: FictitiousActor): NewActor {

@@ -6,6 +6,7 @@ import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { StoryLink } from '#kit/ui/frame-parts.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { entryIds, readTerritories } from '#label/public.ts';
@@ -48,7 +49,7 @@ export function Hero(
       <div class="hero-inner">
         <Titles {...props} heading={{ ...heading, kicker: heading.kicker ?? signature }} within="hero" />
         {props.search}
-        <Buttons {...props} joinPath={visit.site.subscribePath} />
+        <Buttons {...props} joinPath={visit.site.subscribePath} hasStory={Boolean(visit.site.story)} />
       </div>
       {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
     </section>
@@ -90,17 +91,19 @@ function Buttons({
   heading: { links },
   editor,
   joinPath,
-}: Props & { readonly joinPath?: string | undefined }): VNode | null {
-  if (!links && !editor && !joinPath) return null;
+  hasStory,
+}: Props & { readonly joinPath?: string | undefined; readonly hasStory?: boolean }): VNode | null {
+  if (!links && !editor && !joinPath && !hasStory) return null;
   return (
     <div class="page-actions">
+      {hasStory && <StoryLink visit={visit} />}
       {links
         ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))
         .map(({ label, address }, at) => (
           <a
             key={address}
             class="button"
-            data-kind={at > 0 ? 'secondary' : undefined}
+            data-kind={at > 0 || hasStory ? 'secondary' : undefined}
             href={hrefOf(visit, address)}
             lang={langOf(label, visit)}
           >

@@ -37,6 +37,7 @@ export function sitemapIndex(origin: string, parts: number): string {
 const notCrawled = [
   '/connexion',
   '/entrer-comme',
+  '/parcours',
   '/mon-espace',
   '/reglages',
   '/installation/',

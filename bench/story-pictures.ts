@@ -1,0 +1,43 @@
+// The README's pictures of the example's story, taken while `story.ts` plays it.
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import sharp from 'sharp';
+import { applicationPath } from '#app/example-story/rules.ts';
+
+interface Picture {
+  readonly file: string;
+  readonly height: number;
+  /** Another page than the one on the screen. */
+  readonly path?: string;
+}
+
+/** By the screen after which each is taken. */
+const pictures: Readonly<Record<string, readonly Picture[]>> = {
+  home: [{ file: 'home.jpg', height: 1000 }],
+  'support-done': [{ file: 'story.png', height: 1060, path: '/en/parcours' }],
+  vote: [{ file: 'vote.png', height: 820 }],
+  'abroad-done': [
+    { file: 'thread.png', height: 1500, path: `/en${applicationPath}/fil` },
+    {
+      file: 'delegation.jpg',
+      height: 1300,
+      path: '/en/international/missions/salon-deeptech-de-tokyo-fictif',
+    },
+  ],
+};
+
+export async function takeReadmePicture(current: Page, screen: string, folder: string): Promise<void> {
+  for (const { file, height, path } of pictures[screen] ?? []) {
+    const context = current.context();
+    const visitor = path ? await context.browser()?.newContext({ locale: 'en' }) : null;
+    const page = await (visitor ?? context).newPage();
+    await page.setViewportSize({ width: 1280, height });
+    await page.goto(new URL(path ?? '', current.url()).href);
+    const image = sharp(await page.screenshot());
+    const encoded = file.endsWith('.jpg')
+      ? image.jpeg({ quality: 80, mozjpeg: true })
+      : image.png({ palette: true });
+    await encoded.toFile(join(folder, file));
+    await (visitor ?? page).close();
+  }
+}

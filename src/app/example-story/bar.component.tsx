@@ -1,0 +1,96 @@
+// The bar above a demo's pages while its story is being played.
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { confirmationOf } from '#kit/http/just-saved.ts';
+import type { Route } from '#kit/http/route.ts';
+import type { SiteFrame, Visit } from '#kit/http/visit.ts';
+import { ActionButton, EndLinks, OutcomeLine } from './controls.component.tsx';
+import { actionWords, storyWords } from './messages.ts';
+import { readProgress } from './progress.queries.ts';
+import {
+  actions,
+  applicationPath,
+  mandateOf,
+  nextAction,
+  type Progress,
+  type StoryAction,
+  storyPath,
+} from './rules.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly progress: Progress;
+}
+
+/** Files, streams, embeds and answers for programs. */
+const notPages = /\.|^\/(api|en-direct|logos|integrer)\b/;
+
+export async function storyFrame({ path }: Route, visit: Visit): Promise<SiteFrame['story']> {
+  if (!visit.site.demo || !visit.site.example || notPages.test(path)) return undefined;
+  // Without the database the screen fails too, and logs it.
+  const progress = await readProgress(visit.ctx).catch(() => null);
+  if (!progress) return undefined;
+  return {
+    path: storyPath,
+    bar: isBarShown(visit, progress) ? <Bar visit={visit} progress={progress} /> : null,
+  };
+}
+
+/** Once the story is complete, only its last pages have it. */
+function isBarShown({ path }: Visit, progress: Progress): boolean {
+  if (!progress.isBegun || progress.isStopped || path === storyPath) return false;
+  if (nextAction(progress)) return true;
+  const { outcome } = progress.states.abroad;
+  const last = typeof outcome === 'object' ? outcome?.path : null;
+  return [last, `${applicationPath}/fil`, `${applicationPath}/suivi`].includes(path);
+}
+
+function isAtForm({ path, viewer }: Visit, { states }: Progress, { key, player }: StoryAction): boolean {
+  const { formPath } = states[key];
+  return (
+    formPath !== null && path.startsWith(formPath) && (!player || viewer.acting?.id === mandateOf(player))
+  );
+}
+
+function Bar({ visit, progress }: Props): VNode {
+  const w = inLang(storyWords, visit.lang);
+  const next = nextAction(progress);
+  const isInstructing = next !== null && isAtForm(visit, progress, next);
+  const last = actions[(next ? actions.indexOf(next) : actions.length) - 1];
+  const outcome = last && progress.states[last.key].outcome;
+  const isAfterForm = !isInstructing && confirmationOf(visit) !== null;
+  const showsOutcome = !isInstructing || next.key === 'filing';
+  return (
+    <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
+      {showsOutcome && last && outcome && outcome !== 'skipped' && (
+        <OutcomeLine visit={visit} action={last.key} outcome={outcome} />
+      )}
+      {!next && <EndLinks visit={visit} />}
+      {next && isInstructing && <Instruction visit={visit} action={next} />}
+      {next && !isInstructing && (
+        <div class="row" data-story-next={next.key}>
+          <a href={visit.href(storyPath)}>{w.step(next.step)}</a>
+          <ActionButton visit={visit} action={next.key} />
+        </div>
+      )}
+    </aside>
+  );
+}
+
+function Instruction({ visit, action }: { readonly visit: Visit; readonly action: StoryAction }): VNode {
+  const { lang } = visit;
+  const { role, instruction, prepares } = actionWords[action.key];
+  return (
+    <div data-story-form={action.key}>
+      <p>
+        <a href={visit.href(storyPath)}>{storyWords.step[lang](action.step)}</a> · {role[lang]}{' '}
+        <strong>{instruction[lang]}</strong>
+      </p>
+      {prepares && (
+        <p class="story-prepares">
+          {storyWords.doneForYou[lang]} {prepares[lang]}
+        </p>
+      )}
+    </div>
+  );
+}

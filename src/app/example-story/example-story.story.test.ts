@@ -1,0 +1,191 @@
+import assert from 'node:assert/strict';
+import { createApp } from '#app/app.ts';
+import { closeVote } from '#council/votes/close.actions.ts';
+import { verifyAll } from '#journal/public.ts';
+import { record } from '#journal/record.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
+import { storySubject } from '#people/public.ts';
+import { programmeFileShape } from '#results/core/file.rules.ts';
+import { moveTo } from '../../../test/harness/decision-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { lastEntry, storedRows } from '../../../test/harness/stored.ts';
+import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import { onPeople, story, type World } from '../../../test/harness/world.ts';
+import { loadExampleYear } from '../example-year/example.ts';
+import { signedBy, viewerOf } from '../example-year/year.ts';
+import { opinionWords, storyWords } from './messages.ts';
+import { type ActionKey, applicationId, applicationPath, applicationSlug, storyPath } from './rules.ts';
+
+type Answers = Readonly<Record<string, string>>;
+
+/** Sends the form that has this field, with its hidden and prefilled values. */
+function submit(who: Visitor, page: SeenPage, field: string, answers: Answers = {}): Promise<SeenPage> {
+  const form = page.root.querySelector(`main [name="${field}"]`)?.closest('form') ?? assert.fail(page.text);
+  const inputs = form.querySelectorAll(
+    'input[type=hidden], input[type=text], input[type=date], input[checked]',
+  );
+  const values = [
+    ...inputs.map((one) => [one.getAttribute('name'), one.getAttribute('value') ?? '']),
+    ...form.querySelectorAll('textarea').map((one) => [one.getAttribute('name'), one.text]),
+  ];
+  return who.post(form.getAttribute('action') ?? page.path, { ...Object.fromEntries(values), ...answers });
+}
+
+async function play(who: Visitor, step: ActionKey, field: string, answers: Answers = {}): Promise<SeenPage> {
+  const page = (await who.post(storyPath, { step })).withStatus(200);
+  assert.ok(page.root.querySelector(`[data-story-form=${step}]`), page.text);
+  return (await submit(who, page, field, answers)).withStatus(200);
+}
+
+async function nextOffered(who: Visitor): Promise<string | undefined> {
+  return (await who.get(storyPath)).root.querySelector('[data-story-next]')?.getAttribute('data-story-next');
+}
+
+/** The public totals of real acts, and all that is public of 2014. */
+async function realRecords(world: World): Promise<unknown[]> {
+  const visitor = world.visitor();
+  const read = async (path: string): Promise<string> => {
+    const answer = await visitor.raw(path);
+    assert.equal(answer.status, 200, path);
+    return answer.text();
+  };
+  const records: unknown[] = [];
+  for (const path of ['/labels.json', '/conseil/deliberations.csv', '/financements/tableau.csv'])
+    records.push((await read(path)).split('\n').filter((line) => !line.startsWith('rehearsal,')));
+  const { axes, total } = programmeFileShape.parse(JSON.parse(await read('/programme.json')));
+  const figures = [...axes.flatMap((axis) => axis.figures), ...total];
+  records.push(figures.filter((one) => !one.fictitious).map(({ key, value }) => [key, value]));
+  const past = '/candidatures/digital-grenoble-2014';
+  for (const path of [
+    past,
+    `${past}/fil`,
+    `${past}/suivi`,
+    '/conseil/deliberations/soutien-digital-grenoble-2014',
+  ])
+    records.push((await visitor.get(path)).withStatus(200).root.querySelector('main')?.structuredText);
+  const id = exampleId('candidature/digital-grenoble-2014');
+  records.push(await sqlOn(world, 'select seq from journal.entry where subject like $1', [`%${id}`]));
+  return records;
+}
+
+async function assertOneCount(who: Visitor): Promise<void> {
+  const counts: string[] = [];
+  for (const path of ['/en', `/en${applicationPath}`, `/en${applicationPath}/dossier/lecture`])
+    counts.push(/(\d+)\s*Companies\s*in the/.exec((await who.get(path)).text)?.[1] ?? path);
+  assert.equal(new Set(counts).size, 1, counts.join());
+}
+
+/** The president counts the visitor's one ballot, which is against. */
+async function rejectElsewhere(world: World, who: Visitor): Promise<void> {
+  const seat = await play(who, 'vote', 'choice', { choice: 'against' });
+  const slug = seat.path.split('/')[3] ?? '';
+  const president = await viewerOf(world.ctx, 'council-president', 'council-seat-1');
+  assert.ok(
+    president &&
+      (
+        await closeVote(signedBy(world.ctx, president), president, {
+          slug,
+          rank: 2,
+          once: crypto.randomUUID(),
+        })
+      ).ok,
+  );
+  assert.equal((await who.post(storyPath, { step: 'filing' })).path, storyPath);
+}
+
+async function playToTheLabel(world: World, who: Visitor): Promise<void> {
+  await play(who, 'champions', 'result');
+  const lead = await world.enter('mandate/territory-lead');
+  await submit(lead, await lead.get(`${applicationPath}/dossier/questions/directeur`), 'text', {
+    text: 'Camille Roux',
+  });
+  assert.equal(await nextOffered(who), 'support', 'an answer given outside the story counts');
+  await assertOneCount(lead);
+  await who.post(storyPath, { step: 'support' });
+  const preview = await play(who, 'support', 'capacity', { name: 'Alex', capacity: 'PDG', step: 'preview' });
+  await submit(who, preview, 'step', { step: 'sign' });
+  assert.equal(
+    (await storedRows(world, 'label.letter_invitation', { candidature_id: applicationId })).length,
+    7,
+  );
+  await rejectElsewhere(world, who);
+  assert.equal(await nextOffered(who), 'vote');
+  await play(who, 'vote', 'choice', { choice: 'for' });
+  await play(who, 'filing', 'attests', { attests: 'yes' });
+  await play(who, 'score', 'score-C1', { 'score-C1': '5', act: 'give' });
+  (await play(who, 'decision', 'answer', { answer: 'approved' })).shows(opinionWords.synthesis.fr('4,2'));
+}
+
+story('the story is played through the ordinary actions, and changes no real record', async (world) => {
+  await loadExampleYear(world.ctx);
+  const before = await realRecords(world);
+  const { seq } =
+    (await sqlOn<{ seq: bigint }>(world, 'select max(seq) as seq from journal.entry', []))[0] ?? {};
+  const who = world.visitor();
+  await playToTheLabel(world, who);
+  await who.post(storyPath, { step: 'payment' });
+  const prepared = await lastEntry(world);
+  await who.post(storyPath, { step: 'payment' });
+  assert.deepEqual(await lastEntry(world), prepared);
+  await play(who, 'payment', 'bankReference', { bankReference: 'TOKYO-1' });
+  const box = 'actor-nivosphere-fictive';
+  assert.ok((await play(who, 'abroad', box, { [box]: 'yes' })).root.querySelector('[data-story-end]'));
+
+  assert.deepEqual(await realRecords(world), before);
+  assert.deepEqual(
+    await storedRows(world, 'label.figure_choice', { candidature_id: applicationId, figure_id: null }),
+    [],
+  );
+  const unsigned = await sqlOn<{ event: string }>(
+    world,
+    `select distinct event from journal.entry where seq > $1 and mandate_id is null and event not like 'letter.%'`,
+    [seq],
+  );
+  assert.deepEqual(
+    unsigned.map(({ event }) => event),
+    [],
+  );
+  const { territories } = programmeFileShape.parse(await (await who.raw('/programme.json')).json());
+  const own = territories.find(({ key }) => key === applicationSlug);
+  assert.partialDeepStrictEqual(
+    own?.figures.find(({ key }) => key === 'paid'),
+    { value: 12_000_00, fictitious: true },
+  );
+  (await who.get(`${applicationPath}/suivi`)).shows('Camille Roux', 'Halle des Cimes', 'Sarclune');
+  assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
+
+  const outside = new Visitor(createApp({ ...world.parts, demo: false }));
+  for (const path of ['/', `${applicationPath}/fil`])
+    assert.doesNotMatch((await outside.get(path)).body, /data-story|\/parcours/);
+});
+
+onPeople('outside demo mode, neither route exists', async (world) => {
+  const last = await lastEntry(world);
+  const closed = new Visitor(createApp({ ...world.parts, demo: false }));
+  const forwarded = { 'x-forwarded-for': '203.0.113.7' };
+  const body = new URLSearchParams({ step: 'champions' });
+  for (const path of [storyPath, `/en${storyPath}`])
+    for (const init of [{}, { method: 'POST', body }]) {
+      assert.equal((await closed.raw(path, init)).status, 404);
+      assert.equal((await world.visitor().raw(path, { ...init, headers: forwarded })).status, 404);
+    }
+  assert.deepEqual(await lastEntry(world), last);
+});
+
+story('a withdrawn application ends the story', async (world) => {
+  await record(world.ctx, { event: 'example.loaded', subject: storySubject }, async () => ok(null));
+  await moveTo(world, 'abandoned');
+  const last = await lastEntry(world);
+  const page = await world.visitor().post(storyPath, { step: 'champions' });
+  assert.equal(page.shows(storyWords.stopped).root.querySelector('[data-story-next]'), null);
+  assert.deepEqual(await lastEntry(world), last);
+});
+
+story('an example that was loaded without the story offers none, and no button changes it', async (world) => {
+  const last = await lastEntry(world);
+  const who = world.visitor();
+  for (const path of ['/', '/entrer-comme']) assert.doesNotMatch((await who.get(path)).body, /data-story/);
+  (await who.post(storyPath, { step: 'champions' })).shows(storyWords.absent);
+  assert.deepEqual(await lastEntry(world), last);
+});

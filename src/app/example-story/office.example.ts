@@ -1,0 +1,136 @@
+// The programme office's part: the examination, the committee's opinion and the draft decision.
+import { recordMeeting } from '#jury/meetings/actions.ts';
+import { meetingOf } from '#jury/public.ts';
+import { keptScore } from '#jury/reviews/scale.rules.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { submitted } from '#kit/fields/submitted.ts';
+import { formOf } from '#kit/http/form.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { assignDirectly } from '#label/assignment/actions.ts';
+import { listDeposits } from '#label/candidatures/deposits.queries.ts';
+import { type Candidature, findCandidature } from '#label/candidatures/queries.ts';
+import { recordOutsideAdvice } from '#label/committee/advice.actions.ts';
+import { labelSessions } from '#label/committee/meeting.page.ts';
+import { proposeCandidature } from '#label/committee/proposal.actions.ts';
+import { writeDecision } from '#label/decisions/draft.actions.ts';
+import { awaitedMail } from '#label/decisions/mail.messages.ts';
+import { findDecisionFile } from '#label/decisions/queries.ts';
+import { signDecision } from '#label/decisions/signing.actions.ts';
+import { acceptCompleteness } from '#label/examination/completeness.actions.ts';
+import { sessionSubject } from '#label/jury/session-slug.rules.ts';
+import { placeDossier } from '#label/jury/sessions.actions.ts';
+import { saveReview } from '#label/scoring/review.actions.ts';
+import type { Review } from '#label/scoring/reviews.queries.ts';
+import { opinionWords } from './messages.ts';
+import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
+import { averageScore, storyReviews } from './progress.queries.ts';
+import { applicationId, juryMeeting, scoreScale, applicationSlug as slug } from './rules.ts';
+
+const expertId = exampleId('person/expert');
+
+async function readApplication({ ctx }: Visit): Promise<Candidature> {
+  return required(await findCandidature(ctx, slug), 'NOT_FOUND');
+}
+
+async function expertsReview({ ctx }: Visit): Promise<Review | undefined> {
+  return (await storyReviews(ctx)).find((one) => one.expertId === expertId);
+}
+
+async function sendToExpert(visit: Visit): Promise<void> {
+  const { ctx, viewer } = await actingAs(visit, 'programme-office');
+  const { publicUrl } = visit.site;
+  const input = { slug, linkTo: (path: string): string => publicUrl + path };
+  const contactId = exampleId('person/programme-office');
+  if ((await readApplication(visit)).state === 'filed')
+    await accepted(acceptCompleteness(ctx, viewer, { ...input, contactId, once: freshKey(visit) }));
+  if ((await readApplication(visit)).state !== 'proposed') {
+    const seen = String((await listDeposits(ctx, applicationId)).length);
+    await accepted(proposeCandidature(ctx, viewer, { ...input, seen, once: freshKey(visit) }));
+  }
+  const session = juryMeeting;
+  const place = { session, candidature: slug, sirens: [], territories: [], needs: [] };
+  // Refused if it is already there, and the assignment says so if it is not.
+  await placeDossier(ctx, viewer, place);
+  const pairs = [{ dossier: applicationId, expert: expertId }];
+  await accepted(assignDirectly(ctx, viewer, { session, pairs, publicUrl, once: freshKey(visit) }));
+}
+
+/** The review is drafted, but for the first score. */
+export async function draftReview(visit: Visit): Promise<null> {
+  if (!(await expertsReview(visit))) await sendToExpert(visit);
+  const { assignmentId, lines } = required(await expertsReview(visit), 'NOT_FOUND');
+  if (lines.length > 0) return null;
+  const { ctx, viewer } = await actingAs(visit, 'expert');
+  const { review } = await readStoryContent();
+  const drafted = review.map(({ score, ...line }) => ({
+    ...line,
+    score: score === null ? null : keptScore(score, scoreScale),
+    stance: 'score' as const,
+    version: 0,
+  }));
+  await accepted(saveReview(ctx, viewer, assignmentId, drafted));
+  return null;
+}
+
+/** Adds the opinion to the record of the committee's meeting, and keeps what that says of other applications. */
+async function addToMeeting(visit: Visit, heldOn: string, reasons: string): Promise<void> {
+  const { ctx } = await actingAs(visit, 'programme-office');
+  const subject = sessionSubject(exampleId(`session/${juryMeeting}`));
+  const jury = required(await labelSessions.read(ctx, subject, 'fr'), 'NOT_FOUND');
+  const before = await meetingOf(ctx, subject);
+  const others = before?.items.filter((one) => one.applicationId !== applicationId) ?? [];
+  const meeting = {
+    heldOn,
+    present: before?.present ?? [expertId],
+    guests: before?.guests ?? '',
+    notes: before?.notes ?? '',
+    items: [...others, { applicationId, withdrawn: [], advice: 'favourable', reasons }],
+  };
+  await accepted(recordMeeting(ctx, jury, before?.version ?? 0, submitted(meeting, freshKey(visit))));
+}
+
+async function recordOpinion(visit: Visit): Promise<void> {
+  const { ctx, viewer } = await actingAs(visit, 'programme-office');
+  const score = required(averageScore(await storyReviews(ctx)), 'SCORE_MISSING');
+  const { fr, en } = opinionWords.synthesis;
+  const opinion = {
+    heldOn: civilDay(ctx.now()),
+    outcome: 'favourable',
+    synthesis: `${fr(formatNumber(score, 'fr'))} / ${en(formatNumber(score, 'en'))}`,
+    minutes: `${opinionWords.minutes.fr} / ${opinionWords.minutes.en}`,
+    attest: 'yes',
+  };
+  await addToMeeting(visit, opinion.heldOn, opinion.synthesis);
+  const sent = { form: formOf(new URLSearchParams(opinion)), files: [], once: freshKey(visit) };
+  await accepted(recordOutsideAdvice(ctx, viewer, slug, sent));
+}
+
+export async function draftDecision(visit: Visit): Promise<null> {
+  const { state, title } = await readApplication(visit);
+  if (state !== 'advised') await recordOpinion(visit);
+  const { ctx, viewer } = await actingAs(visit, 'programme-office');
+  const { draft } = required(await findDecisionFile(ctx, slug), 'NOT_FOUND');
+  if (draft?.state === 'in_approval') return null;
+  const { reasons } = await readStoryContent();
+  const text = {
+    outcome: 'labelled',
+    considerations: '',
+    reasons,
+    recommendations: [],
+    until: null,
+  } as const;
+  const { version } = await accepted(
+    writeDecision(ctx, viewer, { slug, seen: draft?.texts.length ?? 0, text }),
+  );
+  const address = `/decisions/${slug}`;
+  const link = { fr: visit.site.publicUrl + address, en: `${visit.site.publicUrl}/en${address}` };
+  const place = { title, link };
+  const next = { mail: awaitedMail(place), sentTo: new Set<string>() };
+  const approval = { slug, version, answer: 'approved', comment: '', place, next } as const;
+  const issueAct = (): Promise<never> =>
+    Promise.reject(new Error('The authority signs last, not the office'));
+  await accepted(signDecision(ctx, viewer, approval, issueAct));
+  return null;
+}

@@ -1,0 +1,81 @@
+import { redirect } from '#kit/http/answers.ts';
+import { Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { closingCookie, openingCookie, sessionCookieName } from '#people/core/session.rules.ts';
+import { enterAs } from '#people/sign-in/demo.actions.ts';
+import { leaveSession } from '#people/sign-in/session.actions.ts';
+import { finishVote, openVote } from './council.example.ts';
+import { preparePayment } from './grant.example.ts';
+import { actionWords, storyWords } from './messages.ts';
+import { draftDecision, draftReview } from './office.example.ts';
+import { accepted, type Preparation, PreparationRefused } from './players.example.ts';
+import { readProgress } from './progress.queries.ts';
+import {
+  type ActionKey,
+  actions,
+  mandateOf,
+  nextAction,
+  type Player,
+  type StoryAction,
+  storyPath,
+} from './rules.ts';
+import { storyPage } from './steps.page.tsx';
+import { prepareRanking, requestLetter } from './team.example.ts';
+
+const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
+  champions: prepareRanking,
+  dossier: null,
+  support: requestLetter,
+  vote: openVote,
+  filing: finishVote,
+  score: draftReview,
+  decision: draftDecision,
+  payment: preparePayment,
+  abroad: null,
+};
+
+/** POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result. */
+export const postStory: Screen = async (visit) => {
+  if (!visit.site.demo) throw new Stop('NOT_FOUND');
+  const asked = (await visit.form()).text('step');
+  const action = actions.find(({ key }) => key === asked);
+  const progress = await readProgress(visit.ctx);
+  if (!action || !progress) return redirect(visit, storyPath);
+  const { outcome } = progress.states[action.key];
+  const next = nextAction(progress);
+  try {
+    if (outcome && outcome !== 'skipped')
+      return outcome.reader
+        ? await openAs(visit, outcome.reader, outcome.path)
+        : redirect(visit, outcome.path);
+    if (outcome || !next) return redirect(visit, storyPath);
+    if (action === next) return await play(visit, action);
+  } catch (error) {
+    if (!(error instanceof PreparationRefused || error instanceof Stop)) throw error;
+    const codes = error instanceof Stop ? error.reason : error.message;
+    return storyPage(visit, { kind: 'error', text: storyWords.refused[visit.lang](codes) });
+  }
+  const text = storyWords.tooEarly[visit.lang](actionWords[next.key].button[visit.lang]);
+  return storyPage(visit, { kind: 'warning', role: 'alert', text });
+};
+
+async function play(visit: Visit, action: StoryAction): Promise<Response> {
+  const ownPath = await preparations[action.key]?.(visit);
+  const progress = await readProgress(visit.ctx);
+  const path = ownPath ?? progress?.states[action.key].formPath;
+  // Counting the ballots may have shown that the council said no.
+  if (!progress || !path || nextAction(progress) !== action) return redirect(visit, storyPath);
+  return openAs(visit, action.player, path);
+}
+
+/** Null signs out. */
+async function openAs(visit: Visit, player: Player | null, path: string): Promise<Response> {
+  const { ctx, viewer, site } = visit;
+  if (player === null) {
+    await leaveSession(ctx, viewer, visit.cookie(sessionCookieName) ?? '');
+    return redirect(visit, path, { 'set-cookie': closingCookie(site.publicUrl) });
+  }
+  if (viewer.acting?.id === mandateOf(player)) return redirect(visit, path);
+  const token = await accepted(enterAs(ctx, mandateOf(player)));
+  return redirect(visit, path, { 'set-cookie': openingCookie(token, site.publicUrl) });
+}

@@ -1,0 +1,229 @@
+// Progress is read from the records and never stored, so an action counts wherever it was done.
+import { sql } from 'kysely';
+import { cohortPath } from '#champions/core/cohort.rules.ts';
+import { publicationPath } from '#champions/core/paths.rules.ts';
+import { findCohort, listCohorts } from '#champions/public.ts';
+import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
+import { readOrders } from '#funding/applications/orders.queries.ts';
+import { applicationsById } from '#funding/applications/queries.ts';
+import { cached, chainedRows } from '#journal/public.ts';
+import { pointsOf } from '#jury/reviews/scale.rules.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { listDeposits } from '#label/candidatures/deposits.queries.ts';
+import { findCandidature } from '#label/candidatures/queries.ts';
+import { findAnswer } from '#label/dossier/draft.queries.ts';
+import { teamLetters } from '#label/letters/requests/queries.ts';
+import type { CandidatureState } from '#label/model/candidature-states.rules.ts';
+import { type Review, sessionReviews } from '#label/scoring/reviews.queries.ts';
+import { missionPath } from '#outreach/core/access.rules.ts';
+import { delegationOf } from '#outreach/core/model.rules.ts';
+import { findMission } from '#outreach/missions/queries.ts';
+import { storySubject } from '#people/public.ts';
+import {
+  type ActionState,
+  applicationId,
+  applicationPath,
+  applicationSlug,
+  applicationSubject,
+  grantId,
+  juryMeeting,
+  type Progress,
+  rankingId,
+  scoreScale,
+  tradeShowSlug,
+} from './rules.ts';
+
+type Cohort = Awaited<ReturnType<typeof findCohort>>;
+
+/** As many as `example/announcement.json` has. */
+const firstSupporters = 6;
+const labelled: readonly CandidatureState[] = ['labelled_trial', 'in_audit', 'confirmed'];
+const examined: readonly CandidatureState[] = ['advised', ...labelled];
+const stopped: readonly CandidatureState[] = [
+  'back_in_play',
+  'suspended',
+  'refused',
+  'not_confirmed',
+  'expired',
+  'abandoned',
+  'closed',
+];
+
+const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
+  dependsOn: ['people/example'],
+  load: async (ctx: Ctx) =>
+    (await chainedRows(ctx, { subject: storySubject, events: ['example.loaded'] })).length > 0,
+});
+
+const cachedProgress: (ctx: Ctx) => Promise<Progress> = cached({
+  dependsOn: ['champions', 'label', 'council', 'funding', 'outreach'],
+  load: loadProgress,
+});
+
+/** Null for an instance that was not loaded with the story. */
+export async function readProgress(ctx: Ctx): Promise<Progress | null> {
+  return (await hasStory(ctx)) ? cachedProgress({ ...ctx, territory: undefined }) : null;
+}
+
+async function loadProgress(ctx: Ctx): Promise<Progress> {
+  const { state } = present(await findCandidature(ctx, applicationSlug), 'the story has its application');
+  const cohort = await newCohort(ctx);
+  const filed = (await listDeposits(ctx, applicationId)).length;
+  const beforeFiling = (one: ActionState): ActionState =>
+    one.outcome === null && filed > 0 ? { ...one, outcome: 'skipped' } : one;
+  const states: Progress['states'] = {
+    champions: {
+      outcome: cohort && { numbers: [cohort.members.length], path: cohortPath(cohort) },
+      formPath: publicationPath({ id: rankingId }),
+    },
+    dossier: beforeFiling(await dossierState(ctx)),
+    support: beforeFiling(await supportState(ctx)),
+    vote: beforeFiling(await voteState(ctx)),
+    filing: {
+      outcome:
+        filed > 0
+          ? { numbers: [], path: `${applicationPath}/depots/${filed}`, reader: 'territory-lead' }
+          : null,
+      formPath: `${applicationPath}/depot`,
+    },
+    score: await scoreState(ctx, examined.includes(state)),
+    decision: {
+      outcome: labelled.includes(state) ? { numbers: [], path: applicationPath } : null,
+      formPath: `/decisions/${applicationSlug}`,
+    },
+    payment: await paymentState(ctx),
+    abroad: await abroadState(ctx, cohort),
+  };
+  return { states, isBegun: cohort !== null || (await hasRanking(ctx)), isStopped: stopped.includes(state) };
+}
+
+async function hasRanking({ db }: Ctx): Promise<boolean> {
+  const { rows } = await sql`select from champions.rule_set where id = ${rankingId}`.execute(db);
+  return rows.length > 0;
+}
+
+/** The territory's latest cohort, apart from the one that the example was loaded with. */
+async function newCohort({ db }: Ctx): Promise<Cohort> {
+  const latest = (await listCohorts({ db })).find(
+    ({ owner, ruleSetId, callPath }) =>
+      owner.id === exampleId('organisation/digital-grenoble') &&
+      ruleSetId !== exampleId('champions/rules') &&
+      !callPath,
+  );
+  return latest ? findCohort({ db }, latest.slug) : null;
+}
+
+async function dossierState(ctx: Ctx): Promise<ActionState> {
+  const answer = await findAnswer(ctx, applicationId, 'directeur');
+  const isAnswered = answer !== null && (answer.text.trim() !== '' || answer.blankReason !== null);
+  return {
+    outcome: isAnswered
+      ? { numbers: [], path: `${applicationPath}/dossier/lecture`, reader: 'territory-lead' }
+      : null,
+    formPath: `${applicationPath}/dossier/questions/directeur`,
+  };
+}
+
+async function supportState(ctx: Ctx): Promise<ActionState> {
+  const letters = await teamLetters(ctx, applicationId);
+  const signed = letters.filter(({ state }) => state === 'signed').length;
+  const everSigned = letters.filter(({ version }) => version > 0).length;
+  return {
+    outcome: everSigned > firstSupporters ? { numbers: [signed], path: applicationPath } : null,
+    formPath: '/lettres/',
+  };
+}
+
+interface PendingVote {
+  /** The meeting's. */
+  readonly slug: string;
+  readonly rank: number;
+  readonly state: 'open' | 'closed';
+  readonly hasBallot: boolean;
+}
+
+/** The latest public vote on the application whose result is not announced. */
+export async function pendingVote({ db }: Ctx): Promise<PendingVote | null> {
+  const { rows } = await sql<PendingVote>`
+    select sitting.slug, item.rank, vote.state,
+      exists (select from council.ballot where vote_id = vote.id) as "hasBallot"
+    from council.vote as vote join council.item as item on item.id = vote.item_id
+    join council.sitting as sitting on sitting.id = item.sitting_id
+    where item.subject = ${applicationSubject} and sitting.standing = 'rehearsal' and sitting.state = 'opened'
+      and vote.mode = 'public' and vote.state in ('open', 'closed')
+    order by vote.opened_at desc, vote.id desc limit 1`.execute(db);
+  const [vote] = rows;
+  return vote && (vote.state === 'open' || vote.hasBallot) ? vote : null;
+}
+
+export async function adoptedResolution(ctx: Ctx): Promise<CitedDeliberation | undefined> {
+  const all = await citedDeliberations(ctx, applicationSubject);
+  return all.find(({ outcome, standing }) => outcome === 'adopted' && standing === 'rehearsal');
+}
+
+/** After a rejection nothing is pending, so the step is to do again. */
+async function voteState(ctx: Ctx): Promise<ActionState> {
+  const adopted = await adoptedResolution(ctx);
+  if (adopted) {
+    const { counts, slug } = adopted;
+    const numbers = [counts.for, counts.against, counts.abstain].flatMap(({ value }) => value ?? []);
+    return { outcome: { numbers, path: `/conseil/deliberations/${slug}` }, formPath: null };
+  }
+  const vote = await pendingVote(ctx);
+  if (!vote) return { outcome: null, formPath: null };
+  const path = `/conseil/seances/${vote.slug}`;
+  return { outcome: vote.hasBallot ? { numbers: [], path } : null, formPath: `${path}/ma-place` };
+}
+
+/** The reviews of the application that still count. */
+export async function storyReviews(ctx: Ctx): Promise<Review[]> {
+  const all = await sessionReviews(ctx, exampleId(`session/${juryMeeting}`));
+  return all.filter((one) => one.candidatureId === applicationId && one.withdrawnWhy === null);
+}
+
+/** Null until a review with a score is given. */
+export function averageScore(reviews: readonly Review[]): number | null {
+  const given = reviews.filter(({ state }) => state === 'given');
+  const scores = given.flatMap(({ lines }) => lines.flatMap(({ score }) => score ?? []));
+  if (scores.length === 0) return null;
+  const sum = scores.reduce((total, kept) => total + pointsOf(kept, scoreScale), 0);
+  return Math.round((10 * sum) / scores.length) / 10;
+}
+
+async function scoreState(ctx: Ctx, isExamined: boolean): Promise<ActionState> {
+  const reviews = await storyReviews(ctx);
+  const own = reviews.find(({ expertId }) => expertId === exampleId('person/expert'));
+  const formPath = own ? `/expertise/${own.assignmentId}` : null;
+  const average = averageScore(reviews);
+  if (average === null) return { outcome: isExamined ? 'skipped' : null, formPath };
+  const page = isExamined
+    ? ({ path: `/decisions/${applicationSlug}`, reader: 'deciding-authority' } as const)
+    : ({ path: formPath ?? '/expertise', reader: 'expert' } as const);
+  return { outcome: { numbers: [average], ...page }, formPath };
+}
+
+async function paymentState(ctx: Ctx): Promise<ActionState> {
+  const orders = await readOrders(ctx, await applicationsById(ctx, [grantId]));
+  const paid = orders.find(({ state }) => state === 'paid');
+  const order = orders.find(({ state }) => state !== 'voided');
+  return {
+    outcome: paid ? { numbers: [Number(paid.cents)], path: `${applicationPath}/fil` } : null,
+    formPath: order ? `/financements/paiements/ordres/${order.id}/confirmation` : null,
+  };
+}
+
+async function abroadState(ctx: Ctx, cohort: Cohort): Promise<ActionState> {
+  if (!cohort) return { outcome: null, formPath: null };
+  const mission = await findMission(ctx, tradeShowSlug);
+  if (!mission) return { outcome: 'skipped', formPath: null };
+  const going = delegationOf(mission).map(({ slug }) => slug);
+  const path = missionPath(mission);
+  return {
+    outcome: cohort.members.every(({ slug }) => going.includes(slug))
+      ? { numbers: [going.length], path }
+      : null,
+    formPath: `${path}/cohortes/${cohort.slug}`,
+  };
+}

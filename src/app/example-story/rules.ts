@@ -1,0 +1,78 @@
+// The example's story: one application, taken through six steps and nine actions.
+import { exampleId } from '#kit/base/ids.ts';
+
+export const storyPath = '/parcours';
+export const applicationSlug = 'digital-grenoble-repetition';
+export const applicationId = exampleId(`candidature/${applicationSlug}`);
+export const applicationSubject = `label/candidature/${applicationId}`;
+export const applicationPath = `/candidatures/${applicationSlug}`;
+export const rankingId = exampleId('champions/story');
+export const grantId = exampleId('application/story');
+export const buildingSlug = 'halle-des-cimes-fictive';
+export const tradeShowSlug = 'salon-deeptech-de-tokyo-fictif';
+export const supporterName = 'Nivosphère (fictive)';
+export const suggestedLeader = 'Camille Roux';
+export const juryMeeting = 'repetition';
+/** That of the 2014 call. */
+export const scoreScale = { min: 0, max: 5, step: 0.5 } as const;
+
+/** The example's people, by their key. */
+export type Player =
+  | 'territory-lead'
+  | 'council-secretariat'
+  | 'council-president'
+  | 'council-member-7'
+  | 'programme-office'
+  | 'expert'
+  | 'deciding-authority'
+  | 'fund-manager'
+  | 'operator';
+
+/** In order. A supporter has no account. */
+export const actions = [
+  { key: 'champions', step: 1, player: 'territory-lead' },
+  { key: 'dossier', step: 2, player: 'territory-lead' },
+  { key: 'support', step: 3, player: null },
+  { key: 'vote', step: 4, player: 'council-member-7' },
+  { key: 'filing', step: 5, player: 'territory-lead' },
+  { key: 'score', step: 5, player: 'expert' },
+  { key: 'decision', step: 5, player: 'deciding-authority' },
+  { key: 'payment', step: 6, player: 'operator' },
+  { key: 'abroad', step: 6, player: 'territory-lead' },
+] as const satisfies readonly { key: string; step: number; player: Player | null }[];
+
+export type StoryAction = (typeof actions)[number];
+export type ActionKey = StoryAction['key'];
+export const stepCount = 6;
+
+/** What an action changed. */
+export interface Outcome {
+  /** The numbers that its sentence gives. */
+  readonly numbers: readonly number[];
+  readonly path: string;
+  /** Who may open that page, unless it is public. */
+  readonly reader?: Player;
+}
+
+export interface ActionState {
+  /** `skipped`: the application went on without it, outside the story. Null while it is to do. */
+  readonly outcome: Outcome | 'skipped' | null;
+  /** The page where it is done, or how its address starts. Null until it is prepared. */
+  readonly formPath: string | null;
+}
+
+export interface Progress {
+  readonly states: Readonly<Record<ActionKey, ActionState>>;
+  readonly isBegun: boolean;
+  /** The application was withdrawn or refused, or its label has ended. */
+  readonly isStopped: boolean;
+}
+
+/** The first action that is still to do. Null once the story is over. */
+export function nextAction({ states, isStopped }: Progress): StoryAction | null {
+  return isStopped ? null : (actions.find(({ key }) => states[key].outcome === null) ?? null);
+}
+
+export function mandateOf(player: Player): string {
+  return exampleId(`mandate/${player}`);
+}

@@ -1,0 +1,89 @@
+// What the territory's team prepares: a ranking, a request for a letter, and what follows the label.
+import { createRuleSet, saveTrack } from '#champions/rule-sets/actions.ts';
+import { findRuleSet } from '#champions/rule-sets/queries.ts';
+import type { TrackContent } from '#champions/rule-sets/rule-set.rules.ts';
+import { commitmentsOf } from '#evidence/public.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { submitted } from '#kit/fields/submitted.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { findAnswer } from '#label/dossier/draft.queries.ts';
+import { publishEngagements } from '#label/follow-up/actions.ts';
+import { saveMission } from '#label/follow-up/mission/actions.ts';
+import { readLocalTeam } from '#label/follow-up/mission/queries.ts';
+import { inviteLetter, remindLetter } from '#label/letters/invitation.actions.ts';
+import { teamLetters } from '#label/letters/requests/queries.ts';
+import { findOrganisation } from '#people/public.ts';
+import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
+import {
+  applicationId,
+  applicationSlug,
+  applicationSubject,
+  buildingSlug,
+  rankingId,
+  suggestedLeader,
+  supporterName,
+} from './rules.ts';
+
+/** By growth, which only fictitious companies have: a ranking by funds raised would name a real one. */
+export async function prepareRanking(visit: Visit): Promise<null> {
+  const { ctx } = await actingAs(visit, 'territory-lead');
+  const organisation = required(await findOrganisation(ctx, 'digital-grenoble'), 'NOT_FOUND');
+  const owner = { ...organisation, kind: 'territory' } as const;
+  const content = await readStoryContent();
+  // The year of the example's company figures, which may have been loaded long ago.
+  const { asOf, year } = required(
+    await findRuleSet(ctx, owner, exampleId('champions/rules')),
+    'NOT_FOUND',
+  ).content;
+  const heading = submitted({ title: content.ranking, asOf, year }, freshKey(visit));
+  const ranking =
+    (await findRuleSet(ctx, owner, rankingId)) ??
+    (await accepted(createRuleSet(ctx, { owner, edition: null, id: rankingId }, heading)));
+  if (ranking.content.tracks.length > 0) return null;
+  const track: TrackContent = {
+    title: content.track,
+    criteria: [{ fact: 'growth:3', op: '>=', thresholds: [{ value: '25', source: '' }] }],
+    ranking: { by: 'growth:3', places: 5 },
+  };
+  await accepted(saveTrack(ctx, ranking, null, submitted({ track, position: null }, freshKey(visit))));
+  return null;
+}
+
+/** Answers the supporter's personal link. Its secret is not stored, so a later click sends a reminder with a new one. */
+export async function requestLetter(visit: Visit): Promise<string> {
+  const { ctx, viewer } = await actingAs(visit, 'territory-lead');
+  const request = { slug: applicationSlug, publicUrl: visit.site.publicUrl, once: freshKey(visit) };
+  const earlier = (await teamLetters(ctx, applicationId)).find(
+    ({ structureName, state }) => structureName === supporterName && !['declined', 'revoked'].includes(state),
+  );
+  const supporter = {
+    structure: supporterName,
+    actor: 'nivosphere-fictive',
+    email: 'direction@nivosphere.invalid',
+    lang: visit.lang,
+  };
+  const { secret } = earlier
+    ? await accepted(remindLetter(ctx, viewer, { ...request, invitationId: earlier.invitationId }))
+    : await accepted(inviteLetter(ctx, viewer, { ...request, ...supporter }));
+  return `/lettres/${secret}`;
+}
+
+/** Publishes the pledges, and gives the local team's page its leader and its building. */
+export async function setUpLocalTeam(visit: Visit): Promise<void> {
+  const { ctx, viewer } = await actingAs(visit, 'territory-lead');
+  const pledges = await commitmentsOf(ctx, applicationSubject);
+  if (pledges.length > 0 && pledges.every(({ publishedAt }) => publishedAt === null))
+    await accepted(publishEngagements(ctx, viewer, { slug: applicationSlug, once: freshKey(visit) }));
+  if (Object.values(await readLocalTeam(ctx, applicationId)).some(Boolean)) return;
+  const answer = await findAnswer(ctx, applicationId, 'directeur');
+  const team = {
+    // A name is never guessed from a free text.
+    leaderName: answer?.text.includes(suggestedLeader) ? `${suggestedLeader} (fictive)` : null,
+    leaderTitle: 'Direction / Director',
+    leaderSince: civilDay(ctx.now()),
+    building: buildingSlug,
+    source: null,
+  };
+  await accepted(saveMission(ctx, applicationId, { team, citations: [], once: freshKey(visit) }));
+}
