@@ -1,4 +1,5 @@
 export const personsPath = '/territoire/personnes';
+export const peopleImportPath = `${personsPath}/import`;
 export const refusalsImportPath = `${personsPath}/refus`;
 export const addressQuestionsPath = '/territoire/adresses-a-verifier';
 export const mailStatusPath = '/territoire/contacts/selection/envois';

@@ -1,8 +1,8 @@
-import { personsPath } from '../contacts/paths.rules.ts';
+import { peopleImportPath, personsPath } from '../contacts/paths.rules.ts';
 
 export const personPaths = {
   add: `${personsPath}/nouvelle`,
-  import: `${personsPath}/import`,
+  import: peopleImportPath,
   tags: `${personsPath}/selection/etiquettes`,
   status: `${personsPath}/selection/envois`,
   removal: `${personsPath}/selection/retrait`,

@@ -10,6 +10,7 @@ import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import type { TypedIndicator } from '../../figures/built-in.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { holdsDealAmounts } from '../facts/column-values.rules.ts';
+import { mayBeYearly } from './figure-columns.rules.ts';
 import { holdsEuros, namesOtherAmount } from './raised-to-date.rules.ts';
 import { shareOf } from './samples.rules.ts';
 
@@ -44,11 +45,14 @@ export function holdsLargeAmounts(heading: string, all: Sequence<string>): boole
 }
 
 const millionInCents = 100_000_000n;
+const longColumn = 20;
 
 /** Whether the amounts may be funds raised or a turnover: the heading speaks of funding, or some are in millions. */
 function mayRank(heading: string, cells: Sequence<string>): boolean {
   const words = plainWords(heading);
-  if (namesOtherAmount(words)) return false;
+  // A long column with stages and ranges among its amounts says what the companies seek.
+  const isMixed = cells.slice(0, longColumn).length === longColumn && !mayBeYearly('', cells);
+  if (isMixed || namesOtherAmount(words)) return false;
   return (
     /\b(?:financ|fund|fonds|lev|rais)|\bm ?(?:€|eur)/i.test(`${words} ${heading}`) ||
     firstNumbers(cells).some((cell) => holdsDealAmounts([cell], millionInCents))

@@ -3,7 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { personsPath } from '../../contacts/paths.rules.ts';
+import { peopleImportPath } from '../../contacts/paths.rules.ts';
 import { importWords } from '../../sources/messages.ts';
 import { abandonForm } from '../detail-forms.page.ts';
 import { importCrumbs } from '../layout.page.tsx';
@@ -32,7 +32,7 @@ export function peopleFilePage(visit: Visit, one: ImportNow): Response {
       <>
         <Notice kind="warning" text={w.why} />
         <div class="row">
-          <a class="button" href={visit.href(personsPath)}>
+          <a class="button" href={visit.href(peopleImportPath)}>
             {w.importPeople}
           </a>
           <abandonForm.Form visit={visit} thing={one} />

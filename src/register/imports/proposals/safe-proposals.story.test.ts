@@ -12,7 +12,7 @@ import {
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { personsPath } from '../../contacts/paths.rules.ts';
+import { peopleImportPath } from '../../contacts/paths.rules.ts';
 import { listDuplicates } from '../../duplicates/pairs.queries.ts';
 import { summaryWords } from '../changes/summary.messages.ts';
 import { countRemarks } from '../changes/summary.queries.ts';
@@ -113,7 +113,7 @@ onPeople('a file of people is sent to their own import', async (world) => {
     'mailchimp.zip',
   ]) {
     const { root } = await sendOwnFile(lead, caseBytes(`people-lists/${name}`), name);
-    const links = root.querySelectorAll(`main a[href^="${personsPath}"]`);
+    const links = root.querySelectorAll(`main a[href^="${peopleImportPath}"]`);
     assert.deepEqual([name, links.length, root.querySelector('[name=c0]')], [name, 1, null]);
   }
   const contacts = 'Prénom;Nom;E-mail;Entreprise;Ville\nMaud;Perlaine;maud@arvelle.example;Arvelle;Vif';
