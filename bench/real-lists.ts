@@ -130,6 +130,8 @@ export async function importList(
   const setAside = page.root
     .querySelectorAll('input[name=accept]')
     .map((box) => Number(box.attributes['value']));
+  // A national list may have no row that can be placed in the territory.
+  if (!page.root.querySelector('form[data-import=preview]')) return questions.size;
   const done = page.has('button', factImportWords.apply)
     ? await lead.send(page.form(factImportWords.apply), {})
     : await confirmImport(lead, page, setAside);
