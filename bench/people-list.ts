@@ -111,7 +111,7 @@ export async function benchPeopleList(say: (line: string) => void): Promise<void
   for (const site of sites) for (const query of Object.values(queries)) await timePage(site, query);
   for (const [what, query] of Object.entries(queries))
     await compare(what, 21, (site) => timePage(site, query));
-  await compare('opening just after a change', 5, async (site, round) => {
+  await compare('opening just after a change', 3, async (site, round) => {
     await saveForm(
       site.lead,
       `${path}/nouvelle`,

@@ -22,7 +22,8 @@ import { personColumns, personLabel } from './columns.component.tsx';
 import { editWords } from './edit.messages.ts';
 import { personExportNames } from './export-names.rules.ts';
 import { readPersonList } from './list.queries.ts';
-import { type ListedPerson, personMatcher, whyNotMailed } from './list.rules.ts';
+import { type ListedPerson, whyNotMailed } from './list.rules.ts';
+import { isOthersOnly, personReader } from './list-rows.page.ts';
 import { leftOutWords, personWords, statusWords } from './messages.ts';
 import type { Registrants } from './queries.ts';
 import { personResults } from './results.component.tsx';
@@ -62,27 +63,21 @@ async function recipientsOf(visit: Visit, rows: readonly ListedPerson[]): Promis
   });
 }
 
-const isOthersOnly = ({ url }: Visit): boolean => url.searchParams.get('contacts') === 'non';
-
-export async function personList(
-  visit: Visit,
-  registrants: Registrants,
-): Promise<List<ListedPerson> & { readonly rows: readonly ListedPerson[] }> {
+export async function personList(visit: Visit, registrants: Registrants): Promise<List<ListedPerson>> {
   if (!isTeam(visit)) throw new Stop('NOT_FOUND');
   const { ctx, lang } = visit;
   const w = inLang(personWords, lang);
   const people = await readPersonList(ctx, registrants);
-  return {
+  const list: List<ListedPerson> = {
     path: personsPath,
     title: w.title,
     fileName: 'personnes',
     exportNames: personExportNames,
     count: w.count,
-    rows: isOthersOnly(visit) ? people.rows.filter((row) => !row.kinds.includes('contact')) : people.rows,
+    rows: (slice) => personReader(visit, people, list)(slice),
     keptParameters: ['contacts'],
     key: (row) => row.id,
     name: (row) => personLabel(row, visit),
-    search: personMatcher(),
     columns: personColumns(visit, people),
     empty: { title: w.empty, text: w.emptyHint, action: { path: personPaths.import, label: w.import } },
     actions: [
@@ -94,6 +89,7 @@ export async function personList(
     notMerged: ['prenom', 'relation', 'destinataire', 'accord', 'texte_accord', 'envois', 'langue'],
     recipients: (rows) => recipientsOf(visit, rows),
   };
+  return list;
 }
 
 /** /territoire/personnes */

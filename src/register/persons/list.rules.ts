@@ -69,10 +69,7 @@ export function relationsOf({ kinds, consent }: ListedPerson, refuses: boolean):
 }
 
 /** Each word must be in the person's names, organisations, address or tags. */
-export function personMatcher(): (person: ListedPerson, text: string) => boolean {
-  let last = { text: '', words: [] as string[] };
-  return (person, text) => {
-    if (last.text !== text) last = { text, words: plainText(text).split(/[\s\p{Cc}]+/u) };
-    return last.words.every((word) => person.searched.includes(word));
-  };
+export function personMatcher(search: string): (person: ListedPerson) => boolean {
+  const words = plainText(search).split(/[\s\p{Cc}]+/u);
+  return ({ searched }) => words.every((word) => searched.includes(word));
 }

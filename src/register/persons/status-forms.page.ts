@@ -4,6 +4,7 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import type { List } from '#kit/lists/list.ts';
+import { selectedRows } from '#kit/lists/rows.ts';
 import { hashedAddress, mailStatusesOf } from '#people/public.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { setMailStatus } from './actions.ts';
@@ -17,7 +18,7 @@ export const statusFields: FormField<StatusChange> = ask.group<StatusChange>({
 
 /** …/selection/envois, on the list of contacts and on that of people. */
 export function selectionStatusForm<Row extends { readonly email: string | null }>(
-  readList: (visit: Visit) => Promise<List<Row> & { readonly rows: readonly Row[] }>,
+  readList: (visit: Visit) => Promise<List<Row>>,
 ): ActScreens {
   return bulkFieldForm<Row, StatusChange>({
     refusals: statusRefusals,
@@ -26,7 +27,7 @@ export function selectionStatusForm<Row extends { readonly email: string | null 
       const list = await readList(visit);
       const statuses = await mailStatusesOf(
         ctx,
-        list.rows.map((row) => row.email),
+        (await selectedRows(visit, list)).map((row) => row.email),
       );
       return {
         list,
