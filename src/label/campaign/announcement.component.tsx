@@ -22,7 +22,7 @@ import { fileId } from '../model/rich-answer.rules.ts';
 import { sourceLine } from '../model/rich-answer-text.rules.ts';
 import { campaignWords } from './messages.ts';
 import type { ShownPage } from './queries.ts';
-import { publicPath, supportPath } from './rules.ts';
+import { offersPersonalSupport, personalSupportPath, publicPath, supportPath } from './rules.ts';
 
 const championsMax = 9;
 const heroLogosMax = 5;
@@ -65,6 +65,11 @@ export function AnnouncementPage(props: Props): VNode {
             </p>
           )}
           <SupportButton {...props} />
+          {shown.isOpen && !props.isPreview && offersPersonalSupport(shown.content, visit.site.mail) && (
+            <p>
+              <a href={visit.href(personalSupportPath(shown.slug))}>{personalWords.title[visit.lang]}</a>
+            </p>
+          )}
         </div>
         <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(publicPath(shown.slug))} />
       </section>

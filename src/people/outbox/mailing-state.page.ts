@@ -13,6 +13,7 @@ import {
   eventParameter,
   isInvitation,
   type MergeField,
+  newsTemplate,
   type Recipient,
   reminderParameter,
 } from '#kit/lists/list.ts';
@@ -49,7 +50,7 @@ import { withReadyTranslation } from './ready-translation.rules.ts';
 import { type Chosen, type ClosedAmong, chooseRecipients, withoutUnsubscribed } from './recipients.page.ts';
 import { signatureOf } from './signature.component.ts';
 import { readTemplates, type Templates } from './templates.page.tsx';
-import type { NewsSource, TemplateStore } from './templates.rules.ts';
+import { type NewsSource, type TemplateStore, templateParameter } from './templates.rules.ts';
 
 /** What a mailing needs of higher modules. */
 export interface MailingSources extends Pick<MailingRequest, 'recordMailing'> {
@@ -147,7 +148,8 @@ async function readSelected(
     const recipients = await reachable(visit, list, audience, event, reminderChoice);
     return { ...(await chooseRecipients(visit, recipients, sources.closedAmong)), audience, reminderChoice };
   };
-  const proposed = sources.filtersOnUnpaid(selection.url.searchParams);
+  const query = selection.url.searchParams;
+  const proposed = sources.filtersOnUnpaid(query) && query.get(templateParameter) !== newsTemplate;
   if (!(await postedForm(visit))) {
     const shown = await select(proposed);
     // If all have unsubscribed, the form still opens, so that a reminder can be chosen.

@@ -28,6 +28,10 @@ onPeople(
       'partPaidCents',
     ]);
     await saveForm(team, form, { partPaidCents: '250' });
+    assert.match(
+      (await team.get(membersPath)).root.querySelector('.list tbody tr')?.text ?? '',
+      /600.*250.*350/s,
+    );
     const [row] = await exported(team, await team.get(`${membersPath}?paiement=non`));
     assert.deepEqual(
       Object.values(row ?? {})

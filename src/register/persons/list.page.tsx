@@ -5,8 +5,9 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { inviteAction, type List, type Recipient } from '#kit/lists/list.ts';
+import { inviteAction, type List, newsMailPath, type Recipient } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { listWords } from '#kit/lists/messages.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
@@ -105,6 +106,7 @@ export function personsPage(registrants: Registrants): ActScreens {
       heading: { lead: isOthersOnly(visit) ? w.others : w.lead },
       actions: [
         { path: personPaths.add, label: editWords.add[lang] },
+        { path: newsMailPath(personsPath), label: listWords.writeNews[lang] },
         { path: personPaths.import, label: w.import },
         { path: refusalsImportPath, label: contactWords.importRefusals[lang] },
         { path: subscribeSettingsPath, label: subscribeSettingsWords.title[lang] },

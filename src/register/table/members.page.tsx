@@ -62,11 +62,11 @@ const paymentColumns: readonly Field[] = [
   tableField('moyen_paiement', memberFields.paymentMethod.label, 'text'),
   tableField('reference_paiement', memberFields.paymentReference.label, 'text'),
   {
-    ...tableField('montant_paye', balanceFields.paidCents.label, 'number'),
+    ...tableField('recu', balanceFields.paidCents.label, 'number'),
     show: balanceFields.paidCents.show,
   },
   {
-    ...tableField('reste_a_payer', balanceFields.dueCents.label, 'number'),
+    ...tableField('reste', balanceFields.dueCents.label, 'number'),
     show: balanceFields.dueCents.show,
   },
 ].map((field) => ({ ...field, editable: false }));
@@ -106,8 +106,8 @@ async function memberRows(
       date_paiement: membership.paidOn,
       moyen_paiement: membership.paymentMethod,
       reference_paiement: membership.paymentReference,
-      montant_paye: paidCents?.toString() ?? null,
-      reste_a_payer: dueCents?.toString() ?? null,
+      recu: paidCents?.toString() ?? null,
+      reste: dueCents?.toString() ?? null,
       [reminderColumn.key]: reminders.get(membership.actorId ?? '') ?? null,
       archived: membership.actorId && !membership.slug ? 'yes' : null,
     };
@@ -142,6 +142,15 @@ function withClosure(visit: Visit, column: ListColumn<MemberRow> | false): ListC
   };
 }
 
+/** On the page they follow the payment. The export has its own, which come last. */
+function shownBalance({ lang }: Visit): ListColumn<MemberRow>[] {
+  const { paidCents, dueCents } = fieldColumns(balanceFields, lang);
+  return [
+    { ...paidCents, id: 'recu', pageOnly: true },
+    { ...dueCents, id: 'reste', pageOnly: true },
+  ];
+}
+
 export async function memberTable(visit: Visit): Promise<MemberTable> {
   const { ctx, lang } = visit;
   actingOf(visit);
@@ -167,6 +176,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     rows,
     columns: [
       ...released.columns.map((column) => withClosure(visit, column)),
+      ...(hasParts ? shownBalance(visit) : []),
       ...others.map((field) => ({
         ...pageColumn(field, lang, years),
         exportOnly:
@@ -177,7 +187,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
       { ...(await mailStatusColumn(visit, rows, shownAddress)), exportOnly: true },
       ...Object.values(fieldColumns(balanceFields, lang)).map((column) => ({
         ...column,
-        exportOnly: !hasParts,
+        exportOnly: true,
       })),
     ],
     alsoSearched: (row) => foldedText(former.get(row.slug)?.join(' ') ?? ''),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { formWords } from '#kit/forms/messages.ts';
-import { newsMailPath } from '#kit/lists/list.ts';
+import { listWords } from '#kit/lists/messages.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
@@ -39,7 +39,7 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   await api.done('POST', '/events', { ...event, title: 'Lointain', startsAt: '2027-06-10T18:00:00Z' });
   await deliveredMail(world);
 
-  const form = await team.get(newsMailPath('/territoire/contacts'));
+  const form = await team.follow(await team.get('/territoire/personnes'), listWords.writeNews);
   const drafted = form.form(mailingWords.send).fields['text'] ?? '';
   const urls = [`${site}/agenda/${id}`, `${site}/actualites/levee-record`];
   assert.deepEqual(drafted.match(/^http.*/gm), urls);
