@@ -35,4 +35,5 @@ export const postPages: PublicPages = {
       entries: (reader) => posts(reader, 'page'),
     },
   ],
+  notIndexed: ['/pages/:slug/documents/:id'],
 };
