@@ -40,7 +40,7 @@ jobs:
           apt-get install --yes --no-install-recommends postgresql chromium-headless-shell \
             fonts-dejavu-core fonts-liberation poppler-utils libreoffice-calc libreoffice-writer default-jdk-headless
       - name: Install micromamba, with which the hosting tests get their servers
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
