@@ -40,13 +40,15 @@ async function faultyStore(t, faults) {
   const server = createServer(async (request, response) => {
     const bytes = await buffer(request);
     const part = /partNumber=(\d)/.exec(request.url ?? '')?.[1];
-    const step = part ?? (steps.length === 0 ? 'begin' : request.method === 'POST' ? 'join' : 'abort');
+    const step =
+      part ??
+      (steps.length === 0 ? 'begin' : { POST: 'join', HEAD: 'look', DELETE: 'abort' }[request.method]);
     steps.push(step);
     const usual = { begin: '<UploadId>1</UploadId>', join: '<CompleteMultipartUploadResult/>' }[step];
-    const [status, body] = faults[step]?.shift() ?? [200, usual];
+    const [status, body, headers] = faults[step]?.shift() ?? [200, usual];
     if (part) parts[Number(part) - 1] = bytes;
     if (status === 0) response.destroy();
-    else response.writeHead(status, { connection: 'close' }).end(body);
+    else response.writeHead(status, { connection: 'close', ...headers }).end(body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close());
@@ -69,7 +71,22 @@ test('an error that lasts fails the upload, which is aborted', async (t) => {
   const { place, steps } = await faultyStore(t, { join: [internalError, internalError] });
   const bucket = new S3Bucket(place, { partBytes, uploadPausesMs: [1] });
   await assert.rejects(bucket.put('large', upload), /InternalError/);
-  assert.equal(steps.join(' '), 'begin 1 2 3 join join abort');
+  assert.equal(steps.join(' '), 'begin 1 2 3 join join look abort');
+});
+
+test('a join whose answer is lost succeeds if the whole object is there', async (t) => {
+  const lost = () => [[504], [404, '<Code>NoSuchUpload</Code>']];
+  const options = { partBytes, uploadPausesMs: [1] };
+  const whole = await faultyStore(t, {
+    join: lost(),
+    look: [[200, '', { 'content-length': content.length }]],
+  });
+  await new S3Bucket(whole.place, options).put('large', upload);
+  assert.equal(whole.steps.join(' '), 'begin 1 2 3 join join look');
+  for (const look of [[404], [200, '', { 'content-length': 7 }]]) {
+    const { place } = await faultyStore(t, { join: lost(), look: [look] });
+    await assert.rejects(new S3Bucket(place, options).put('large', upload), /NoSuchUpload/);
+  }
 });
 
 test('a refused part is not sent again', async (t) => {

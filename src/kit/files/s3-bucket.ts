@@ -134,9 +134,10 @@ export class S3Bucket {
         parts += `<Part><PartNumber>${number}</PartNumber><ETag>${etag}</ETag></Part>`;
       }
       const list = `<CompleteMultipartUpload xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${parts}</CompleteMultipartUpload>`;
-      const { xml } = await this.#write('POST', path, textUpload(list, 'application/xml'), partPausesMs);
-      // The status is sent before the parts are joined, so a failure may come with a 200.
-      if (!xml.includes('<CompleteMultipartUploadResult')) throw refusal(200, xml, 'deposit', 's3:PutObject');
+      await this.#join(path, list).catch(async (error: unknown) => {
+        // The store may have joined the parts although its answer was lost. It then no longer knows the upload.
+        if (!(await this.#holds(key, file.size).catch(() => false))) throw error;
+      });
     } catch (error) {
       // The parts are billed until the upload is aborted. The caller's signal may be what stopped it.
       await this.#send('DELETE', path, AbortSignal.timeout(10_000))
@@ -144,6 +145,18 @@ export class S3Bucket {
         .catch(() => {});
       throw error;
     }
+  }
+
+  async #join(path: string, list: string): Promise<void> {
+    const { xml } = await this.#write('POST', path, textUpload(list, 'application/xml'), partPausesMs);
+    // The status is sent before the parts are joined, so a failure may come with a 200.
+    if (!xml.includes('<CompleteMultipartUploadResult')) throw refusal(200, xml, 'deposit', 's3:PutObject');
+  }
+
+  async #holds(key: string, size: number): Promise<boolean> {
+    const answer = await this.#send('HEAD', `/${key}`, this.#deadline());
+    await answer.body?.cancel();
+    return answer.ok && answer.headers.get('content-length') === String(size);
   }
 
   async #write(method: string, path: string, upload: Upload, pausesMs: readonly number[]): Promise<Written> {
