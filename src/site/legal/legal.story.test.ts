@@ -86,7 +86,13 @@ onPeople(
     });
     for (const path of ['/contact', '/accessibilite', '/confidentialite'])
       assert.deepEqual(await mailLinks(world, path), [contacts.email]);
-    (await world.visitor().get('/mentions-legales')).shows(contacts.organisation);
+    (await world.visitor().get('/mentions-legales')).shows(contacts.organisation).lacks(missingWords.phone);
+    (await administrator.get('/mentions-legales')).shows(missingWords.phone, missingWords.director);
+    const publisher = { phone: '02 96 00 00 00', director: 'Anna Fictive', processorsFr: 'Stockage fictif' };
+    await save(administrator, legalPaths.contacts, publisher);
+    (await administrator.get('/mentions-legales'))
+      .shows(publisher.processorsFr, missingWords.host)
+      .lacks(missingWords.phone, missingWords.director);
 
     await save(administrator, legalPaths.contacts, {
       dpoEmail: 'dpo@armor.example',

@@ -21,6 +21,14 @@ export const missingWords: Readonly<Record<MissingFact, Said>> = {
     fr: 'Le nom et les coordonnées de votre organisme',
     en: 'Your organisation’s name and contact details',
   },
+  phone: {
+    fr: 'Le téléphone de l’éditeur, obligatoire dans les mentions légales (loi 2004-575, article 1-1)',
+    en: 'The publisher’s telephone, which the legal notice must give (French law 2004-575, article 1-1)',
+  },
+  director: {
+    fr: 'La direction de la publication, obligatoire dans les mentions légales (loi 2004-575, article 1-1)',
+    en: 'The publication director, whom the legal notice must name (French law 2004-575, article 1-1)',
+  },
   dpo: {
     fr: 'L’adresse du délégué à la protection des données, obligatoire pour un organisme public',
     en: 'The data protection officer’s address, which a public body must have',

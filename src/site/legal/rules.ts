@@ -25,11 +25,21 @@ export function proposedBasis(purpose: Purpose, { contacts }: LegalSettings): Le
   return purpose === 'council' ? 'legal_obligation' : 'public_task';
 }
 
-export type LegalPage = 'contact' | 'accessibility' | 'privacy';
-export type MissingFact = 'contacts' | 'dpo' | 'host' | 'transfers' | 'bases' | 'plans';
+export type LegalPage = 'contact' | 'accessibility' | 'privacy' | 'notice';
+export type MissingFact =
+  | 'contacts'
+  | 'phone'
+  | 'director'
+  | 'dpo'
+  | 'host'
+  | 'transfers'
+  | 'bases'
+  | 'plans';
 
 export const missingFactPaths: Readonly<Record<MissingFact, string>> = {
   contacts: legalPaths.contacts,
+  phone: legalPaths.contacts,
+  director: legalPaths.contacts,
   dpo: legalPaths.contacts,
   host: legalPaths.contacts,
   transfers: legalPaths.contacts,
@@ -37,7 +47,10 @@ export const missingFactPaths: Readonly<Record<MissingFact, string>> = {
   plans: legalPaths.statement,
 };
 
-/** What a page still lacks; without `page`, what any does. A public body must have a DPO (GDPR art. 37). */
+/**
+ * What a page still lacks; without `page`, what any does. A public body must have a DPO (GDPR art. 37). The legal notice gives the
+ * publisher's telephone, the publication director and the host (loi 2004-575, article 1-1).
+ */
 export function missingFacts(
   legal: LegalSettings,
   pursued: readonly Purpose[],
@@ -45,9 +58,13 @@ export function missingFacts(
 ): MissingFact[] {
   const { contacts, statement, processing } = legal;
   const missing: MissingFact[] = contacts ? [] : ['contacts'];
+  if (contacts && (!page || page === 'notice')) {
+    if (!contacts.phone) missing.push('phone');
+    if (!contacts.director) missing.push('director');
+  }
+  if (contacts && !contacts.host && (!page || page === 'notice' || page === 'privacy')) missing.push('host');
   if (!page || page === 'privacy') {
     if (contacts?.sector === 'public' && !contacts.dpoEmail) missing.push('dpo');
-    if (contacts && !contacts.host) missing.push('host');
     if (contacts && !contacts.transfers) missing.push('transfers');
     if (pursued.some((purpose) => !processing?.choices[purpose]?.basis)) missing.push('bases');
   }

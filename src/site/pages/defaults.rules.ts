@@ -97,6 +97,15 @@ function publisherText({ organisation, address, phone, email, director }: Contac
   };
 }
 
+/** Loi 2004-575, article 1-1, also asks for whoever else stores the site's data. */
+function processorsSection(processors: Said | null | undefined): ReturnType<typeof text>[] {
+  if (!processors) return [];
+  const title = { fr: 'Stockage et autres sous-traitants', en: 'Storage and other processors' };
+  return [
+    text('processors', title, { fr: paragraphs([processors.fr]).fr, en: paragraphs([processors.en]).en }),
+  ];
+}
+
 /** What each page says until somebody edits it. */
 export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageContent>> = {
   home: ({ name, runs }) => ({
@@ -180,6 +189,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
           { fr: 'Hébergeur', en: 'Hosting provider' },
           contacts?.host ? paragraphs([contacts.host]) : missing,
         ),
+        ...processorsSection(contacts?.processors),
         text(
           'software',
           { fr: 'Logiciel', en: 'Software' },

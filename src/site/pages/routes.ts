@@ -5,6 +5,7 @@ import { inSite } from '../core/scope.page.ts';
 import { axesScreens } from './axes.page.ts';
 import { headingScreens, removalScreens, sectionScreens } from './editor.page.tsx';
 import { addImageScreens, editImageScreens, showPageImage } from './images.page.tsx';
+import { showLegalNotice } from './legal-notice.page.tsx';
 import { draftForm, moveForm, showEditor } from './outline.page.tsx';
 import { type PageLayout, showPage, showTerritories } from './public.page.tsx';
 
@@ -31,7 +32,7 @@ export function programmePageRoute(layout: PageLayout): Route {
 export const pagesRoutes: readonly Route[] = [
   at('GET', '/', everybody(), showPage('home'), { steady: 'for a minute' }),
   at('GET', '/territoire', everybody(), showPage('territory'), steady),
-  at('GET', '/mentions-legales', everybody(), showPage('legal'), steady),
+  at('GET', '/mentions-legales', everybody(), showLegalNotice, steady),
   at('GET', '/confidentialite', everybody(), showPage('privacy'), steady),
   at('GET', '/territoires', everybody(), showTerritories, steady),
   at('GET', '/images/:hash', everybody(), showPageImage),
