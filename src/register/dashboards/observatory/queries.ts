@@ -20,7 +20,7 @@ import { type ActorFilters, countFilters, everyActor } from '../../model/filters
 import { withoutLocal } from '../../model/local-filter.rules.ts';
 import { townSide } from '../../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../../places/local-rows.queries.ts';
-import { type CompanyLink, type Observatory, observe, usualSince } from './rules.ts';
+import { type CompanyLink, type Observatory, observe, type UnrecordedOutcomes, usualSince } from './rules.ts';
 import { unrecordedOutcomes } from './unrecorded.queries.ts';
 
 async function readLinks(ctx: Reader, those: Those): Promise<readonly CompanyLink[]> {
@@ -81,7 +81,22 @@ const lastResult = memoize(
   (_actors: readonly MeasuredActor[]): { inputs?: unknown[]; value?: Observatory } => ({}),
 );
 
-/** From public organisations, links and figures only. */
+/** A few companies are judged with the whole directory, or the answer would show what a private column says of them. */
+async function unrecordedFor(
+  ctx: Reader,
+  day: string,
+  isFiltered: boolean,
+  since: number,
+): Promise<UnrecordedOutcomes> {
+  const found = await unrecordedOutcomes(ctx);
+  const { places, ...inTerritory } = ctx;
+  const isPart = isFiltered || Boolean(places) || since > usualSince(day);
+  if (!isPart || found.ids.length === 0) return found;
+  const whole = await readObservatory(inTerritory, day, { since: Math.min(since, usualSince(day)) });
+  return { ids: [], unlisted: found.unlisted, isWholeLacking: whole.lacksOutcomes };
+}
+
+/** It counts public organisations, links and figures only. */
 export async function readObservatory(
   reader: Reader,
   day: string,
@@ -91,14 +106,14 @@ export async function readObservatory(
   }: { readonly filters?: ActorFilters; readonly since?: number | undefined } = {},
 ): Promise<Observatory> {
   const ctx = publicReader(reader);
+  const others = withoutLocal(filters);
   const [directory, perimeter, links, sites, unrecorded] = await Promise.all([
     measuredActors(ctx),
     countedPerimeter(ctx),
     companyLinks(ctx),
     endedSites(ctx),
-    unrecordedOutcomes(ctx),
+    unrecordedFor(ctx, day, countFilters(others) > 0, since),
   ]);
-  const others = withoutLocal(filters);
   const organisations = countFilters(others) === 0 ? directory : await measuredActors(ctx, others);
   const inputs = [directory, perimeter, links, sites, day, since, JSON.stringify(unrecorded)];
   const last = lastResult(organisations);

@@ -33,6 +33,8 @@ export interface UnrecordedOutcomes {
   readonly ids: readonly string[];
   /** The founding year of each one that the directory lacks, if it is known. */
   readonly unlisted: readonly (number | null)[];
+  /** For a part of the directory: the whole of it has too many. */
+  readonly isWholeLacking?: boolean;
 }
 
 export interface ObservatoryData {
@@ -205,6 +207,7 @@ function outcomeOf(
 
 /** Up to one company in twenty moves a rate by five points at most. */
 function lacksOutcomes({ unrecorded, since }: ObservatoryData, outcomes: Observatory['outcomes']): boolean {
+  if (unrecorded.isWholeLacking) return true;
   const ended = new Set(unrecorded.ids);
   const misplaced = outcomes.actives.filter((id) => ended.has(id)).length;
   const absent = unrecorded.unlisted.filter((year) => year === null || year >= since).length;
