@@ -151,7 +151,6 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     await page.keyboard.press('Control+v');
     await says(countsText({ edited }, 'fr'));
   };
-  // The file's other columns became private ones, and come first.
   const { columns } = await (await page.request.get('/territoire/acteurs/lignes.json')).json();
   const dues = columns.findIndex(({ head }) => head === 'Cotisation');
   await paste(dues, (rank) => `${500 + rank}\tClaire`, 60);

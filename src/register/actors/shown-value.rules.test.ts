@@ -41,6 +41,11 @@ test('then the mark, whatever the dates', () => {
   assert.deepEqual(shownOf([inferred, press]), ['B', 'mark']);
 });
 
+test('an inferred layer gives way for its mark, and no merge is named', () => {
+  const inferred = value('layer', 'software', { mark: 'I' });
+  assert.deepEqual(shownOf([inferred, value('layer', 'hardware')]), ['hardware', 'mark']);
+});
+
 test('then the most recent reading, then the first entered', () => {
   assert.deepEqual(shownOf([value('name', 'A'), value('name', 'B', { readOn: '2026-02-01' })]), [
     'B',

@@ -50,7 +50,7 @@ export function shownValue<V extends FieldValue>(
   const better =
     first.field === 'name' && ordered.find(({ content }) => isBetterName(content, first.content));
   if (better) return { value: better, because: 'agreed' };
-  if (mergeOrder(rival) !== mergeOrder(first)) return { value: first, because: 'kept' };
+  if (rival.mergedFrom && mergeOrder(rival) !== mergeOrder(first)) return { value: first, because: 'kept' };
   if (rival.mark !== first.mark) return { value: first, because: 'mark' };
   return { value: first, because: rival.readOn !== first.readOn ? 'latest' : 'first' };
 }

@@ -31,7 +31,8 @@ async function load(visit: Visit): Promise<Proposal> {
   const { ctx } = found(mayFillLayers(visit) ? visit : null);
   const choices = await readTagChoices(ctx);
   const companies = await companiesWithoutLayer(ctx, choices);
-  return { companies, uses: tagUses(companies, choices), inferred: (await inferredValues(ctx)).length };
+  const inferred = (await inferredValues(ctx)).filter((one) => one.isListed).length;
+  return { companies, uses: tagUses(companies, choices), inferred };
 }
 
 function fieldName({ key }: TagUse): string {

@@ -22,11 +22,13 @@ export interface InferredValue {
   readonly id: string;
   readonly actorId: string;
   readonly layer: Layer;
+  readonly isListed: boolean;
 }
 
 /** The layers drawn from tags that stand, shown or not. */
 export async function inferredValues(ctx: Reader): Promise<InferredValue[]> {
-  const { rows } = await sql<InferredValue>`select id, actor_id as "actorId", content #>> '{}' as layer
+  const { rows } = await sql<InferredValue>`select id, actor_id as "actorId", content #>> '{}' as layer,
+      (select state = 'listed' from register.actor where id = v.actor_id) as "isListed"
     from register.standing_value as v where ${isInferredLayer('v')} and ${ownedActor(ctx, 'actor_id')}`.execute(
     ctx.db,
   );

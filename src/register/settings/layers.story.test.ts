@@ -65,6 +65,7 @@ onPeople('an inferred layer confirms no profile, and lets its import be undone',
   assert.equal(await lastConfirmed(world.ctx, 'alvea'), confirmed);
   await undo(later, imported);
   assert.deepEqual(await storedRows(world, 'register.actor', { state: 'listed' }), []);
+  assert.equal((await later.get(layersPath)).root.querySelector('form[action$="/retrait"]'), null);
 });
 
 onPeople('an imported layer prevails over an inferred one, also from a merged profile', async (world) => {
