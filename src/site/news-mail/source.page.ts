@@ -9,8 +9,8 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { NewsSource } from '#people/public.ts';
 import { identityOf, sitePath, siteState } from '../core/site.queries.ts';
 import { listPosts } from '../posts/queries.ts';
-import { newsMailWords } from './messages.ts';
 import { readCards } from './cards.component.ts';
+import { newsMailWords } from './messages.ts';
 
 /** Of posts, and of events. */
 const itemsMax = 8;

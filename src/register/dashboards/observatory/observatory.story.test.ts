@@ -188,19 +188,27 @@ onPeople('there is no survival rate while closures or acquisitions lack their da
   assert.partialDeepStrictEqual(await observed(world), { creees: 4, actives: 1, rachetees: 1, fermees: 2 });
 });
 
-onPeople('narrowing the dashboard does not show which company a private column calls bought', async (world) => {
-  const lead = await leadInGrenoble(world);
-  const others = Array.from({ length: 20 }, (_, at) => `Atelier ${100 + at};Grenoble;2019;En activité;`);
-  const list = [
-    'Startup;Ville;Année de création;Statut;Date de cessation',
-    ...others,
-    'Uriagel;Eybens;2019;Liquidée;14/03/2024',
-    'Rachaline;Eybens;2025;Rachetée;',
-  ].join('\n');
-  (await confirmImport(lead, await previewed(lead, list, 'liste.csv', { visibility: 'public' }))).withStatus(200);
-  const active = async (query: string) => (await observed(world, query))['actives'];
-  assert.deepEqual([await active(''), await active('depuis=2025'), await active('commune=38158')], [21, 1, 1]);
-});
+onPeople(
+  'narrowing the dashboard does not show which company a private column calls bought',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const others = Array.from({ length: 20 }, (_, at) => `Atelier ${100 + at};Grenoble;2019;En activité;`);
+    const list = [
+      'Startup;Ville;Année de création;Statut;Date de cessation',
+      ...others,
+      'Uriagel;Eybens;2019;Liquidée;14/03/2024',
+      'Rachaline;Eybens;2025;Rachetée;',
+    ].join('\n');
+    (
+      await confirmImport(lead, await previewed(lead, list, 'liste.csv', { visibility: 'public' }))
+    ).withStatus(200);
+    const active = async (query: string) => (await observed(world, query))['actives'];
+    assert.deepEqual(
+      [await active(''), await active('depuis=2025'), await active('commune=38158')],
+      [21, 1, 1],
+    );
+  },
+);
 
 onPeople('a laboratory and the network add the public totals that companies’ pages give', async (world) => {
   const [lead, visitor] = [await leadInGrenoble(world), world.visitor()];
