@@ -107,17 +107,23 @@ type ActorRow = Omit<IndexedActor, 'reasons'> & Readonly<Record<'city' | 'countr
 async function readWhole(ctx: Reader, sectors: SectorNames): Promise<SearchIndex> {
   const index = createSearchIndex();
   const size = ctx.giveWay ? backgroundRows : batchRows;
-  const additions = await readAdditions(ctx, sectors);
-  let after = { sortName: '', rank: -1 };
-  for (;;) {
+  const readAfter = async (after: Pick<ActorRow, 'sortName' | 'rank'>): Promise<ActorRow[]> => {
     await ctx.giveWay?.();
     const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
       where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${size}`.execute(ctx.db);
-    index.put(completed(rows, additions));
-    const last = rows.at(-1);
-    if (last === undefined || rows.length < size) break;
-    after = last;
+    return rows;
+  };
+  const additions = await readAdditions(ctx, sectors);
+  const put = async (batch: readonly ActorRow[]): Promise<void> => {
+    // The next batch's statement leaves first, so that the database works meanwhile.
+    await setImmediate();
+    index.put(completed(batch, additions));
+  };
+  let rows = await readAfter({ sortName: '', rank: -1 });
+  while (rows.length > 0) {
+    const last = rows[size - 1];
+    [rows] = await Promise.all([last ? readAfter(last) : [], put(rows)]);
   }
   await runStepsWithPauses(index.settle());
   return index;
