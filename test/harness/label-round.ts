@@ -1,9 +1,9 @@
 // A round of the call that has three labels and rules for each, played through its forms by the example's people.
 import { readFileSync } from 'node:fs';
 import { meetingWords } from '#jury/meetings/messages.ts';
-import { juryWords } from '#jury/panels/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { stepPath } from '#label/candidatures/selection.component.ts';
+import { outsideAdviceWords } from '#label/core/outside-advice.messages.ts';
 import { selectionStepNames } from '#label/core/selection.messages.ts';
 import { filingWords } from '#label/filing/messages.ts';
 import type { AdviceOutcome } from '#label/model/advice.rules.ts';
@@ -80,7 +80,7 @@ export async function recordOpinions(
   office: Visitor,
   opinions: readonly (readonly [Applicant, AdviceOutcome, string])[],
 ): Promise<void> {
-  const meeting = await office.follow(await office.get(session), juryWords.meeting);
+  const meeting = await office.follow(await office.get(session), outsideAdviceWords.meeting);
   const answers = opinions.flatMap(([{ id }, outcome, reasons]) => [
     [`advice-${id}`, outcome],
     [`reasons-${id}`, reasons],

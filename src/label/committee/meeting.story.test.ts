@@ -41,7 +41,7 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
   const lille = exampleId('candidature/lille');
   assert.equal((await storedRows(world, 'label.assignment', { candidature_id: lille })).length, 3);
 
-  const meeting = await office.follow(await office.get(session), juryWords.meeting);
+  const meeting = await office.follow(await office.get(session), outsideAdviceWords.meeting);
   meeting.lacks(outsideAdviceWords.notAllowed);
   meeting.shows(outsideAdviceWords.meetingReasons);
   (await office.get('/instruction/lille/avis')).shows(outsideAdviceRefusals.NOT_NOW);

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { completenessWords } from '#intake/completeness/messages.ts';
 import { meetingWords } from '#jury/meetings/messages.ts';
-import { juryWords } from '#jury/panels/messages.ts';
 import { rankingWords } from '#jury/ranking/messages.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -14,6 +13,7 @@ import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { selectionLinkWords, selectionStepNames as steps } from '../core/selection.messages.ts';
 import {
   decisionWords,
@@ -119,7 +119,7 @@ story(
     const ranks = (await exported(office, await office.get(ranking))).map((row) => row[rankingWords.rank.fr]);
     assert.deepEqual(ranks, ['1', '1', '3']);
 
-    const meeting = await office.follow(await office.get(session), juryWords.meeting);
+    const meeting = await office.follow(await office.get(session), outsideAdviceWords.meeting);
     await office.send(meeting.form(meetingWords.save), {
       present: [expertId(2), expertId(4)],
       ...Object.fromEntries(['lille', 'douai'].map((slug) => [`advice-${idOf(slug)}`, 'favourable'])),

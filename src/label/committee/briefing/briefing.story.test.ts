@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { meetingWords } from '#jury/meetings/messages.ts';
-import { juryWords } from '#jury/panels/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import {
   constitute,
@@ -28,6 +27,7 @@ import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { briefingWaits, briefingWords as w } from '../../core/briefing.messages.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
+import { outsideAdviceWords } from '../../core/outside-advice.messages.ts';
 import { briefingPath } from '../../jury/session-slug.rules.ts';
 
 function slugsIn(page: SeenPage): string[] {
@@ -85,7 +85,7 @@ story('an expert reads the briefing once the reviews are in, without their confl
     assert.doesNotMatch(pdfText(pdf), /Dossier 3|Expert 4/);
   }
 
-  const meeting = await office.follow(await office.get(`/jury/${jurySlug}`), juryWords.meeting);
+  const meeting = await office.follow(await office.get(`/jury/${jurySlug}`), outsideAdviceWords.meeting);
   meeting.shows(w.score.fr('2,5', 5, 2));
   const whole = await office.follow(meeting, w.title);
   assert.deepEqual(slugsIn(whole), [3, 2, 1].map(dossierSlug));
