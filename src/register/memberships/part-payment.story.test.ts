@@ -9,8 +9,8 @@ import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { memberWords } from './messages.ts';
-import { membershipYear } from './queries.ts';
-import { membersPath } from './rules.ts';
+import { membershipYear, readMemberships } from './queries.ts';
+import { duplicatesIfMerged, membersPath } from './rules.ts';
 
 onPeople(
   'dues that are paid in part show the rest in the list, the receipt and the reminder',
@@ -32,6 +32,8 @@ onPeople(
       (await team.get(membersPath)).root.querySelector('.list tbody tr')?.text ?? '',
       /600.*250.*350/s,
     );
+    await api.done('PATCH', path, { name: 'Karim Belval' });
+    assert.match((await team.get(`/territoire/personnes/${id}`)).text, /250.*350/s);
     const [row] = await exported(team, await team.get(`${membersPath}?paiement=non`));
     assert.deepEqual(
       Object.values(row ?? {})
@@ -72,3 +74,17 @@ onPeople(
     await storedRow(world, 'register.dues_receipt', { number: 2, cents: 60_000 });
   },
 );
+
+onPeople('a merge keeps the membership that is paid in part', async (world) => {
+  const api = await apiAs(world, 'territory-lead');
+  for (const [name, partPaidCents] of [
+    ['Arvelle', null],
+    ['Corvane', 25_000],
+  ] as const) {
+    const { id: actorId } = await api.done('POST', '/actors', { name, kind: 'startup' });
+    await api.done('POST', '/memberships', { actorId, year: 2026, duesCents: 60_000, partPaidCents });
+  }
+  assert.partialDeepStrictEqual(duplicatesIfMerged(await readMemberships(world.ctx)), [
+    { organisation: 'Arvelle' },
+  ]);
+});

@@ -142,14 +142,20 @@ export function placeMembership<Values extends MembershipValues>(
   return isSameMember(before, kept) && !takesAddress ? { values: kept, holder } : null;
 }
 
+function byPartPaid(a: Membership, b: Membership): number {
+  return Number((b.partPaidCents ?? 0n) - (a.partPaidCents ?? 0n));
+}
+
 /**
  * Without the duplicates that a merge leaves: a company owes its dues once a year. Of its memberships of one year, those that are
- * paid count, or else the first.
+ * paid count, or else the one with the largest part payment, or else the first.
  */
 export function withoutDuplicates(all: readonly Membership[]): Membership[] {
   const groups = Map.groupBy(all, ({ id, actorId, year }) => `${actorId ?? id} ${year}`);
   const firstUnpaid = new Set(
-    [...groups.values()].flatMap((rows) => (rows.some((row) => row.paid) ? [] : rows.slice(0, 1))),
+    [...groups.values()].flatMap((rows) =>
+      rows.some((row) => row.paid) ? [] : rows.toSorted(byPartPaid).slice(0, 1),
+    ),
   );
   return all.filter((row) => row.paid || firstUnpaid.has(row));
 }
@@ -160,7 +166,7 @@ export function duplicatesAmong(all: readonly Membership[]): Membership[] {
   return all.filter((row) => !kept.has(row));
 }
 
-/** Of two organisations' memberships, those that merging them would turn into duplicates. The one recorded first is kept. */
+/** Of two organisations' memberships, those that merging them would turn into duplicates. They are taken in the order in which they were recorded. */
 export function duplicatesIfMerged(ofBoth: readonly Membership[]): Membership[] {
   const merged = withoutDuplicates(ofBoth).map((row) => ({ ...row, actorId: 'merged' }));
   return duplicatesAmong(merged.sort((a, b) => (a.id < b.id ? -1 : 1)));

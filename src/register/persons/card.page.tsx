@@ -18,6 +18,7 @@ import { isTeam } from '../contacts/forms.page.tsx';
 import { contactWords } from '../contacts/messages.ts';
 import { addressQuestionsPath, personPath, personsPath } from '../contacts/paths.rules.ts';
 import type { Contact } from '../contacts/queries.ts';
+import { balanceText } from '../memberships/offer.rules.ts';
 import { membersPath } from '../memberships/rules.ts';
 import { SentCopies } from '../panel/sent-copies.component.tsx';
 import { setMailStatus } from './actions.ts';
@@ -182,7 +183,14 @@ function Dues({ visit, rows }: Rows<PersonDues>): VNode {
           num: true,
           cell: ({ cents }) => (cents === null ? w.unknown : formatAmount(cents, visit.lang)),
         },
-        { head: w.state, cell: ({ cents, paid }) => (cents === 0n ? w.free : w[paid ? 'paid' : 'unpaid']) },
+        {
+          head: w.state,
+          cell: ({ cents, paid, partPaidCents }) => {
+            if (cents === 0n) return w.free;
+            if (paid || !partPaidCents) return w[paid ? 'paid' : 'unpaid'];
+            return balanceText({ duesCents: cents, paid, partPaidCents }, visit.lang);
+          },
+        },
       ]}
     />
   );

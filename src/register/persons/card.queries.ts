@@ -23,6 +23,7 @@ export interface PersonDues {
   readonly member: string | null;
   readonly cents: Cents | null;
   readonly paid: boolean;
+  readonly partPaidCents: Cents | null;
 }
 
 /** These memberships, and those of these organisations. */
@@ -32,7 +33,8 @@ export async function readDues(
   actorIds: readonly string[],
 ): Promise<PersonDues[]> {
   const { rows } = await sql<PersonDues>`
-    select m.id, year, coalesce(a.name, m.organisation, m.name) as member, dues_cents as cents, paid
+    select m.id, year, coalesce(a.name, m.organisation, m.name) as member, dues_cents as cents, paid,
+      part_paid_cents as "partPaidCents"
     from register.membership as m left join register.actor as a on a.id = m.actor_id
     where ${owned(ctx, 'm')} and m.deleted_at is null and (m.id = any(${ids}::uuid[]) or m.actor_id = any(${actorIds}::uuid[]))
     order by year desc, m.id`.execute(ctx.db);
