@@ -188,7 +188,7 @@ CREATE TABLE people.mail_refusal (
   import_id uuid,
   PRIMARY KEY (organisation_id, address_hash, status),
   FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),
-  CHECK (source IN ('team', 'import', 'api', 'mail_server')),
+  CHECK (source IN ('person', 'team', 'import', 'api', 'mail_server')),
   CHECK (status IN ('objected', 'dead'))
 );
 CREATE INDEX mail_refusal_mailbox ON people.mail_refusal (mailbox_hash);

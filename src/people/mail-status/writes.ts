@@ -63,10 +63,19 @@ export async function removeMailRefusals(
   return Number(numAffectedRows);
 }
 
-/** The owner of this address has just confirmed that they want the organisation's mailings. */
+/**
+ * The owner of this address has just confirmed that they want the organisation's mailings. Their unsubscription held for the whole
+ * instance, so it stays as an objection for the other territories.
+ */
 export async function liftRefusals(tx: Tx, organisationId: string, email: string): Promise<void> {
   const address = hashedAddress(email);
-  await sql`delete from people.unsubscription where mailbox_hash = ${address.mailboxHash}`.execute(tx);
+  const { rows } = await sql<{ at: Date }>`
+    delete from people.unsubscription where mailbox_hash = ${address.mailboxHash} returning at`.execute(tx);
+  for (const { at } of rows)
+    await sql`insert into people.mail_refusal (organisation_id, address_hash, status, mailbox_hash, since, source)
+      select id, ${address.addressHash}, 'objected', ${address.mailboxHash}, ${civilDay(at)}::date, 'person'
+      from people.organisation where kind = 'territory' and id <> ${organisationId}
+      on conflict (organisation_id, address_hash, status) do update set import_id = null`.execute(tx);
   await sql`update people.address_change set own_unsubscription = false
     where state = 'asked' and mailbox_hash = ${address.mailboxHash}`.execute(tx);
   await removeMailRefusals(tx, organisationId, [address]);

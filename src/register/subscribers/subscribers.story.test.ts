@@ -10,6 +10,7 @@ import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { askToJoin, confirmAddress, join, subscriberLinks } from '../../../test/harness/subscriber-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
+import { territoryLead } from '../../../test/harness/territories.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { subscribeRefusals, subscribeWords as w } from './messages.ts';
@@ -74,6 +75,16 @@ onPeople('the holder of a personal link who unsubscribed can subscribe again', a
   const person = world.visitor();
   (await person.send((await person.get(path)).form(w.subscribeAgain))).shows(w.subscribed);
   assert.deepEqual(await storedRows(world, 'people.mail_refusal'), []);
+});
+
+onPeople('subscribing to one territory leaves an unsubscription in force for the others', async (world) => {
+  await territoryLead(world, 'Armor fictif', 'armor@exemple.invalid');
+  const id = String((await storedRow(world, 'people.organisation', { name: 'Armor fictif' }))['id']);
+  const own = await join(world, { email: ines });
+  await world.visitor().send(own.form(w.confirmLeave));
+  (await join(world, { email: ines })).shows(w.subscribed);
+  const statuses = await mailStatusesOf({ db: world.ctx.db, territory: { id } }, [ines]);
+  assert.deepEqual(statuses.get(ines), { status: 'objected', since: '2026-11-23', source: 'person' });
 });
 
 onPeople('a stranger’s requests change nothing, are limited, and expire like subscribers', async (world) => {
