@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { countSubscribers } from '#register/public.ts';
+import { finishRestore } from '#site/restore/finish.actions.ts';
+import { readObligations } from '#site/restore/queries.ts';
+import { neverRestored } from '#site/restore/rules.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
 import { previewAnnouncement, startExternal } from '../../../test/harness/support-steps.ts';
@@ -50,5 +53,11 @@ onPeople('people support in their own name, and are counted once and never named
     (await previewAnnouncement(lead, dossier, { takesPersonal: false })).form(campaignWords.publish),
   );
   (await visitor.get(`${dossier}/soutien-personnel`)).shows(w.closed);
+  assert.equal(await count(), 2);
+
+  // The backup was taken before Léo withdrew.
+  const found = [{ ...(await readObligations(world.ctx, neverRestored)), at: 0, seq: 1 }];
+  await sqlOn(world, 'update label.announcement set personal_supporters = 3');
+  await finishRestore(world.ctx, { backupAt: world.ctx.now(), seq: 0, found, mode: 'live' });
   assert.equal(await count(), 2);
 });

@@ -8,6 +8,7 @@ import { hiddenSupporters } from './listing.actions.ts';
 import { copyTopic, letterTopic } from './mail-topic.queries.ts';
 import { deleteUnconfirmedOffers } from './offers/actions.ts';
 import { offerWords } from './offers/messages.ts';
+import { withdrawnSupports } from './offers/personal.actions.ts';
 import { offerLimits, offerLinkKind } from './offers/rules.ts';
 import { moveLetters } from './recipient.actions.ts';
 import { declinedRequests } from './refusals/actions.ts';
@@ -66,7 +67,7 @@ export const lettersData: DataDeclaration = {
   signedDocuments: { find: findSignedLetters, erase: eraseLetters },
   afterErasure: removeUnusedPdfs,
   followAddresses: moveLetters,
-  obligations: [erasedSignatories, hiddenSupporters, declinedRequests],
+  obligations: [erasedSignatories, hiddenSupporters, declinedRequests, withdrawnSupports],
   retention: [
     { name: 'letter-offers', run: deleteUnconfirmedOffers },
     { name: 'letter-files', run: deleteExpiredPdfs },

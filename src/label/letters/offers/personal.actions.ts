@@ -6,6 +6,7 @@ import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { changedRows, type Obligation } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -127,3 +128,18 @@ export function withdrawSupport(ctx: Ctx, support: PersonalSupport): Done {
     },
   });
 }
+
+/** A backup may count people who have withdrawn since. */
+export const withdrawnSupports: Obligation = {
+  name: 'label.announcement.personal_supporters',
+  kind: 'refusals',
+  rows: () => sql`select candidature_id as id, personal_supporters as count from label.announcement
+    where personal_supporters is not null`,
+  apply: (tx, rows) =>
+    changedRows(
+      tx,
+      sql`update label.announcement set personal_supporters = recorded.count
+        from jsonb_to_recordset(${rows}) as recorded (id uuid, count integer)
+        where candidature_id = recorded.id and personal_supporters > recorded.count`,
+    ),
+};
