@@ -49,10 +49,8 @@ export async function uploadPeople(
   const body = new FormData();
   for (const [name, value] of Object.entries({ ...fields, ...answers }))
     if (name !== 'files') body.append(name, value);
-  body.append(
-    'files',
-    new File([file], typeof file !== 'string' && file[0] === 0x50 ? 'liste.zip' : 'liste.csv'),
-  );
+  const isZip = typeof file !== 'string' && file[0] === 0x50 && file[1] === 0x4b;
+  body.append('files', new File([file], isZip ? 'liste.zip' : 'liste.csv'));
   return team.navigate(action, body);
 }
 

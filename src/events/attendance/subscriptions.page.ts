@@ -3,15 +3,16 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { agreedUnder } from '#kit/imports/mail-refusals/consent.ts';
 import { refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import { personOf } from '#kit/imports/person-columns.ts';
+import { isAnotherPerson } from '#kit/imports/person-names.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
-import { unsubscribedAmong } from '#people/public.ts';
+import { readLaterAddresses, unsubscribedAmong } from '#people/public.ts';
 import { type SubscriberValues, subscribedAmong } from '#register/public.ts';
 import type { ImportedRegistration } from '../registrations/rules.ts';
 import { attendanceWords } from './messages.ts';
 
 export type Attendee = ImportedRegistration & { readonly subscriber?: SubscriberValues };
 
-/** A file lifts no refusal. */
+/** A file lifts no refusal, and does not subscribe an address that its owner has replaced. */
 export async function withSubscriptions(
   ctx: Ctx,
   plan: ImportPlan<ImportedRegistration>,
@@ -42,6 +43,8 @@ export async function withSubscriptions(
     ...file.rows.flatMap((row) => refusalsOfRow(row.texts, file.choices.columns).map((one) => one.email)),
   ];
   for (const email of leftOut) agreeing.delete(email);
+  for (const [former, { name }] of await readLaterAddresses(ctx))
+    if (!isAnotherPerson(name, agreeing.get(former)?.name ?? null)) agreeing.delete(former);
   if (agreeing.size === 0) return plan;
   const items = plan.items.map((row): Attendee => {
     const subscriber = agreeing.get(row.email ?? '');

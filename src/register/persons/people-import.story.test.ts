@@ -4,11 +4,14 @@ import { nobody } from '#kit/context/viewer.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { erasePerson } from '#people/privacy/actions.ts';
 import { searchSubjects } from '#people/privacy/subject.queries.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
 import { listFixture } from '../../../test/harness/import-file.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { unsubscribeAddress } from '../../../test/harness/person-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { applyPreview, join, mailEverybody, uploadPeople } from '../../../test/harness/subscriber-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
@@ -192,3 +195,26 @@ onPeople(
     assert.deepEqual(await mailEverybody(world, team, 'Deux'), [at('a')]);
   },
 );
+
+onPeople('an attendee’s yes does not subscribe an address that she has replaced', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await join(world, { email: at('a'), firstName: 'Anne', lastName: 'Aubel' });
+  const { id } = await storedRow(world, table, {});
+  await saveForm(team, `${personsPath}/${id}/modifier`, { email: at('a2') });
+  const path = `/territoire/evenements/${await publishEvent(team, {})}/import`;
+  const file = `Nom;Email;Newsletter\nAnne Aubel;${at('a')};oui\n`;
+  assert.ok(await applyPreview(team, await uploadPeople(team, path, file)));
+  assert.deepEqual(await mailEverybody(world, team, 'Un'), [at('a2')]);
+});
+
+onPeople('an imported consent is kept for three years, even for somebody listed long ago', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const upload = async (agreed: string): Promise<unknown> =>
+    applyPreview(team, await uploadPeople(team, personPaths.import, `Email\n${at('a')}\n`, { agreed }));
+  await upload('unknown');
+  await sqlOn(world, `update ${table} set active_at = '2023-12-01'`);
+  await upload('site');
+  world.at('2026-12-15T12:00:00Z');
+  await runTask(world, 'retention.register.subscriber');
+  await storedRow(world, table, { consent_source: 'import' });
+});

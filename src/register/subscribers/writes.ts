@@ -43,6 +43,7 @@ export async function listedWhere(tx: Tx, which: RawBuilder<unknown>): Promise<S
   return rows;
 }
 
+/** A consent that is recorded for somebody who had none starts the retention period again. */
 async function upsertSubscribers(
   tx: Tx,
   territoryId: string,
@@ -50,7 +51,7 @@ async function upsertSubscribers(
   at: Date,
 ): Promise<void> {
   if (rows.length === 0) return;
-  await sql`insert into register.subscriber (id, territory_id, state, email, name, first_name, organisation, tags, lang,
+  await sql`insert into register.subscriber as held (id, territory_id, state, email, name, first_name, organisation, tags, lang,
       consent_source, consent_text, consented_on, created_at, active_at, imported)
     select id, ${territoryId}::uuid, 'listed', email, name, "firstName", organisation, tags, lang,
       consent ->> 'source', consent ->> 'text', (consent ->> 'on')::date, ${at}::timestamptz, ${at}::timestamptz, imported
@@ -58,9 +59,9 @@ async function upsertSubscribers(
       (id uuid, email text, name text, "firstName" text, organisation text, tags text[], lang text, consent jsonb, imported jsonb)
     on conflict (id) do update set email = excluded.email, name = excluded.name, first_name = excluded.first_name,
       organisation = excluded.organisation, tags = excluded.tags, lang = excluded.lang, consent_source = excluded.consent_source,
-      consent_text = excluded.consent_text, consented_on = excluded.consented_on, imported = excluded.imported`.execute(
-    tx,
-  );
+      consent_text = excluded.consent_text, consented_on = excluded.consented_on, imported = excluded.imported,
+      active_at = case when held.consent_source is null and excluded.consent_source is not null
+        then excluded.active_at else held.active_at end`.execute(tx);
 }
 
 /** For the team: adds these people, or replaces those who have their ids. It changes no address and lifts no refusal. */
