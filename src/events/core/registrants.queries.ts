@@ -20,7 +20,7 @@ interface Row {
 
 /** For a person's card, and for the search that finds it. */
 export const registrants: Registrants = {
-  rows: (territoryId) => sql`select r.id, r.email, r.name, r.organisation, r.attended
+  rows: (territoryId) => sql`select r.id, r.email, r.name, r.organisation, r.attended, r.xmin
     from events.registration as r join events.event as e on e.id = r.event_id
     where e.territory_id = ${territoryId} and r.state <> 'removed' and coalesce(r.email, r.name) is not null`,
   eventsOf: async ({ db }, ids) => {

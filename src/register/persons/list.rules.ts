@@ -16,9 +16,12 @@ export interface PersonRecord extends PersonRow {
   readonly firstName: string | null;
   readonly tags: readonly string[] | null;
   readonly consent: Consent | null;
+  /** Changes whenever the record is written. */
+  readonly version: bigint;
 }
 
-export interface ListedPerson extends Omit<PersonRecord, 'kind' | 'key' | 'year' | 'attended' | 'tags'> {
+export interface ListedPerson
+  extends Omit<PersonRecord, 'kind' | 'key' | 'year' | 'attended' | 'tags' | 'version'> {
   readonly kinds: readonly PersonRow['kind'][];
   readonly tags: readonly string[];
   readonly eventsAttended: number;

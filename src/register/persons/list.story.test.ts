@@ -3,7 +3,7 @@ import { invitationWords, mailingWords } from '#people/outbox/mailing.messages.t
 import { recipientsMax } from '#people/outbox/mailing.rules.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
-import { publishEvent } from '../../../test/harness/community-steps.ts';
+import { eraseAddress, publishEvent } from '../../../test/harness/community-steps.ts';
 import { rowNames } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -158,6 +158,29 @@ onPeople('an invitation goes once, and a list of registrants names who has not a
   again.shows(invitationWords.invited);
   assert.equal(again.root.querySelector('[name=subject]'), null);
   (await team.follow(again, invitationWords.inviteAgain)).form(mailingWords.send);
+});
+
+onPeople('the list follows a change to each kind of record, and to a contact’s company', async (world) => {
+  const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
+  const company = await api.done('POST', '/actors', { name: 'Arvelle', kind: 'startup' });
+  await api.done('POST', '/contacts', { actorId: company.id, ...karim });
+  const odile = { name: 'Odile Ancel', email: 'odile@courrier.invalid' };
+  const member = await api.done('POST', '/memberships', { year: 2024, ...odile });
+  const eventId = await publishEvent(team, {});
+  const guest = await api.done('POST', '/registrations', { eventId, ...sara });
+  await api.done('POST', '/mail-statuses', { email: 'ines@courrier.invalid', status: 'objected' });
+  assert.deepEqual(await names(team, 'destinataire=yes'), [karim.name]);
+
+  await add(team, { email: 'ines@courrier.invalid', lastName: 'Inès', consentText: 'Forum' });
+  assert.deepEqual(await names(team, 'envois=objected'), ['Inès']);
+  await api.done('PATCH', `/actors/${company.id}`, { name: 'Quinsol' });
+  assert.deepEqual(await names(team, 'q=quinsol'), [karim.name]);
+  await api.done('PATCH', `/memberships/${member.id}`, { year: 2026 });
+  assert.deepEqual(await names(team, 'destinataire=yes'), [karim.name, odile.name]);
+  await api.done('PATCH', `/registrations/${guest.id}`, { organisation: 'Corvane' });
+  assert.deepEqual(await names(team, 'q=corvane'), [sara.name]);
+  await eraseAddress(world, odile.email);
+  assert.deepEqual(await names(team), ['Inès', karim.name, sara.name]);
 });
 
 onPeople('the limit of a mailing counts only those whom it reaches', async (world) => {

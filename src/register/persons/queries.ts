@@ -19,12 +19,15 @@ export interface PersonEvent {
 
 /** The registrations, which are in a higher module. */
 export interface Registrants {
-  /** Selects the `id`, `email`, `name`, `organisation` and `attended` of each. */
+  /** Selects the `id`, `email`, `name`, `organisation`, `attended` and `xmin` of each. */
   rows(territoryId: RawBuilder<string>): RawBuilder<unknown>;
   eventsOf(ctx: Pick<Ctx, 'db'>, ids: readonly string[]): Promise<PersonEvent[]>;
 }
 
 type PersonReader = Reader & Pick<Ctx, 'areasOff'>;
+
+/** A hash of a row's id and of the transaction that last wrote it. */
+const rowVersion = sql`uuid_hash_extended(id, xmin::text::bigint)`;
 
 /** `key` is the address; without one, the row or its member. The columns after it are those of a `PersonRecord`. */
 export function personRows(ctx: PersonReader, registrants: Registrants): RawBuilder<unknown> {
@@ -32,16 +35,19 @@ export function personRows(ctx: PersonReader, registrants: Registrants): RawBuil
     select c.id, 'contact' as kind, c.email, coalesce(c.name, c.first_name) as name, coalesce(kept.name, a.name) as organisation,
       coalesce(c.email, c.id::text) as key,
       case when coalesce(kept.state, a.state) = 'listed' then coalesce(kept.id, a.id) end as actor_id,
-      null::int as year, false as attended, null::text as lang, c.first_name, null::jsonb as tags, null::jsonb as consent
+      null::int as year, false as attended, null::text as lang, c.first_name, null::jsonb as tags, null::jsonb as consent,
+      hashtextextended(concat_ws(' ', c.id, c.xmin, a.xmin, kept.xmin), 0) as version
     from register.contact as c join register.actor as a on a.id = c.actor_id
     left join register.actor as kept on kept.id = a.survivor_id where ${owned(ctx, 'a')} and c.deleted_at is null
-    union all select id, 'member', email, name, organisation, coalesce(email, holder::text), null, year, false, null, null, null, null
+    union all select id, 'member', email, name, organisation, coalesce(email, holder::text), null, year, false, null, null, null, null,
+      ${rowVersion}
     from register.membership
     where ${owned(ctx)} and deleted_at is null and coalesce(email, name) is not null and ${hasArea(ctx, 'members')}
     union all select id, 'subscriber', email, name, organisation, email, null, null, false, lang, first_name, to_jsonb(tags),
-      ${sql.raw(consentColumn)}
+      ${sql.raw(consentColumn)}, ${rowVersion}
     from register.subscriber where ${owned(ctx)} and state = 'listed'
-    union all select id, 'registrant', email, name, organisation, coalesce(email, id::text), null, null, attended, null, null, null, null
+    union all select id, 'registrant', email, name, organisation, coalesce(email, id::text), null, null, attended, null, null, null, null,
+      ${rowVersion}
     from (${registrants.rows(territoryOf(ctx))}) as registrant where ${hasArea(ctx, 'events')}) as person`;
 }
 
