@@ -60,14 +60,10 @@ function headings(fields: readonly Field[], values: object, lang: Lang): string[
 }
 
 /** The layer comes last in an export, after the columns of earlier releases. */
-function profileColumns(
-  profile: readonly Field[],
-  lang: Lang,
-  place: 'earlier' | 'last',
-): DataColumn<Answer>[] {
-  return profile
-    .filter(({ key }) => (key === 'layer') === (place === 'last'))
-    .map((one) => valueColumn(one, lang, true));
+function profileColumn(field: Field, lang: Lang): DataColumn<Answer> {
+  const column = valueColumn(field, lang, true);
+  const { key, exportName } = field;
+  return key === 'layer' && exportName ? { ...column, exportName: { ...exportName, isLast: true } } : column;
 }
 
 function tableColumn(field: Field, lang: Lang): DataColumn<Answer> {
@@ -148,7 +144,7 @@ export async function answerList(
             ...(row.logo ? [answerExportNames.fiche.values.logo[lang]] : []),
           ].join(', ') || null,
       },
-      ...profileColumns(profile, lang, 'earlier'),
+      ...profile.map((field) => profileColumn(field, lang)),
       {
         id: 'corrections',
         head: w.originals,
@@ -160,7 +156,6 @@ export async function answerList(
             .join(' | ') || null,
       },
       ...needFields.map((field) => ({ ...tableColumn(field, lang), exportName: field.exportName })),
-      ...profileColumns(profile, lang, 'last'),
     ],
     empty: { title: w.empty, text: w.emptyHint },
     actions: [{ path: `${path}/decision`, label: w.decide }],
