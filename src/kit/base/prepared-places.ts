@@ -25,6 +25,7 @@ export const partOfKey = {
   world: onePart,
   citiesAbroad: firstTwo,
   countryCentres: onePart,
+  statesAbroad: onePart,
 } as const;
 
 export type PlaceTable = keyof typeof partOfKey;
