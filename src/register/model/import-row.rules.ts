@@ -222,7 +222,7 @@ const refused: readonly RowCode[] = [
 ] satisfies RowFaultCode[];
 
 /** The only remarks that matter on a row which is not imported. */
-export const leftOutCodes: readonly RowCode[] = [...refused, ...held, 'MAY_BE_KNOWN'];
+export const leftOutCodes: readonly RowCode[] = [...refused, ...held, 'MAY_BE_KNOWN', 'MAIL_REFUSED'];
 
 export function isFault(remark: RowRemark): boolean {
   return refused.includes(remark.code);
