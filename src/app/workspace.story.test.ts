@@ -209,6 +209,8 @@ story('a write shows at once in the counts, figures and recent activity of its t
 story(
   'the menu costs one statement; its counts come apart, and read only the module that was written',
   async (world) => {
+    // The bar of the example's story has its own reads.
+    Object.assign(world.parts, { example: false });
     const lead = await world.enter('mandate/territory-lead');
     const member = await world.enter('mandate/council-member-7');
     await lead.get('/reglages');
