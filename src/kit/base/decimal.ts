@@ -102,6 +102,6 @@ export function unitPower(text: string): number | null {
 /** True when a heading or a cell names a currency other than the euro. */
 export function namesOtherCurrency(text: string): boolean {
   return /(?![€¤])\p{Sc}|\b[km]?(?:usd|gbp|chf|cad|jpy|cny|xpf|frf)\b|\b(?:dollars?|francs?|sterling|yens?)\b/iu.test(
-    text,
+    text.replaceAll('_', ' '),
   );
 }

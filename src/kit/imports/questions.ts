@@ -31,6 +31,8 @@ export interface ImportQuestion {
   readonly unasked?: string | undefined;
   /** For a question that came with `asksChangesField`: the answer of a form without that field. */
   readonly withoutChanges?: string | undefined;
+  /** For a suggestion that changed with `checksRowsField`: the answer of a form without that field. */
+  readonly withoutChecks?: string | undefined;
   /** The answer of a sent form that did not show this question. */
   readonly ifNotShown?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
@@ -59,6 +61,11 @@ export const asksAmountsField = 'asksAmounts';
 export const asksRefusalsField = 'asksRefusals';
 /** Sent by the forms that ask which list a file replaces, and about doubtful names, contradicting towns, closed companies and schools. */
 export const asksChangesField = 'asksChanges';
+/**
+ * Sent by the forms that check names, places, links and repeated rounds, and kept with the answers. A post without it gets the
+ * suggestions and the result of release 0.8.
+ */
+export const checksRowsField = 'checksRows';
 /** Sent by the form: the fields of the open questions that it showed. */
 export const shownField = 'shown';
 /** The option of a list that is not answered yet. */
@@ -117,6 +124,7 @@ export class Questions {
       this.#form?.text(asksAmountsField) === '' ? question.unasked : undefined,
       this.#form?.text(asksChangesField) === '' ? question.withoutChanges : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
+      this.#form?.text(checksRowsField) === '' ? question.withoutChecks : undefined,
       this.#form?.text(shownField).split(' ').includes(name) === false ? question.ifNotShown : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))

@@ -5,7 +5,7 @@ import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { reducedField } from '#kit/imports/guess.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import type { Ask } from '#kit/imports/questions.ts';
+import type { Ask, ImportQuestion } from '#kit/imports/questions.ts';
 import {
   type Choices,
   type ColumnChoice,
@@ -178,13 +178,20 @@ export const kindWords = {
   noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
 } as const;
 
-/** The kind of other rows says nothing of these. Where all of those are schools or the like, even a company is not assumed. */
-function suggestedDefault(nameHeading: string, cells: readonly string[]): string | undefined {
-  const named = [...new Set(cells)].map((cell) => readKind(cell) ?? suggestedKind(cell));
-  const known = named.filter(Boolean);
-  if (known.length === 0) return suggestedKind(nameHeading) || unknownSizeKind.code;
-  const hasCompanies = known.some((code) => companyKinds.some((kind) => code.startsWith(kind)));
-  return hasCompanies || known.length === named.length ? unknownSizeKind.code : undefined;
+/** The kind of other rows says nothing of these. Where over nine in ten of those are schools or the like, even a company is not assumed. */
+function suggestedDefault(
+  nameHeading: string,
+  cells: readonly string[],
+): Pick<ImportQuestion, 'suggested' | 'withoutChecks'> {
+  const kindByCell = new Map(
+    [...new Set(cells)].map((cell) => [cell, readKind(cell) ?? suggestedKind(cell)]),
+  );
+  const known = cells.flatMap((cell) => kindByCell.get(cell) || []);
+  if (known.length === 0) return { suggested: suggestedKind(nameHeading) || unknownSizeKind.code };
+  const companies = known.filter((code) => companyKinds.some((kind) => code.startsWith(kind)));
+  if (companies.length * 10 >= known.length || known.length === cells.length)
+    return { suggested: unknownSizeKind.code };
+  return companies.length > 0 ? { withoutChecks: unknownSizeKind.code } : {};
 }
 
 /** Asks for the kind of the rows that give none. */
@@ -202,7 +209,7 @@ function askKind(target: ImportTarget, columns: readonly ColumnChoice[], rows: S
       ...Object.entries(kinds).map(([value, label]) => ({ value, label })),
       { value: '', label: kindWords.noKind },
     ],
-    suggested: suggestedDefault(name?.heading ?? '', cells.slice(0, 1000)),
+    ...suggestedDefault(name?.heading ?? '', cells.slice(0, 1000)),
     released: '',
   });
 }

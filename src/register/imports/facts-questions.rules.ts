@@ -5,6 +5,7 @@ import { tidyValue } from '#kit/base/text.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
+import { checksRowsField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
@@ -34,7 +35,6 @@ import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
 import { columnsOf, locationReader } from './perimeter/questions.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import { withYear } from './proposals/figure-years.rules.ts';
-import { checksRowsField } from './proposals/row-checks.rules.ts';
 
 const words = {
   company: (name: string): Said => ({

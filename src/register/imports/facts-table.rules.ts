@@ -8,6 +8,7 @@ import { isPlaceholderDate } from '#kit/fields/cells.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
+import { checksRowsField } from '#kit/imports/questions.ts';
 import { type ChosenRow, cellWriter, rowFilter, splitNames } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
@@ -29,7 +30,6 @@ import {
 } from './facts-target.rules.ts';
 import type { RowLocation } from './perimeter/side.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
-import { checksRowsField } from './proposals/row-checks.rules.ts';
 import { earlierVersions } from './versions/replaced.rules.ts';
 
 export interface FileColumn {

@@ -23,6 +23,7 @@ import { type FactType, factKinds, factTypes, isAmount, measures } from '../figu
 import { isAboutBuyer, withBuyerColumns } from './facts/acquisitions.rules.ts';
 import {
   holdsDealAmounts,
+  mostPrecise,
   otherDateWords,
   withColumnsByValues,
   withDealColumns,
@@ -264,13 +265,14 @@ function dealDateColumn(
   rows: readonly SheetRow[],
 ): number {
   if (!fields.includes('value') || fields.includes('date') || fields.includes('year')) return -1;
-  const [only = -1, other] = headings.flatMap((heading, index) => {
-    const words = plainWords(heading);
+  const dates = headings.flatMap((heading, index) => {
+    const [words, cells] = [plainWords(heading), samplesOf(rows, index)];
     const isDeal = fields.includes('kind') || holdsDealAmounts(samplesOf(rows, fields.indexOf('value')));
     const mayBe = !otherDateWords.test(words) && (isDeal || dealDateWords.test(words));
-    return fields[index] === null && mayBe && mostly('date', samplesOf(rows, index)) ? index : [];
+    return fields[index] === null && mayBe && mostly('date', cells) ? { index, cells } : [];
   });
-  return other === undefined ? only : -1;
+  const [only, other] = mostPrecise(dates);
+  return only && !other ? only.index : -1;
 }
 
 /** An amount that is only another one converted goes, and so does a second column of stages. Two columns of one figure both stay, to be asked about. */

@@ -15,6 +15,7 @@ import {
   shownContent,
   shownValue,
 } from '../actors/values.rules.ts';
+import type { Counting } from '../core/counting.rules.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
 import { type ActorField, type FieldValue, isDenial, sourceKey } from '../model/actor-fields.rules.ts';
@@ -95,6 +96,8 @@ export interface ImportTerms {
   readonly doubtful?: ReadonlyMap<number, RowRemark>;
   /** The codes of the territory's places. */
   readonly perimeter?: readonly string[];
+  /** The team's choices of how an actor counts, by id, if the rows are checked. */
+  readonly countings?: ReadonlyMap<string, Counting> | undefined;
   /** The ids of the listed organisations that are no companies, if the file's links may be found by their acronyms. */
   readonly nonCompanies?: ReadonlySet<string> | undefined;
 }

@@ -16,9 +16,11 @@ import { isDomain } from '../model/taxonomy.rules.ts';
 import type { TableReader } from '../table/rows.queries.ts';
 import { identifyRows, type Ticked } from './batches/identify.queries.ts';
 import { plannedBatches } from './batches/plan-batch.queries.ts';
+import { townContext } from './facts/towns.queries.ts';
 import { withoutMatch } from './identity/remarks.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import type { ActorLines, ImportTerms, PlannedRow } from './plan-import.rules.ts';
+import { checksRows } from './proposals/row-checks.rules.ts';
 import type { ImportNow } from './queries.ts';
 
 export interface ImportPlan {
@@ -89,6 +91,7 @@ export async function planOfImport(
     perimeter,
     ...(await termsOf(ctx, chosen.columns, fields)),
     accepted: ticked.accepted,
+    countings: checksRows(chosen.columns) ? (await townContext(ctx)).countings : undefined,
     nonCompanies: chosen.columns.some(({ linkTargets }) => linkTargets)
       ? await nonCompanyIds(ctx)
       : undefined,

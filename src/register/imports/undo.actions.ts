@@ -23,6 +23,7 @@ import { revertChange } from '../table/undo.actions.ts';
 import { forgetPlan } from './batches/kept-plan.actions.ts';
 import { batchLimits } from './batches/limits.rules.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
+import { setLocalSites } from './facts/local-sites.actions.ts';
 import { restoreDroppedLinks } from './links/actions.ts';
 import { createdTargets } from './links/queries.ts';
 import { undoOwn } from './own.actions.ts';
@@ -117,6 +118,8 @@ export async function takeBack(
   await unlinkWithdrawnMembers(tx, ctx);
   const withOwnValues = await actorsOfRows(tx, held.id, sql`remarks @> '[{"code": "OWN_VALUE"}]'`);
   await step(shares.own, withOwnValues, (ids) => undoOwn(tx, ctx, held, ids, author));
+  const localSites = sql`outcome <> 'created' and remarks @> '[{"code": "LOCAL_SITE"}]'`;
+  await step(0, await actorsOfRows(tx, held.id, localSites), (ids) => setLocalSites(writer, ids, null));
   await restoreValues(tx, { ...by, importId: held.id });
   const touched = new Set<string>();
   let values = 0;

@@ -22,6 +22,7 @@ import { directoryBlock } from '../../data-blocks/blocks.component.ts';
 import { selectedFigureWords } from '../../table/visibility/figures.messages.ts';
 import { figureNames, observatoryWords } from './messages.ts';
 import { readObservatory } from './queries.ts';
+import { observatoryPath } from './rules.ts';
 
 const list = [
   'Nom;Type;Ville;Date de création;Effectif 2025;Issu de;Incubateur',
@@ -203,10 +204,9 @@ onPeople(
       await confirmImport(lead, await previewed(lead, list, 'liste.csv', { visibility: 'public' }))
     ).withStatus(200);
     const active = async (query: string) => (await observed(world, query))['actives'];
-    assert.deepEqual(
-      [await active(''), await active('depuis=2025'), await active('commune=38158')],
-      [21, 1, 1],
-    );
+    assert.deepEqual([await active(''), await active('depuis=2025')], [21, 1]);
+    const inEybens = await world.visitor().get(`${observatoryPath}/actives?commune=38158`);
+    assert.ok(inEybens.root.querySelector('main a[href*="rachaline"]'));
   },
 );
 

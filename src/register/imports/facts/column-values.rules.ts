@@ -23,6 +23,12 @@ function isMoney(cell: string): boolean {
   return /[\p{L}\p{Sc}]/u.test(cell) && readMoney(cell, { power: 0, mark: '.' }).ok;
 }
 
+/** Whether many numbers all lie between 0 and 1. Rounds in millions would sometimes be larger. */
+function holdsShares(cells: readonly string[]): boolean {
+  const numbers = cells.filter((cell) => /\d/.test(cell));
+  return numbers.length >= 5 && numbers.every((cell) => /^(?:0(?:[.,]\d+)?|1(?:[.,]0+)?)$/.test(cell));
+}
+
 /** More than dues or a ticket, in cents. */
 const dealMin = 2_000_000n;
 
@@ -42,6 +48,14 @@ export function holdsDealAmounts(cells: readonly string[], min = dealMin): boole
 const amountWords = /\b(?:montants?|amounts?|sommes?|prix|price|levee?s?|raised|invested)\b/;
 export const otherDateWords =
   /\b(?:crea|cree|found|fond(?!s\b)|immatricul|incorpor|launch|lancement|ferm|cessation|naissance|modif|updat|maj|mise a jour|contact|rdv|relance|adhesion|saisi|ajout|added|source)/;
+
+/** Among columns of dates: of a day, its month and its quarter, the day is taken. */
+export function mostPrecise<Column extends { readonly cells: readonly string[] }>(
+  dates: readonly Column[],
+): readonly Column[] {
+  const days = dates.filter(({ cells }) => !most(cells, (cell) => /^\d{4}-(?:\d\d|[QT]\d)$/.test(cell)));
+  return days.length > 0 ? days : dates;
+}
 
 /** One column of large amounts beside a column of dates is a list of deals, whatever their headings. So is a buyer beside a date. */
 export function withDealColumns(
@@ -65,9 +79,7 @@ export function withDealColumns(
     ({ words, cells }) =>
       !otherDateWords.test(words) && cells.length * 2 > rows.length && mostly('date', cells),
   );
-  // Of a day and its month, the day is taken.
-  const days = dates.filter(({ cells }) => !most(cells, (cell) => /^\d{4}-\d\d$/.test(cell)));
-  const [date, otherDate] = days.length > 0 ? days : dates;
+  const [date, otherDate] = mostPrecise(dates);
   const isDated = ['date', 'year', 'month'].some((name) => fields.includes(name));
   if (!isDated && (!date || otherDate)) return fields;
   const [amount, otherAmount] = free.filter(({ heading, words, cells }) => {
@@ -126,9 +138,8 @@ export function withColumnsByValues(
     if (fields.includes('round') || otherAmountWords.test(plainWords(heading)) || namesRunningTotal(heading))
       return false;
     if (most(cells, isMoney)) return hasStages || fields.includes('date') || fields.includes('month');
-    return (
-      hasStages && isDated && mostly('number', cells) && cells.some((cell) => /^\d+[.,]\d\d?$/.test(cell))
-    );
+    const hasDecimals = mostly('number', cells) && cells.some((cell) => /^\d+[.,]\d\d?$/.test(cell));
+    return hasStages && isDated && hasDecimals && !holdsShares(cells);
   });
   if (fields.includes('value') || fields.includes('round')) {
     // Of the lead investor and all the investors, the longer list is taken.

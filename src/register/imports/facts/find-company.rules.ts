@@ -99,9 +99,15 @@ function findCompany(
     : 'SIREN_DIFFERS';
 }
 
+/** Six words or more, half of them in small letters. A laboratory may have such a name, but hardly a company. */
+function isPhrase(name: string): boolean {
+  const words = name.split(' ').filter((word) => /\p{L}/u.test(word));
+  return words.length >= 6 && words.filter((word) => /^\p{Ll}/u.test(word)).length * 2 >= words.length;
+}
+
 /** Unlike a name that only looks like a person's, such a cell creates no company. */
 export function namesNoCompany(name: string, siren: string): boolean {
-  return sirenIn(siren) === null && (isSentence(name) || isNotName(name));
+  return sirenIn(siren) === null && (isSentence(name) || isPhrase(name) || isNotName(name));
 }
 
 export function companyOfRow(

@@ -2,14 +2,16 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
+import { checksRowsField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
 import { isAcronymOf, type KnownActor } from '../../actors/known-actor.rules.ts';
 import type { RowSide } from '../perimeter/side.rules.ts';
-import { checksRowsField } from '../proposals/row-checks.rules.ts';
 import type { RowCompany } from './row-company.rules.ts';
 
 export const newCompaniesField = 'newCompanies';
+/** Set among the answers when nobody chose the one under `newCompaniesField`, which the list's next version must then not follow. */
+export const unchosenCompaniesField = 'newCompaniesUnchosen';
 /** The answer that a doubtful company is none of those listed. */
 export const anotherCompany = '+';
 /** The same, with the pair left for the inbox. */
@@ -82,11 +84,13 @@ export function narrowNewCompanies(
       label: words.question(count),
       hint: words.hint(examples.join(', ')),
     });
-    return {};
+    return { [unchosenCompaniesField]: '' };
   }
   questions.withdraw(newCompaniesField);
+  if (asked?.answer && (!asked.isSuggested || asked.answer === 'team'))
+    return { [newCompaniesField]: asked.answer };
   // Unlike a no, this lets the preview say that the rows are from elsewhere.
-  return { [newCompaniesField]: (!asked?.isSuggested && asked?.answer) || 'team' };
+  return { [newCompaniesField]: 'team', [unchosenCompaniesField]: 'yes' };
 }
 
 /** `isShown`: the page is about to show the question. Otherwise only a no is preselected, so that nobody is created unseen. */

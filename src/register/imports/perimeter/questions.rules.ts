@@ -6,6 +6,7 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { ImportQuestion } from '#kit/imports/questions.ts';
+import { checksRowsField } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { withoutNameLinks, withoutPageLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
@@ -22,7 +23,6 @@ import { asActorColumns } from '../facts/profile-fields.rules.ts';
 import { factsTarget } from '../facts-target.rules.ts';
 import { withPlaceRoles } from '../places/columns.rules.ts';
 import { rowPlace } from '../places/row.rules.ts';
-import { checksRowsField } from '../proposals/row-checks.rules.ts';
 import { cellsOf } from '../read-row.rules.ts';
 import {
   areasOf,
@@ -194,8 +194,9 @@ function suggestions(review: Review, { inside, outside, unread, none }: Sides, t
   );
   if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts || isChecked ? 'leave' : 'unknown' };
   const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);
-  // A round is no reason to list a company from elsewhere.
-  const elsewhere = isFacts && !isOwnList ? 'leave' : 'keep';
+  // A round is no reason to list a company from elsewhere, and nor is a list that places more rows outside than inside.
+  const isMostlyElsewhere = isChecked && outside.rows > Math.max(inside.rows, 1);
+  const elsewhere = (isFacts || isMostlyElsewhere) && !isOwnList ? 'leave' : 'keep';
   if (!isChecked || (isOwnList && isLocal))
     return { outside: elsewhere, noTown: isLocal ? 'local' : 'unknown' };
   if (isLocal && unread.unlisted === 0 && inside.rows >= none.rows)

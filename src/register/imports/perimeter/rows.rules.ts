@@ -57,12 +57,12 @@ function withoutPlace(row: MatchedRow['row']): MatchedRow['row'] {
 }
 
 /** Its town is the one inside. */
-function onBothSides(met: MatchedRow, isLocalSite: boolean): MatchedRow {
-  const { row, remarks, creates } = met;
+function onBothSides(met: MatchedRow, becomesLocalSite: boolean): MatchedRow {
+  const { row, remarks } = met;
   return {
     ...met,
     row: row.side === 'outside' ? withoutPlace(row) : row,
-    remarks: isLocalSite && creates !== 'no' ? [...remarks, { code: 'LOCAL_SITE' }] : remarks,
+    remarks: becomesLocalSite ? [...remarks, { code: 'LOCAL_SITE' }] : remarks,
   };
 }
 
@@ -80,7 +80,7 @@ export async function withLocalRows(
   { rows, repeated }: Pick<Matches, 'rows' | 'repeated'>,
   known: ActorIndex,
   chosen: LocalRows,
-  { columns, perimeter = [] }: ImportTerms,
+  { columns, perimeter = [], countings }: ImportTerms,
 ): Promise<LazySequence<MatchedRow>> {
   // Without a perimeter nobody is left out, so the rows need no further reading.
   if (perimeter.length === 0)
@@ -95,6 +95,12 @@ export async function withLocalRows(
   const places = perimeterOf(perimeter);
   const isLocal = (actor?: KnownActor): boolean =>
     actor?.state === 'listed' && townSide(actor, places) === 'inside';
+  // With the town inside, it would otherwise count in full.
+  const movesIn = ({ row }: MatchedRow, actor?: KnownActor): boolean =>
+    row.side === 'inside' &&
+    actor?.state === 'listed' &&
+    townSide(actor, places) === 'outside' &&
+    !countings?.has(actor.id);
   const isLeftOut = (actor = ''): boolean => leftOutAs(sides.get(actor), chosen) !== null;
   return rows.map((met): MatchedRow => {
     const { row, actor } = met;
@@ -109,7 +115,10 @@ export async function withLocalRows(
     for (const { toId, to } of met.links)
       if (isLeftOut(toId)) remarks.push({ code: 'LINK_UNKNOWN', text: to });
     const links = met.links.filter(({ toId }) => !isLeftOut(toId));
-    if (spread.has(actor)) return onBothSides({ ...met, links, remarks }, spread.get(actor) === 'local_site');
+    if (spread.has(actor)) {
+      const isNewHere = met.creates !== 'no' || movesIn(met, known.withId(actor));
+      return onBothSides({ ...met, links, remarks }, isNewHere && spread.get(actor) === 'local_site');
+    }
     if (row.side === 'outside' && isLocal(known.withId(actor)))
       return placedOutside({ ...met, links, remarks }, chosen);
     return { ...met, links, remarks: [...remarks, ...keptRemarks(met, side, chosen)] };

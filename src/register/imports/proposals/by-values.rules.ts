@@ -9,7 +9,7 @@ import { yearColumns } from './figure-years.rules.ts';
 import { formerNameColumns } from './former-names.rules.ts';
 import { foundingColumn } from './founding-column.rules.ts';
 import { websiteColumns } from './listing-links.rules.ts';
-import { raisedToDateColumn } from './raised-to-date.rules.ts';
+import { raisedToDateColumn, withoutUnknownCurrency } from './raised-to-date.rules.ts';
 import { type Changes, type Sample, sampleOf } from './samples.rules.ts';
 import { sectorColumns } from './sector-columns.rules.ts';
 import { summaryColumns } from './summary-columns.rules.ts';
@@ -40,6 +40,7 @@ export function fieldsByValues(
     (samples) => closingColumn(samples, rows),
     stageColumn,
     raisedToDateColumn,
+    withoutUnknownCurrency,
     (samples) => kindColumn(samples, known),
     (samples) => sectorColumns(samples, known),
     summaryColumns,

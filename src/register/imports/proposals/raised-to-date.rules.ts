@@ -1,4 +1,6 @@
 // Finds the column of all that each company has raised since it was founded.
+import { parseCountry } from '#kit/base/countries.ts';
+import { splitCurrency } from '#kit/base/currency.ts';
 import { namesOtherCurrency } from '#kit/base/decimal.ts';
 import { namesRunningTotal, yearsOfHeading } from '#kit/imports/periods.ts';
 import { readNumber } from '../../figures/read-number.rules.ts';
@@ -44,4 +46,15 @@ export function raisedToDateColumn(samples: readonly Sample[]): Changes {
     return (isTotal || isBesideLast || isFunding) && holdsEuros(sample);
   });
   return found ? [[found.index, raisedToDateField]] : [];
+}
+
+/** In a list of many countries, funds that name no currency are as likely to be dollars: they are not proposed as euros. */
+export function withoutUnknownCurrency(samples: readonly Sample[]): Changes {
+  const countries = samples.find(({ field }) => field === 'country')?.cells.map(parseCountry) ?? [];
+  if (new Set(countries).size < 3 || shareOf(countries, (code) => code && code !== 'FR') <= 0.5) return [];
+  const namesCurrency = (text: string): boolean => splitCurrency(text).currency !== null;
+  return samples
+    .filter(({ field }) => field === raisedField || field === raisedToDateField)
+    .filter(({ heading, cells }) => !namesCurrency(heading) && !cells.some(namesCurrency))
+    .map(({ index }) => [index, null]);
 }

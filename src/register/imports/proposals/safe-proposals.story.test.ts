@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { checksRowsField, unanswered } from '#kit/imports/questions.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { checkColumns, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedLinks } from '../../../../test/harness/link-steps.ts';
@@ -18,7 +19,6 @@ import { summaryWords } from '../changes/summary.messages.ts';
 import { countRemarks } from '../changes/summary.queries.ts';
 import { factImportWords, outcomeWords } from '../facts.messages.ts';
 import { importPerimeterWords } from '../perimeter/messages.ts';
-import { checksRowsField } from './row-checks.rules.ts';
 
 type Answers = Record<string, string>;
 
@@ -100,6 +100,11 @@ onPeople('a post of release 0.8 keeps its effect', async (world) => {
   }
   assert.deepEqual(await slugs(world, 'team'), []);
   await storedRow(world, 'register.actor', { slug: 'volcanel' });
+  const undated = await sendOwnFile(lead, 'Nom;Ville;Effectif;Levée de fonds\nAlvor;Vif;120;2000000');
+  const { action, fields } = undated.form('Aperçu');
+  const sent = Object.entries(fields).filter(([name]) => name !== checksRowsField && !/^year-/.test(name));
+  await applied(lead, await lead.navigate(action, new URLSearchParams(sent)));
+  assert.equal((await headline(lead))[1], 169);
 });
 
 onPeople('a file of people is sent to their own import', async (world) => {
@@ -136,6 +141,38 @@ onPeople('a local site counts whichever row comes first, and a head office count
   }
 });
 
+onPeople('a listed company from elsewhere becomes a local site, until the undo', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await imported(lead, 'Nom;SIREN;Ville;Effectif 2025\nNavalor;999000011;Paris;80');
+  const done = await imported(lead, 'sites');
+  assert.deepEqual(await headline(lead), [1, 0, 0]);
+  await undo(lead, done);
+  assert.deepEqual(await headline(lead), [0, 0, 0]);
+});
+
+onPeople('what most rows say decides the proposal', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const proposed = async (head: string, rows: readonly string[]): Promise<Answers> => {
+    const named = rows.map((row, at) => `Orvane ${'abcdefghijklm'[at]};${row}`);
+    return (await sendOwnFile(lead, [head, ...named].join('\n'))).form('Aperçu').fields;
+  };
+  const kinds = [...Array(10).fill('Unité mixte'), 'Société privée', 'Équipe interne'];
+  assert.equal((await proposed('Nom;Type', kinds))['kind'], unanswered);
+  const towns = ['Vif', 'Vif', 'Lyon', 'Brest', 'Lille'];
+  assert.equal((await proposed('Nom;Ville', towns))['outside'], 'leave');
+  const layoffs = ['0.05', '0.2', '1', '0.15', '0.3'].map(
+    (share) => `Vif;Santé;${share};2023-03-06;Series B`,
+  );
+  assert.equal((await proposed('company;city;industry;laid_off;date;stage', layoffs))['contenu'], 'actors');
+  const rounds = await proposed('name;city;sector;funded_at;funded_month;funded_quarter;raised_amount_usd', [
+    'Vif;Santé;2012-06-30;2012-06;2012-Q2;1750000',
+  ]);
+  assert.deepEqual([rounds['contenu'], rounds['c3']], ['facts', 'date']);
+  const funds = ['Vif;France;5000000', 'Austin;USA;9000000', 'Pune;India;2000000'];
+  assert.match((await proposed('name;city;country;funds_raised', funds))['c3'] ?? '', /^column:/);
+  assert.match((await proposed('name;city;country;funds_raised_eur', funds))['c3'] ?? '', /^figure:/);
+});
+
 onPeople('a region contradicts a town in a list too, and only imported rows have remarks', async (world) => {
   const lead = await leadInGrenoble(world);
   await imported(lead, 'Nom;Ville;Secteur\nAlvor;Meylan;Santé\nBrenix;Meylan;Santé');
@@ -169,7 +206,9 @@ onPeople(
     const elsewhere = `${head}Lutévia;Paris;2025-01-14;9000000;Series B`;
     assert.equal((await sendOwnFile(lead, elsewhere)).form('Aperçu').fields['newCompanies'], undefined);
     await applied(lead, (await preview(lead, elsewhere)).shows(importPerimeterWords.OUTSIDE_PERIMETER));
-    await imported(lead, `${head}Tarvelo Labs;Meylan;2025-01-14;1000000;Seed`);
+    const news = 'Orvalys finaliste de la coupe régionale;Vif;2025-02-11;500000;Seed';
+    await imported(lead, `${head}Tarvelo Labs;Meylan;2025-01-14;1000000;Seed\n${news}`);
+    assert.deepEqual(await slugs(world, 'public'), ['tarvelo', 'tarvelo-labs']);
     assert.deepEqual(await inbox(world), ['tarvelo tarvelo-labs']);
   },
 );

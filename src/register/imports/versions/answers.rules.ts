@@ -1,7 +1,7 @@
 // The answers of a list's last version that are suggested for the next.
 import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
 import { headingKey } from '../../model/import-fields.rules.ts';
-import { newCompaniesField } from '../facts/new-companies.rules.ts';
+import { newCompaniesField, unchosenCompaniesField } from '../facts/new-companies.rules.ts';
 import { yearColumnOf, yearQuestion } from '../proposals/figure-years.rules.ts';
 
 /** After nine months, a list's figures may well be another year's, and must not replace the earlier ones by default. */
@@ -33,6 +33,7 @@ export function carriedAnswers(
   if (last.answers['kind']) carry('kind');
   // This file may hold prospects although the last one had none, so whether all are public is judged again.
   if (last.answers['visibility'] !== 'public') carry('visibility');
-  if (last.answers[newCompaniesField] === 'team') carry(newCompaniesField);
+  if (last.answers[newCompaniesField] === 'team' && !last.answers[unchosenCompaniesField])
+    carry(newCompaniesField);
   return carried;
 }
