@@ -105,4 +105,5 @@ test('an English page puts the euro sign before a figure, and an export after it
   const unit = { fr: 'M€', en: 'M€' };
   const figure = { value: 200, precision: 'exact', unit } as SaidFigure;
   assert.deepEqual([figureText(figure, 'en'), exportedFigure(figure, 'en')], ['€200M', '200 M€']);
+  assert.equal(figureText({ ...figure, value: 1, unit: { fr: 'fonds', en: 'funds' } }, 'en'), '1 fund');
 });

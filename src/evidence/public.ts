@@ -39,6 +39,7 @@ export type {
   Standing,
 } from './core/figure.rules.ts';
 export {
+  agreedUnit,
   figureWithUnit,
   isUnknown,
   mayStandAlone,

@@ -24,7 +24,7 @@ story('the same page in English, at the same address below /en', async (world) =
   const page = await world.visitor().get('/en');
   assert.equal(page.root.querySelector('html')?.getAttribute('lang'), 'en');
   assert.match(page.text, /Why Digital Grenoble\?/);
-  assert.match((await world.visitor().get('/en/territoire')).text, /unanimity/i);
+  assert.match((await world.visitor().get('/en/territoire')).text, /unanimous, with 2/i);
 });
 
 story('the programme says who does what, and that most dates are not known', async (world) => {

@@ -16,7 +16,7 @@ interface Rule {
 
 const rules: readonly Rule[] = [
   {
-    files: /./,
+    files: /^(?!example)/,
     lang: 'fr',
     dropped: /[Ll]a Mission\b(?! French)|(Mission|équipe) du programme/,
     instead: 'direction du programme',
@@ -61,11 +61,14 @@ function textsOf(file: string, lang: Rule['lang'], source: string): string[] {
   return [...source.matchAll(text)].map(([, said = '']) => said.replace(/\{[^}]*\}/g, ''));
 }
 
-test('messages, guides and call templates use the glossary’s word for each thing', () => {
-  const files = globSync(['src/**/*messages.ts', 'docs/guides/*.md', 'templates/calls/*.json'], {
-    cwd: root,
-    ignore: documents,
-  });
+test('messages, guides, call templates and the example use the glossary’s word for each thing', () => {
+  const files = globSync(
+    ['src/**/*messages.ts', 'docs/guides/*.md', 'templates/calls/*.json', 'example/*.json'],
+    {
+      cwd: root,
+      ignore: documents,
+    },
+  );
   const found = files.flatMap((file) => {
     const source = readFileSync(join(root, file), 'utf8');
     return rules

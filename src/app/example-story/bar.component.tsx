@@ -47,9 +47,9 @@ function isBarShown({ path }: Visit, progress: Progress): boolean {
 
 function isAtForm({ path, viewer }: Visit, { states }: Progress, { key, player }: StoryAction): boolean {
   const { formPath } = states[key];
-  return (
-    formPath !== null && path.startsWith(formPath) && (!player || viewer.acting?.id === mandateOf(player))
-  );
+  if (formPath === null || (player && viewer.acting?.id !== mandateOf(player))) return false;
+  // The ballot links to the item's texts.
+  return path.startsWith(formPath) || path.startsWith(formPath.replace(/\/ma-place$/, '/points/'));
 }
 
 function Bar({ visit, progress }: Props): VNode {
@@ -59,9 +59,15 @@ function Bar({ visit, progress }: Props): VNode {
   const last = actions[(next ? actions.indexOf(next) : actions.length) - 1];
   const outcome = last && progress.states[last.key].outcome;
   const isAfterForm = !isInstructing && confirmationOf(visit) !== null;
+  const isLongForm = isInstructing && (next.key === 'champions' || next.key === 'dossier');
   const showsOutcome = !isInstructing || next.key === 'filing';
   return (
-    <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
+    <aside
+      class="story-bar"
+      aria-label={w.bar}
+      data-after-form={isAfterForm || undefined}
+      data-long-form={isLongForm || undefined}
+    >
       {showsOutcome && last && outcome && outcome !== 'skipped' && (
         <OutcomeLine visit={visit} action={last.key} outcome={outcome} />
       )}

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
+import { dossierNavWords } from '#label/core/dossier.messages.ts';
 import { actionWords, storyWords } from './messages.ts';
 import { type ActionKey, applicationPath, mandateOf, type Outcome, storyPath } from './rules.ts';
 
@@ -47,7 +48,7 @@ export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {
   return (
     <p class="row" data-story-end>
       <strong>{w.finished}</strong>
-      <a href={visit.href(`${applicationPath}/fil`)}>{w.thread}</a>
+      <a href={visit.href(`${applicationPath}/fil`)}>{dossierNavWords.thread[visit.lang]}</a>
       <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
       <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
     </p>

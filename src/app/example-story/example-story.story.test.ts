@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { closeVote } from '#council/votes/close.actions.ts';
+import { resultWords } from '#council/votes/messages.ts';
 import { verifyAll } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { findAnswer } from '#label/dossier/draft.queries.ts';
+import { readDossierContent } from '#label/example/dossier.example.ts';
+import { publicCommitments } from '#label/public.ts';
+import { measureNames } from '#network/model/messages.ts';
 import { storySubject } from '#people/public.ts';
+import { threadWords } from '#proof/thread/messages.ts';
 import { programmeFileShape } from '#results/core/file.rules.ts';
 import { moveTo } from '../../../test/harness/decision-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -15,6 +22,7 @@ import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from '../example-year/example.ts';
 import { signedBy, viewerOf } from '../example-year/year.ts';
 import { opinionWords, storyWords } from './messages.ts';
+import { adoptedResolution } from './progress.queries.ts';
 import { type ActionKey, applicationId, applicationPath, applicationSlug, storyPath } from './rules.ts';
 
 type Answers = Readonly<Record<string, string>>;
@@ -96,6 +104,11 @@ async function rejectElsewhere(world: World, who: Visitor): Promise<void> {
 
 async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   await play(who, 'champions', 'result');
+  await who.post(`/en${storyPath}`, { step: 'dossier' });
+  const { answers } = await readDossierContent();
+  for (const [question, said] of Object.entries(answers))
+    assert.ok((await findAnswer(world.ctx, applicationId, question))?.text.startsWith(said.en), question);
+  assert.ok((await who.get(`${applicationPath}/dossier/lecture`)).root.querySelector('.answer-text img'));
   const lead = await world.enter('mandate/territory-lead');
   await submit(lead, await lead.get(`${applicationPath}/dossier/questions/directeur`), 'text', {
     text: 'Camille Roux',
@@ -111,10 +124,32 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   );
   await rejectElsewhere(world, who);
   assert.equal(await nextOffered(who), 'vote');
+  const seat = await who.post(storyPath, { step: 'vote' });
+  const texts = await who.get(seat.path.replace('/ma-place', '/points/2/textes'));
+  assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-form=vote]'));
   await play(who, 'vote', 'choice', { choice: 'for' });
   await play(who, 'filing', 'attests', { attests: 'yes' });
   await play(who, 'score', 'score-C1', { 'score-C1': '5', act: 'give' });
   (await play(who, 'decision', 'answer', { answer: 'approved' })).shows(opinionWords.synthesis.fr('4,2'));
+}
+
+async function assertEnding(world: World, who: Visitor): Promise<void> {
+  const followUp = await who.get(`${applicationPath}/suivi`);
+  followUp.shows('Camille Roux', 'Halle des Cimes', 'Sarclune');
+  const figures = followUp.root.querySelectorAll('#chiffres tbody tr').map((row) => row.firstChild?.text);
+  assert.ok(figures.includes(measureNames.jobs.fr) && !figures.includes(measureNames.companies.fr));
+  const { root } = await who.get(`${applicationPath}/fil`);
+  const boxes = (step: string): string[] =>
+    root.querySelectorAll(`figure [data-kind=${step}] a`).map((one) => one.text);
+  assert.deepEqual(
+    boxes('commitment').map((text) => text.endsWith(threadWords.voted.fr)),
+    [true, true],
+  );
+  assert.match(boxes('euros')[0] ?? '', /^12\s000/);
+  const published = await publicCommitments(world.ctx, civilDay(world.ctx.now()));
+  assert.equal(published.get(applicationSlug)?.length, 2);
+  const resolution = await adoptedResolution(world.ctx);
+  (await who.get(`/conseil/deliberations/${resolution?.slug}`)).shows(resultWords.names.fr);
 }
 
 story('the story is played through the ordinary actions, and changes no real record', async (world) => {
@@ -152,7 +187,7 @@ story('the story is played through the ordinary actions, and changes no real rec
     own?.figures.find(({ key }) => key === 'paid'),
     { value: 12_000_00, fictitious: true },
   );
-  (await who.get(`${applicationPath}/suivi`)).shows('Camille Roux', 'Halle des Cimes', 'Sarclune');
+  await assertEnding(world, who);
   assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
 
   const outside = new Visitor(createApp({ ...world.parts, demo: false }));

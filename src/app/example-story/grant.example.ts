@@ -54,7 +54,7 @@ async function fundingContext(visit: Visit, player: Player): Promise<ActionConte
 
 async function obtainGrant(visit: Visit, stage: Stage): Promise<void> {
   const fields: Fields = {
-    ...(await readStoryContent()).grant,
+    ...(await readStoryContent(visit.lang)).grant,
     beneficiary: 'Digital Grenoble (répétition)',
     'tranche-1-day': stage.day(0),
     'tranche-2-day': stage.day(120),

@@ -35,7 +35,6 @@ export const storyWords = {
     fr: 'L’équipe, son bâtiment et les engagements',
     en: 'The team, its building and the commitments',
   },
-  thread: { fr: 'Du vote au paiement', en: 'From the vote to the payment' },
   otherRoles: { fr: 'Essayer les autres rôles', en: 'Try the other roles' },
   stopped: {
     fr: 'La candidature a été retirée ou refusée, ou son label a pris fin : le parcours s’arrête là.',
@@ -59,7 +58,7 @@ export const stepTitles: readonly Said[] = [
   { fr: 'Finir le dossier', en: 'Finish the application' },
   { fr: 'Signer un soutien', en: 'Sign as a supporter' },
   { fr: 'Voter au conseil', en: 'Vote as a councillor' },
-  { fr: 'Noter et attribuer le label', en: 'Score it and grant the label' },
+  { fr: 'Déposer, noter et attribuer le label', en: 'Submit, score and grant the label' },
   { fr: 'Payer et partir à l’étranger', en: 'Pay and go abroad' },
 ];
 
@@ -89,12 +88,15 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     }),
   },
   dossier: {
-    button: { fr: 'Répondre à la dernière question', en: 'Answer the last question' },
+    button: { fr: 'Répondre à la question qui manque', en: 'Answer the missing question' },
     role: lead,
-    prepares: null,
+    prepares: {
+      fr: 'les autres réponses, en français puis en anglais.',
+      en: 'the other answers, in English and then in French.',
+    },
     instruction: {
-      fr: `Répondez, puis enregistrez. Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
-      en: `Answer, then save. For example: “${suggestedLeader}, who founded two companies.”`,
+      fr: `Répondez, puis choisissez « Enregistrer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
+      en: `Answer, then press “Save”. For example: “${suggestedLeader}, who founded two companies.”`,
     },
     outcome: () => ({
       fr: 'Votre réponse complète le dossier, avant le vote du conseil.',
@@ -110,8 +112,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       en: 'Make up a name and a job title, preview, then sign.',
     },
     outcome: ([count]) => ({
-      fr: `Lettres de soutien : ${count}, avec la vôtre.`,
-      en: `Letters of support: ${count}, with yours.`,
+      fr: `Lettres de soutien : ${count}, dont la vôtre.`,
+      en: `Letters of support: ${count}, including yours.`,
     }),
   },
   vote: {
@@ -121,7 +123,10 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: 'l’équipe envoie sa note, le secrétariat fait l’appel, la présidence ouvre le vote.',
       en: 'the team sends its note, the clerk takes attendance, the president opens the vote.',
     },
-    instruction: { fr: 'Votez comme vous voulez.', en: 'Vote as you like.' },
+    instruction: {
+      fr: 'La délibération soutient la candidature, finance son équipe et lui prête un bâtiment. Votez comme vous voulez.',
+      en: 'The resolution, written in French, backs the application, funds its team and lends it a building. Vote as you like.',
+    },
     outcome: ([yes, no, abstentions]) =>
       abstentions === undefined
         ? { fr: 'Votre vote est enregistré.', en: 'Your vote is recorded.' }
@@ -181,8 +186,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       en: 'Make up a bank reference, then confirm.',
     },
     outcome: ([cents = 0]) => ({
-      fr: `${formatAmount(BigInt(cents), 'fr')} sont payés. Une page publique relie le vote, le label et l’argent.`,
-      en: `${formatAmount(BigInt(cents), 'en')} is paid. One public page links the vote, the label and the money.`,
+      fr: `${formatAmount(BigInt(cents), 'fr')} sont payés. Une page publique montre le vote, le label et l’argent.`,
+      en: `${formatAmount(BigInt(cents), 'en')} is paid. One public page shows the vote, the label and the money.`,
     }),
   },
   abroad: {
@@ -195,10 +200,12 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     outcome: ([count]) => ({
       fr: `${count} entreprises vont à Tokyo, dont tous vos champions.`,
-      en: `${count} companies are going to Tokyo, with all your champions.`,
+      en: `${count} companies are going to Tokyo, including all your champions.`,
     }),
   },
 };
+
+export const leaderTitle: Said = { fr: 'Direction', en: 'Director' };
 
 export const opinionWords = {
   synthesis: {

@@ -63,7 +63,7 @@ export async function draftReview(visit: Visit): Promise<null> {
   const { assignmentId, lines } = required(await expertsReview(visit), 'NOT_FOUND');
   if (lines.length > 0) return null;
   const { ctx, viewer } = await actingAs(visit, 'expert');
-  const { review } = await readStoryContent();
+  const { review } = await readStoryContent(visit.lang);
   const drafted = review.map(({ score, ...line }) => ({
     ...line,
     score: score === null ? null : keptScore(score, scoreScale),
@@ -94,12 +94,12 @@ async function addToMeeting(visit: Visit, heldOn: string, reasons: string): Prom
 async function recordOpinion(visit: Visit): Promise<void> {
   const { ctx, viewer } = await actingAs(visit, 'programme-office');
   const score = required(averageScore(await storyReviews(ctx)), 'SCORE_MISSING');
-  const { fr, en } = opinionWords.synthesis;
+  const { lang } = visit;
   const opinion = {
     heldOn: civilDay(ctx.now()),
     outcome: 'favourable',
-    synthesis: `${fr(formatNumber(score, 'fr'))} / ${en(formatNumber(score, 'en'))}`,
-    minutes: `${opinionWords.minutes.fr} / ${opinionWords.minutes.en}`,
+    synthesis: opinionWords.synthesis[lang](formatNumber(score, lang)),
+    minutes: opinionWords.minutes[lang],
     attest: 'yes',
   };
   await addToMeeting(visit, opinion.heldOn, opinion.synthesis);
@@ -113,7 +113,7 @@ export async function draftDecision(visit: Visit): Promise<null> {
   const { ctx, viewer } = await actingAs(visit, 'programme-office');
   const { draft } = required(await findDecisionFile(ctx, slug), 'NOT_FOUND');
   if (draft?.state === 'in_approval') return null;
-  const { reasons } = await readStoryContent();
+  const { reasons } = await readStoryContent(visit.lang);
   const text = {
     outcome: 'labelled',
     considerations: '',

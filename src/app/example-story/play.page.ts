@@ -20,11 +20,11 @@ import {
   storyPath,
 } from './rules.ts';
 import { storyPage } from './steps.page.tsx';
-import { prepareRanking, requestLetter } from './team.example.ts';
+import { orderAnswers, prepareRanking, requestLetter } from './team.example.ts';
 
 const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
   champions: prepareRanking,
-  dossier: null,
+  dossier: orderAnswers,
   support: requestLetter,
   vote: openVote,
   filing: finishVote,

@@ -7,13 +7,16 @@ import { exampleId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { saveAnswer } from '#label/dossier/answers/actions.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
+import { bothLanguages, readDossierContent } from '#label/example/dossier.example.ts';
 import { publishEngagements } from '#label/follow-up/actions.ts';
 import { saveMission } from '#label/follow-up/mission/actions.ts';
 import { readLocalTeam } from '#label/follow-up/mission/queries.ts';
 import { inviteLetter, remindLetter } from '#label/letters/invitation.actions.ts';
 import { teamLetters } from '#label/letters/requests/queries.ts';
 import { findOrganisation } from '#people/public.ts';
+import { leaderTitle } from './messages.ts';
 import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
 import {
   applicationId,
@@ -30,7 +33,7 @@ export async function prepareRanking(visit: Visit): Promise<null> {
   const { ctx } = await actingAs(visit, 'territory-lead');
   const organisation = required(await findOrganisation(ctx, 'digital-grenoble'), 'NOT_FOUND');
   const owner = { ...organisation, kind: 'territory' } as const;
-  const content = await readStoryContent();
+  const content = await readStoryContent(visit.lang);
   // The year of the example's company figures, which may have been loaded long ago.
   const { asOf, year } = required(
     await findRuleSet(ctx, owner, exampleId('champions/rules')),
@@ -47,6 +50,22 @@ export async function prepareRanking(visit: Visit): Promise<null> {
     ranking: { by: 'growth:3', places: 5 },
   };
   await accepted(saveTrack(ctx, ranking, null, submitted({ track, position: null }, freshKey(visit))));
+  return null;
+}
+
+/** Puts the visitor's language first in each answer whose two paragraphs are still the example's. */
+export async function orderAnswers(visit: Visit): Promise<null> {
+  const { ctx, viewer } = await actingAs(visit, 'territory-lead');
+  const { answers } = await readDossierContent();
+  for (const [question, said] of Object.entries(answers)) {
+    const saved = await findAnswer(ctx, applicationId, question);
+    const otherFirst = bothLanguages(said, visit.lang === 'fr' ? 'en' : 'fr');
+    if (!saved?.text.includes(otherFirst)) continue;
+    const text = saved.text.replace(otherFirst, bothLanguages(said, visit.lang));
+    const { blankReason, readiness, version } = saved;
+    const answer = { question, text, syntax: 2, blankReason, readiness, version } as const;
+    await accepted(saveAnswer(ctx, viewer, { slug: applicationSlug, ...answer }));
+  }
   return null;
 }
 
@@ -80,7 +99,7 @@ export async function setUpLocalTeam(visit: Visit): Promise<void> {
   const team = {
     // A name is never guessed from a free text.
     leaderName: answer?.text.includes(suggestedLeader) ? `${suggestedLeader} (fictive)` : null,
-    leaderTitle: 'Direction / Director',
+    leaderTitle: leaderTitle[visit.lang],
     leaderSince: civilDay(ctx.now()),
     building: buildingSlug,
     source: null,

@@ -23,7 +23,11 @@ export const showcaseWords = {
   companies: { fr: 'Entreprises', en: 'Companies' },
   examined: {
     fr: (count: number) => `sur ${counted(count, 'fr', 'examinée')}`,
-    en: (count: number) => `of ${counted(count, 'en', 'assessed', 'assessed')}`,
+    en: (count: number) => `of ${counted(count, 'en', 'considered', 'considered')}`,
+  },
+  undecided: {
+    fr: (count: number) => `, dont ${counted(count, 'fr', 'indécise')}`,
+    en: (count: number) => `, ${counted(count, 'en', 'undecided', 'undecided')}`,
   },
   knownFor: {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,

@@ -22,13 +22,12 @@ type Props = { lang: Lang; cohort: Cohort; showcase: Showcase };
 
 export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNode {
   const w = inLang(showcaseWords, lang);
+  const examined = w.examined(cohort.examined) + (cohort.undecided > 0 ? w.undecided(cohort.undecided) : '');
   return (
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>
         <span>{w.companies}</span> <strong>{formatNumber(cohort.selected, lang)}</strong>{' '}
-        <a href="#entreprises">
-          {cohort.callPath ? w.winners : isTeamChoice(cohort) ? w.picked : w.examined(cohort.examined)}
-        </a>
+        <a href="#entreprises">{cohort.callPath ? w.winners : isTeamChoice(cohort) ? w.picked : examined}</a>
       </li>
       {headlineTypes.map((type) => {
         const { total, companies, year, firstYear, growth, isMinimum } = totals[type];

@@ -73,10 +73,17 @@ export function PaperLinks({ visit, slug, rank, hasSlides, personalLink }: Links
 }
 
 /** Leads to an item's note and draft resolution. It reads nothing, since a full hall reloads the ballot at every vote. */
-export function ReadPapersLink({ visit, slug, rank }: Pick<LinksProps, 'visit' | 'slug' | 'rank'>): VNode {
+export function ReadPapersLink({
+  visit,
+  slug,
+  rank,
+  hasNotice,
+}: Pick<LinksProps, 'visit' | 'slug' | 'rank'> & { readonly hasNotice: boolean }): VNode {
   return (
     <p>
-      <a href={visit.href(itemPapersPath(slug, rank))}>{itemPapersWords.read[visit.lang]}</a>
+      <a href={visit.href(itemPapersPath(slug, rank))}>
+        {itemPapersWords[hasNotice ? 'read' : 'readDraft'][visit.lang]}
+      </a>
     </p>
   );
 }

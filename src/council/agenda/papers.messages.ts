@@ -2,6 +2,7 @@ export const itemPapersWords = {
   note: { fr: 'Note explicative', en: 'Explanatory note' },
   draft: { fr: 'Projet de délibération', en: 'Draft resolution' },
   read: { fr: 'Lire la note et le projet de délibération', en: 'Read the note and the draft resolution' },
+  readDraft: { fr: 'Lire le projet de délibération', en: 'Read the draft resolution' },
   application: { fr: 'Lire le dossier complet', en: 'Read the whole application' },
   page: { fr: 'Page du point', en: 'The item’s page' },
   pdf: { fr: 'Textes du point (PDF)', en: 'The item’s texts (PDF)' },

@@ -105,7 +105,8 @@ story('everything unknown is listed, and why there is no SCDL row (GRE-04)', asy
 story('the same in English', async (world) => {
   const visitor = world.visitor();
   const page = await visitor.get(`/en${address}`);
-  assert.match(page.text, /Unanimity less 2 abstentions/);
+  assert.match(page.text, /Unanimous, with 2 abstentions/);
+  assert.ok(page.root.querySelector('[data-names=unknown] a[href="#unknown"]'));
   assert.match(page.text, /between 25 April 2014 and 12 November 2014/);
   assert.match(page.text, /about 20 minutes/);
   assert.match(page.text, /not in the SCDL délibérations 2.1.5 file/);

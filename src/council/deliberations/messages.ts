@@ -45,6 +45,11 @@ export const deliberationWords = {
     fr: 'Totem n’estime pas les chiffres absents de la source. Le nombre de voix « pour » ne peut pas être déduit sans le nombre de présents et de pouvoirs.',
     en: 'Totem does not estimate figures missing from the source. The votes in favour cannot be worked out without the number of members present and the number of proxies.',
   },
+  noNames: {
+    fr: 'Le vote de chaque membre n’est pas enregistré ici.',
+    en: 'How each member voted, or who abstained, is not recorded here.',
+  },
+  seeNote: { fr: 'Lire la note sur ce vote', en: 'Read the note on this vote' },
   noSides: {
     fr: 'Pour une nomination, les voix sont comptées par candidat, à chaque tour.',
     en: 'For an appointment, votes are counted by candidate in each round.',

@@ -97,7 +97,12 @@ export function OwnItem(props: OwnItemProps) {
       ) : (
         <p>{w.waiting}</p>
       )}
-      <ReadPapersLink visit={visit} slug={sitting.slug} rank={item.amends?.parentRank ?? item.rank} />
+      <ReadPapersLink
+        visit={visit}
+        slug={sitting.slug}
+        rank={item.amends?.parentRank ?? item.rank}
+        hasNotice={Boolean(sitting.convocation)}
+      />
     </>
   );
 }

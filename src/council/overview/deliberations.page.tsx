@@ -33,9 +33,10 @@ import { exportWords } from '../exports/messages.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
 import { minutesPhrases } from '../minutes/phrases.rules.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
+import { type Deliberation, hasSides } from '../model/deliberation.rules.ts';
 import { type ItemNow, itemAt, type SittingNow } from '../model/sitting.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
+import { seatVotes } from '../model/vote-count.rules.ts';
 import { withdrawalWords } from '../past-votes/messages.ts';
 import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';
 import { withdrawnDeliberations } from '../past-votes/withdrawal.queries.ts';
@@ -47,6 +48,7 @@ import { PublicityStamp, PublishedFile } from '../publication/stamp.component.ts
 import { correctionsPath } from '../sittings/corrections.rules.ts';
 import { withPublicNames } from '../sittings/names.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
+import { Names } from '../votes/result.component.tsx';
 import { ElectionRounds } from '../votes/round-result.component.tsx';
 import { overviewWords } from './messages.ts';
 
@@ -87,6 +89,20 @@ function Annexes({ visit, sitting, item, annexes }: HeldItem & { readonly visit:
       </ul>
     </section>
   );
+}
+
+function WhoVoted({ visit, deliberation, held }: Props & { readonly held: HeldItem | null }): VNode | null {
+  const w = inLang(deliberationWords, visit.lang);
+  if (!hasSides(deliberation)) return null;
+  if (deliberation.standing === 'historical')
+    return (
+      <p data-names="unknown">
+        {w.noNames} {deliberation.note && <a href="#unknown">{w.seeNote}</a>}
+      </p>
+    );
+  const vote = held?.item.votes.find((one) => one.deliberationSlug === deliberation.slug);
+  if (!held || vote?.mode !== 'public' || !vote.count || deliberation.corrections) return null;
+  return <Names visit={visit} sitting={held.sitting} votes={seatVotes(held.sitting, vote, vote.count)} />;
 }
 
 function Pledges({
@@ -155,6 +171,7 @@ export const showDeliberation =
             corrections={deliberation.corrections}
           />
           <DeliberationResult {...shared} />
+          <WhoVoted {...shared} held={held} />
           {held && deliberation.outcome === 'appointed' && (
             <ElectionRounds visit={visit} sitting={held.sitting} item={held.item} />
           )}

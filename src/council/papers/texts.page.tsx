@@ -11,7 +11,7 @@ import { letterheadOf } from '#people/public.ts';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
 import { ApplicationLink, DraftResolution, draftBlocks, PaperLinks } from '../agenda/papers.component.tsx';
 import { itemPapersWords } from '../agenda/papers.messages.ts';
-import { sharedPapersOf } from '../agenda/papers.queries.ts';
+import { findSlides, sharedPapersOf } from '../agenda/papers.queries.ts';
 import { itemPapersPath } from '../agenda/papers.rules.ts';
 import { letterWords } from '../convocations/letter.messages.ts';
 import { type ConvenedItem, findConvocation } from '../convocations/queries.ts';
@@ -22,13 +22,16 @@ import { addressOf, sittingCrumbs } from '../sittings/request.page.ts';
 import { papersDate, type ReadItem, readableItem } from './request.page.ts';
 import { slidesControl } from './slides.page.tsx';
 
-/** A rehearsal has no notice, and so no note. */
+/** A rehearsal has no notice, and so no note. A demo, where anybody may enter as the clerk, shows that of its public slides. */
 async function papersOf(
-  { ctx }: Visit,
+  { ctx, site }: Visit,
   { sitting, item }: ReadItem,
 ): Promise<Omit<ConvenedItem, 'itemId' | 'carriedFrom'>> {
   const sent = (await findConvocation(ctx, sitting.id))?.items.get(item.id);
-  return sent ?? { ...(await sharedPapersOf(ctx.db, item.id)), note: null, pieces: [] };
+  if (sent) return sent;
+  const shared = await sharedPapersOf(ctx.db, item.id);
+  const slides = site.demo && shared.hasSlides ? await findSlides(ctx.db, item.id) : undefined;
+  return { ...shared, note: slides?.note ?? null, pieces: [] };
 }
 
 /** GET /conseil/seances/:slug/points/:rank/textes */

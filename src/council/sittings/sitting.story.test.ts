@@ -168,7 +168,7 @@ story('in English, the same sitting and the same result', async (world) => {
   await play.press('Mettre aux voix le point 3');
   const member = await play.member(5);
   const seat = await member.get(`/en${play.base}/ma-place`);
-  assert.match(seat.text, /Item 3, ballot open Wish for a shared digital building/);
+  assert.match(seat.text, /Item 3, ballot open Motion for a shared digital building/);
   const form = seat.form('Vote');
   const receipt = await member.post(form.action, { ...form.fields, choice: 'for' });
   assert.equal(receipt.path, `/en${play.base}/ma-place`);

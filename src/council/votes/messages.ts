@@ -25,7 +25,7 @@ export const resultWords = {
   silent: { fr: 'Sans vote', en: 'No vote cast' },
   recused: { fr: 'Ne prennent pas part (intérêt déclaré)', en: 'Not taking part (conflict of interest)' },
   absent: { fr: 'Absents', en: 'Absent' },
-  letterFor: { fr: 'P', en: 'F' },
+  letterFor: { fr: 'P', en: 'Y' },
   letterAgainst: { fr: 'C', en: 'N' },
   letterAbstain: { fr: 'A', en: 'A' },
   letterNone: { fr: '–', en: '–' },

@@ -275,7 +275,15 @@ function RepresentedSeats({ visit, sitting, count }: SittingProps & { count: Vot
 }
 
 /** The public ballot seat by seat: L2121-21 CGCT wants the names and how each voted. */
-function Names({ visit, sitting, votes }: { visit: Visit; sitting: SittingNow; votes: readonly SeatVote[] }) {
+export function Names({
+  visit,
+  sitting,
+  votes,
+}: {
+  visit: Visit;
+  sitting: SittingNow;
+  votes: readonly SeatVote[];
+}) {
   const w = inLang(resultWords, visit.lang);
   const lines: readonly (readonly [SeatSense, string])[] = [
     ['for', w.for],

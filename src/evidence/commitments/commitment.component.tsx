@@ -166,7 +166,7 @@ function Due({ visit, commitment }: Props) {
     <>
       <Fact term={w.due}>
         {words ?? <span class="unknown">{w.unknownDue}</span>}
-        {dueMark && (
+        {words !== null && dueMark && (
           <>
             {' '}
             <Mark visit={visit} mark={dueMark} />

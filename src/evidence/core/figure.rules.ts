@@ -144,13 +144,14 @@ export function unitOf(figure: Figure, indicator: Indicator): Said {
   return figure.unit ?? indicator.unit;
 }
 
-/** The units of funded projects' results. Any other is free text, whose singular is not known. */
+/** The units of funded projects' results and of the shipped calls. Any other is free text, whose singular is not known. */
 const singularUnits: ReadonlyMap<string, string> = new Map([
   ['articles', 'article'],
   ['companies', 'company'],
   ['contacts', 'contact'],
   ['emplois', 'emploi'],
   ['exits', 'exit'],
+  ['funds', 'fund'],
   ['implantations', 'implantation'],
   ['jobs', 'job'],
   ['sorties', 'sortie'],
@@ -159,8 +160,11 @@ const singularUnits: ReadonlyMap<string, string> = new Map([
 
 /** The unit as it is read after the value: "1 exit", "2 exits". */
 export function unitAfter(figure: Figure, indicator: Indicator, lang: Lang): string {
-  const unit = unitOf(figure, indicator)[lang];
-  return figure.value !== null && isSingular(figure.value, lang) ? (singularUnits.get(unit) ?? unit) : unit;
+  return agreedUnit(figure.value, unitOf(figure, indicator)[lang], lang);
+}
+
+export function agreedUnit(value: number | null, unit: string, lang: Lang): string {
+  return value !== null && isSingular(value, lang) ? (singularUnits.get(unit) ?? unit) : unit;
 }
 
 /** Where all the values of an indicator are, each at its anchor. */

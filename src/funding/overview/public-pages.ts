@@ -1,4 +1,6 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import {
   type Entry,
   inBoth,
@@ -9,6 +11,7 @@ import {
 import { ownApplications, readAwards } from '../applications/queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward, presentName } from '../model/application.rules.ts';
+import { sumAmounts } from '../model/award-sums.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { awardChanges, envelopeChanges } from './page-dates.queries.ts';
 
@@ -19,12 +22,19 @@ async function awards(reader: SearchReader): Promise<Entry[]> {
   );
 }
 
+function paidText(one: Application, lang: Lang): string[] {
+  if (!isAward(one)) return [];
+  const { net, committed } = sumAmounts([one]);
+  const [paid, whole] = [formatAmount(net, lang), formatAmount(committed, lang)];
+  return [{ fr: `${paid} payés sur ${whole}`, en: `${paid} paid of ${whole}` }[lang]];
+}
+
 // An application stays the same object until it changes.
 const applicationEntry = memoize(
   (one: Application): Entry => ({
     path: applicationPath(one.id),
     title: { fr: one.title, en: one.title },
-    detail: inBoth((lang) => `${presentName(one)} · ${one.call.title[lang]}`),
+    detail: inBoth((lang) => [...paidText(one, lang), presentName(one), one.call.title[lang]].join(' · ')),
     text: `${one.beneficiary}\n${one.description}\n${one.siret ?? one.registration}\n${one.territory}`,
     date: one.decision?.day ?? one.filedOn,
     flag: !isAward(one) ? 'restricted' : rehearsalFlag(one.call.envelope.standing),

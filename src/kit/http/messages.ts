@@ -19,7 +19,7 @@ export const frameWords = {
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
     fr: 'Données d’exemple : les personnes numérotées et les répétitions sont inventées, même quand un organisme réel y agit. Chaque fait historique a sa source.',
-    en: 'Example data: numbered people and rehearsals are invented, even where a real body acts in them. Each historical fact has a source.',
+    en: 'Example data: rehearsals and names marked “fictif” or “fictive” are invented, even where a real body acts in them. Each historical fact has a source.',
   },
   mailHeldDetail: {
     fr: 'Seul l’administrateur du site peut rétablir leur envoi.',

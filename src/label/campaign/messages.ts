@@ -79,7 +79,7 @@ export const campaignWords = {
   join: { fr: 'Ajoutez votre soutien', en: 'Add your support' },
   joinText: {
     fr: 'Entreprise, école, laboratoire, collectivité : votre lettre compte. Le modèle est prêt, et aucun compte n’est nécessaire.',
-    en: 'Company, school, laboratory or council: your letter counts. A model is ready, and you need no account.',
+    en: 'Company, school, laboratory or council: your letter counts. A template is ready, and you need no account.',
   },
   share: { fr: 'Faites connaître la candidature', en: 'Spread the word' },
 } as const;

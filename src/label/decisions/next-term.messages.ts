@@ -9,7 +9,7 @@ export const nextTermWords = {
   },
   ifBlank: {
     fr: (day: string) => `Sans date saisie, une signature aujourd’hui fixe la fin du label au ${day}.`,
-    en: (day: string) => `With no date entered, signing today ends the label on ${day}.`,
+    en: (day: string) => `With no date entered, a label signed today is valid until ${day}.`,
   },
   proposed: {
     fr: (day: string) => `Pour ne perdre aucun jour, retenez le ${day}.`,
@@ -17,7 +17,7 @@ export const nextTermWords = {
   },
   ifSigned: {
     fr: (day: string) => `Signée aujourd’hui, cette décision fixe la fin du label au ${day}.`,
-    en: (day: string) => `If signed today, this decision ends the label on ${day}.`,
+    en: (day: string) => `If this decision is signed today, the label is valid until ${day}.`,
   },
 } as const;
 

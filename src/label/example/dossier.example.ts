@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Figure } from '#evidence/public.ts';
 import { addCorrection } from '#evidence/writes.ts';
 import { record } from '#journal/record.ts';
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { exampleId, sha256 } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -67,9 +67,18 @@ async function storeFile(ctx: Ctx, name: string): Promise<string> {
   return sha256(bytes);
 }
 
+export async function readDossierContent(): Promise<Content> {
+  return JSON.parse(await readFile(new URL('dossier.json', folder), 'utf8'));
+}
+
+/** An answer stores one text, so the other language follows in italics. */
+export function bothLanguages(said: Said, first: Lang): string {
+  return `${said[first]}\n\n*${said[first === 'fr' ? 'en' : 'fr']}*`;
+}
+
 /** Leaves only the question `directeur` and the council's resolution to add. Answers how many answers it wrote. */
 export async function writeStoryDossier(ctx: Ctx, lead: Viewer): Promise<number> {
-  const content: Content = JSON.parse(await readFile(new URL('dossier.json', folder), 'utf8'));
+  const content = await readDossierContent();
   const { slug } = content;
   const candidature = present(await findCandidature(ctx, slug), 'the example has its rehearsal');
   const { file, ...photo } = content.cover;
@@ -100,14 +109,13 @@ async function describe({ ctx, candidature, content }: Draft): Promise<void> {
   check(await correctTitle(ctx, id, request, { variant: null, territories, abroad: null }));
 }
 
-/** An answer stores one text, so the English follows the French. */
 async function writeAnswers({ ctx, lead, candidature, content }: Draft): Promise<void> {
   const assets: DossierAsset[] = [];
   for (const { file, ...image } of content.images)
     assets.push({ kind: 'image', content: { ...image, sha256: await storeFile(ctx, file) } });
-  for (const [question, { fr, en, shows }] of Object.entries(content.answers)) {
+  for (const [question, { shows, ...said }] of Object.entries(content.answers)) {
     const before = await findAnswer(ctx, candidature.id, question);
-    const text = [fr, `*${en}*`, ...shows].join('\n\n');
+    const text = [bothLanguages(said, 'fr'), ...shows].join('\n\n');
     const done = await saveAnswer(ctx, lead, {
       slug: candidature.slug,
       question,

@@ -126,7 +126,11 @@ function Facts({ visit, candidature, deposit, filedBy }: FactsProps & { readonly
         </Fact>
         <div>
           <dt>{w.attested}</dt>
-          <dd lang="fr">{deposit.content.attests}</dd>
+          {deposit.content.attests === filingWords.attests.fr ? (
+            <dd>{filingWords.attests[lang]}</dd>
+          ) : (
+            <dd lang="fr">{deposit.content.attests}</dd>
+          )}
         </div>
       </dl>
       <p>

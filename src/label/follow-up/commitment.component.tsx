@@ -5,7 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fact } from '#kit/ui/fact.tsx';
+import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { isVoted, ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
@@ -88,8 +88,14 @@ function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 
         </Fact>
       )}
       <Fact term={w.firstDue}>
-        <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
-        {commitment.dueMark !== null && <Mark visit={visit} mark={commitment.dueMark} />}
+        {commitment.due === null && !commitment.dueWords ? (
+          <Unknown text={w.dueUnknown} />
+        ) : (
+          <>
+            <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
+            {commitment.dueMark !== null && <Mark visit={visit} mark={commitment.dueMark} />}
+          </>
+        )}
       </Fact>
       {commitment.now.due !== commitment.due && (
         <Fact term={w.nowDue}>

@@ -147,12 +147,13 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
       <>
         {await pledgeNotice(visit, candidature)}
         <StandingNotice visit={visit} candidature={candidature} />
-        {mission.leader}
+        {mission.isLeaderNamed && mission.leader}
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={writes} />
         </section>
         {await otherReported(visit, candidature.id, followed)}
+        {!mission.isLeaderNamed && mission.leader}
         {mission.building}
         {await reportedFigures(visit, candidature.slug)}
         <section aria-labelledby="reunions">

@@ -53,6 +53,7 @@ export const followUpWords = {
   addCommitment: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   document: { fr: 'Lire le document d’engagement', en: 'Read the commitment document' },
   by: { fr: 'Qui s’engage', en: 'Committed by' },
+  dueUnknown: { fr: 'non connue', en: 'not known' },
   firstDue: { fr: 'Échéance initiale', en: 'Original due date' },
   nowDue: { fr: 'Échéance actuelle', en: 'Current due date' },
   slipKept: {

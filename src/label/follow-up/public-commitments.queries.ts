@@ -3,7 +3,7 @@ import { type Commitment, cachedCommitments, commitmentOnlyEvents } from '#evide
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { isExampleLabel } from '../candidatures/example-label.queries.ts';
+import { isExampleLabel, isStoryLabel } from '../candidatures/example-label.queries.ts';
 import { grantedRenewals } from '../commitments/label-commitments.queries.ts';
 import type { OfficeCommitment } from '../model/office-application.rules.ts';
 import { hadHappened } from './progress.rules.ts';
@@ -28,7 +28,8 @@ const cachedApplications = cached({
   load: async (ctx: Pick<Ctx, 'db'>) => {
     const { rows } = await sql<{ id: string; slug: string }>`
       select id, slug from label.candidature as c
-      where known_from <> 'never' and (standing <> 'rehearsal' or ${isExampleLabel('c')})`.execute(ctx.db);
+      where known_from <> 'never'
+        and (standing <> 'rehearsal' or ${isExampleLabel('c')} or ${isStoryLabel('c')})`.execute(ctx.db);
     return {
       slugs: new Map(rows.map(({ id, slug }) => [`label/candidature/${id}`, slug])),
       renewals: new Map((await grantedRenewals(ctx)).map((one) => [`label/candidature/${one.id}`, one])),

@@ -308,7 +308,9 @@ async function recordPage(
   const hasSources = mayInstruct(visit.viewer) && (await pastSources(ctx, candidature)).length > 0;
   const isPast = candidature.standing === 'historical';
   const steps = history.flatMap((item) => (item.kind === 'known' ? item.step : []));
-  const opensOnVote = isPast && deliberations.length > 0;
+  const days = steps.flatMap((one) => dayOf(one) ?? []);
+  const team = await teamSection(visit, candidature, days, isAnnounced);
+  const standing = await standingSection(visit, candidature, steps, isLabelled);
   const council = <CouncilSupport visit={visit} deliberations={deliberations} />;
   const pledges = <PublicCommitments visit={visit} published={commitments} />;
   const decided = <PublicDecisions {...{ visit, candidature, decisions, ours }} />;
@@ -328,24 +330,16 @@ async function recordPage(
       <>
         {!isPast && !isAnnounced && <StandingNotice visit={visit} candidature={candidature} />}
         {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
-        {opensOnVote && (await pastVote(visit, subject, council))}
-        {opensOnVote && commitments.length > 0 && pledges}
         <div class="columns">
           <Case visit={visit} candidature={candidature} map={map} />
-          {
-            await teamSection(
-              visit,
-              candidature,
-              steps.flatMap((one) => dayOf(one) ?? []),
-              isAnnounced,
-            )
-          }
+          {isPast ? standing : team}
         </div>
         <div class="columns">
-          {!opensOnVote && deliberations.length > 0 && council}
-          {await standingSection(visit, candidature, steps, isLabelled)}
+          {deliberations.length > 0 && council}
+          {isPast ? await groupStances(visit, subject) : standing}
         </div>
-        {!opensOnVote && commitments.length > 0 && pledges}
+        {commitments.length > 0 && pledges}
+        {isPast && team}
         <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />
         {ours
           ? decided
@@ -368,15 +362,10 @@ async function recordPage(
   };
 }
 
-/** A past application's dossier is not known, so its page opens on the vote and on what the groups said. */
-async function pastVote(visit: Visit, subject: string, council: VNode): Promise<VNode> {
+/** A past application's dossier is not known, so its page gives what the groups said beside the vote. */
+async function groupStances(visit: Visit, subject: string): Promise<VNode | null> {
   const debated = (await deliberationsOf(visit.ctx, subject)).find((one) => one.positions.length > 0);
-  return (
-    <div class="columns">
-      {council}
-      {debated && <GroupStances visit={visit} deliberation={debated} />}
-    </div>
-  );
+  return debated ? <GroupStances visit={visit} deliberation={debated} /> : null;
 }
 
 function dayOf(step: RecordedStep): string | null {

@@ -121,9 +121,11 @@ export async function teamSection(
           </p>
         </div>
       )}
-      <p>
-        <a href={visit.href(`/candidatures/${slug}/lettres`)}>{labelWords.letters[lang]}</a>
-      </p>
+      {(candidature.standing !== 'historical' || Boolean(supporters?.count)) && (
+        <p>
+          <a href={visit.href(`/candidatures/${slug}/lettres`)}>{labelWords.letters[lang]}</a>
+        </p>
+      )}
       {site && <p>{site}</p>}
     </section>
   );

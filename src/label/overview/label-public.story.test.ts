@@ -31,7 +31,7 @@ story('the case, team, vote and pledges are in view, and the procedure is folded
     root.querySelectorAll(selector).filter((one) => !one.closest('details'));
   assert.deepEqual(
     inView('main h2').map((one) => one.id),
-    ['council-support', 'positions', 'commitments', 'case', 'team', 'standing'],
+    ['case', 'standing', 'council-support', 'positions', 'commitments', 'team'],
   );
   assert.equal(inView('.count .unknown').length, 1);
   assert.equal(inView('.commitment-amount .unknown').length, 3);

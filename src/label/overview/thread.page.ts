@@ -11,6 +11,8 @@ import { actorNames, eventNames } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
 import { readFiling } from '../filing/queries.ts';
+import { shownStanding } from '../follow-up/commitment.component.tsx';
+import { followUpWithResolutions } from '../follow-up/queries.ts';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
 import type { CandidatureThread, ThreadDecision, ThreadFile } from './thread.queries.ts';
@@ -40,6 +42,9 @@ export async function candidatureThread(visit: Visit): Promise<CandidatureThread
     ours,
     file: await readableFile(visit, candidature, ours),
     decisions: await decisionsOf(visit, candidature),
+    votedIds: (await followUpWithResolutions(visit.ctx, candidature))
+      .filter((one) => shownStanding(one) === 'voted')
+      .map((one) => one.commitment.id),
   };
 }
 

@@ -36,4 +36,6 @@ export interface CandidatureThread {
   /** Null when there is none or the reader may not read it, which are not told apart. */
   readonly file: ThreadFile | null;
   readonly decisions: readonly ThreadDecision[];
+  /** The ids of the commitments that a resolution confirms, and that are still to keep. */
+  readonly votedIds: readonly string[];
 }

@@ -50,12 +50,12 @@ export interface ReviewedFile {
 }
 
 /** Which session, and which version of the application. */
-export function reviewHeading(lang: Lang, { jury, deposit }: ReviewedFile): Heading {
+export function reviewHeading(lang: Lang, { jury, deposit, review }: ReviewedFile): Heading {
   const w = inLang(reviewWords, lang);
   const version = deposit ? w.reads(deposit.number, formatInstant(deposit.at, lang)) : w.noDeposit;
   return {
     kicker: w.kicker(jury.title[lang]),
-    lead: w.lead,
+    lead: review.state === 'given' ? w.leadGiven : w.lead,
     details: (
       <p>
         {version} {w.whoReads}

@@ -6,6 +6,7 @@ export const reviewWords = {
     fr: 'Lisez le dossier et notez chaque critère. Votre saisie est enregistrée automatiquement. Elle n’est prise en compte qu’une fois l’avis rendu.',
     en: 'Read the application and score each criterion. Your entries are saved automatically. They count only once you submit the review.',
   },
+  leadGiven: { fr: 'Vous avez rendu votre avis.', en: 'You have submitted your review.' },
   reads: {
     fr: (number: number, when: string) => `Vous lisez la version ${number}, déposée le ${when}.`,
     en: (number: number, when: string) => `You are reading version ${number}, submitted on ${when}.`,

@@ -132,3 +132,8 @@ export const memberExportNames = {
   jobs: { fr: 'Emplois (au moins)', en: 'Jobs (at least)' },
   raised: { fr: 'Fonds levés en {year}', en: 'Funds raised in {year}' },
 } as const satisfies ExportNames;
+
+export const fictitiousOnly = {
+  fr: 'ses entreprises fictives seulement',
+  en: 'its fictitious companies only',
+} as const;

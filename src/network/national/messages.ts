@@ -122,6 +122,14 @@ export const nationalWords = {
     en: (day: string) =>
       `No current labels are recorded. This is the network as it was on ${day}, when it had the most members.`,
   },
+  termsOfTheDay: {
+    fr: 'Les dates de fin sont celles prévues ce jour-là, avant toute prolongation.',
+    en: 'End dates are those planned on that day, before any extension.',
+  },
+  realOnly: {
+    fr: 'Cette page ne compte pas les labels fictifs ni ceux des répétitions.',
+    en: 'This page leaves out fictitious labels and those of rehearsals.',
+  },
   today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
   offMap: {
     fr: (names: string) => `Absents de la carte, car leur département n’est pas connu : ${names}.`,

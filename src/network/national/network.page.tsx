@@ -123,14 +123,16 @@ function About({ visit, network, asked }: Props & { readonly asked: string | nul
 }
 
 function DayNotice({ visit, network: { day } }: Props): VNode | null {
-  const { ctx, lang, url, path } = visit;
+  const { ctx, lang, url, path, site } = visit;
   const w = inLang(nationalWords, lang);
   const today = civilDay(ctx.now());
   if (day === today) return null;
   return (
     <Notice kind="info">
       <p>
+        {site.example && !url.searchParams.has('au') && `${w.realOnly} `}
         {(url.searchParams.has('au') ? w.otherDay : w.pastDay)(formatPartialDate(day, lang))}{' '}
+        {day < today && path === '/labels/reseau' && `${w.termsOfTheDay} `}
         <a href={visit.href(`${path}?au=${today}`)}>{w.today}</a>
       </p>
     </Notice>

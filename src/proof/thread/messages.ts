@@ -104,6 +104,7 @@ export const threadWords = {
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },
   unpublished: { fr: 'Pas encore publié', en: 'Not published yet' },
   pledged: { fr: 'Promis', en: 'Pledged' },
+  voted: { fr: 'Voté', en: 'Voted' },
   fulfilled: { fr: (date: string) => `Tenu : ${date}`, en: (date: string) => `Kept: ${date}` },
   due: { fr: (date: string) => `Échéance : ${date}`, en: (date: string) => `Due: ${date}` },
   noEuros: {
@@ -123,8 +124,8 @@ export const threadWords = {
   },
   awardsNote: {
     fr: (total: string) =>
-      `Le programme a payé ${total}, remboursements déduits, à cette équipe et aux organisations de son territoire, y compris avant le label. Ces aides ne découlent pas de la candidature.`,
+      `Le programme a payé ${total}, remboursements déduits, à cette équipe et aux organisations de son territoire, y compris avant le label. Chaque aide a sa propre décision, distincte de celle du label.`,
     en: (total: string) =>
-      `The programme has paid ${total}, net of repayments, to this team and to its territory’s organisations, including before the label. These awards do not follow from the application.`,
+      `The programme has paid ${total}, net of repayments, to this team and to its territory’s organisations, including before the label. Each award has its own decision, separate from the label’s.`,
   },
 } as const;

@@ -112,8 +112,8 @@ function voteStep({ deliberations }: Thread, lang: Lang): Step {
   const items = deliberations.map(
     ({ id, slug, assembly, wording, title, date, outcome, standing }): Item => ({
       id,
-      title: w[outcome] + (standing === 'rehearsal' ? w.rehearsal : ''),
-      value: `${assembly.name}, ${wording[lang]}`,
+      title: `${w[outcome]}${standing === 'rehearsal' ? w.rehearsal : ''}, ${assembly.name}`,
+      value: wording[lang],
       details: [title[lang], date === null ? w.dateUnknown : formatPartialDate(date, lang)],
       href: addressIn(lang, `/conseil/deliberations/${slug}`),
       from: 'all',
@@ -148,10 +148,10 @@ function commitmentHref({ candidature }: Thread, { id, publishedAt }: Commitment
   );
 }
 
-function commitmentState({ now, publishedAt }: Commitment, lang: Lang): string {
+function commitmentState({ votedIds }: Thread, { id, now, publishedAt }: Commitment, lang: Lang): string {
   const w = inLang(threadWords, lang);
   if (publishedAt === null) return w.unpublished;
-  if (now.state === 'pledged') return w.pledged;
+  if (now.state === 'pledged') return votedIds.includes(id) ? w.voted : w.pledged;
   return w.fulfilled(now.fulfilledAt ? formatPartialDate(now.fulfilledAt, lang) : w.dateUnknown);
 }
 
@@ -161,7 +161,7 @@ function commitmentStep(thread: Thread, lang: Lang): Step {
     (one): Item => ({
       id: one.id,
       title: worded(one.wording, lang),
-      value: commitmentState(one, lang),
+      value: commitmentState(thread, one, lang),
       details: [one.owner, ...(one.now.due ? [w.due(formatPartialDate(one.now.due, lang))] : [])],
       href: commitmentHref(thread, one, lang),
       from: 'all',
@@ -184,7 +184,7 @@ function eurosStep(thread: Thread, lang: Lang): Step {
         value: reason ?? one.owner,
         details: [
           ...(reason ? [one.owner] : []),
-          commitmentState(one, lang),
+          commitmentState(thread, one, lang),
           ...one.events.slice(-1).map((event) => worded(event.words, lang)),
         ],
         href: commitmentHref(thread, one, lang),
@@ -210,7 +210,7 @@ function eurosStep(thread: Thread, lang: Lang): Step {
   });
   return {
     name: 'euros',
-    items: [...pledges, ...awards],
+    items: [...awards, ...pledges],
     empty: w.noEuros,
     ...(awards.length > 0 && { note: w.awardsNote(formatAmount(sumAwards(thread.awards).net, lang)) }),
   };

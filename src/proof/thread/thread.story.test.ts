@@ -23,7 +23,7 @@ story(
     assert.match(step(page, 'source'), /Gre-mag/);
     assert.match(step(page, 'figure'), /3 published values: 500\scompanies · 550\scompanies/);
     assert.match(page.text, /The figures cited in the application are not known/);
-    assert.match(step(page, 'vote'), /^Adopted Grenoble-Alpes Métropole, unanimity less 2 abstentions/);
+    assert.match(step(page, 'vote'), /^Adopted, Grenoble-Alpes Métropole unanimous, with 2 abstentions/);
     assert.match(step(page, 'decision'), /Label granted 12 November 2014.*Label confirmed/);
     assert.match(step(page, 'commitment'), /Provide a totem Kept: 26 August 2015/);
     assert.match(step(page, 'euros'), /^Amount not known/);

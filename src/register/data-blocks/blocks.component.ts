@@ -161,7 +161,7 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
       items: [
         ...listed.map(({ name, count }) => countItem(name, count, lang)),
         countItem(w.otherTowns, others, lang),
-        { ...countItem(w.unknownTown, all - towns.length, lang), value: null },
+        countItem(w.unknownTown, all - towns.length, lang),
       ].filter(({ text }) => text !== '0'),
       definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
     };

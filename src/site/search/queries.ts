@@ -93,9 +93,12 @@ export async function answerQuestion(
   );
   const [first] = answers;
   if (!first) return [];
-  const listed = first.topic.lists ? await entriesFoundAs(first.topic.lists, declared, reader) : [];
-  const matching = first.rest.length > 0 ? matchEntries(listed, first.rest.join(' ')).full : [];
-  const records = matching.length === 0 && names.length === 0 ? currentFirst(listed) : matching;
+  const { lists, under } = first.topic;
+  const ofKind = lists ? await entriesFoundAs(lists, declared, reader) : [];
+  const listed = ofKind.filter(({ path }) => path.startsWith(under ?? ''));
+  const named = first.rest.length > 0 ? matchEntries(listed, first.rest.join(' ')).full : [];
+  const matching = under ? currentFirst(named) : named;
+  const records = matching.length === 0 && names.length === 0 && !under ? currentFirst(listed) : matching;
   const pages = answers.flatMap(({ page, topic }): Entry[] => {
     if (names.length === 0) return [page];
     if (topic.isSearchable) return [searchedPage(page, names.join(' '))];

@@ -54,6 +54,7 @@ story('a question in everyday words leads first to the page that answers it', as
     'health champions': '/champions?q=health',
     'les promesses sont-elles tenues': '/engagements',
     'qui sont les élus': '/conseil/membres',
+    'when did Grenoble get the label': '/candidatures/digital-grenoble-2014',
     'vote soutien': '/conseil/deliberations/',
   };
   for (const [query, start] of Object.entries(expected)) {

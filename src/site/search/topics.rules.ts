@@ -7,6 +7,8 @@ export interface Topic {
   readonly words: string;
   /** The kind of record that the page lists. */
   readonly lists?: ResultKind;
+  /** Only the records below this path, and only those that the question names. */
+  readonly under?: string;
   /** The page has its own search, which takes the question's other words. */
   readonly isSearchable?: true;
 }
@@ -33,7 +35,11 @@ const topics: Readonly<Record<string, Topic>> = {
   '/engagements': {
     words: 'promesse promis tenu respecté promise promised pledge pledged kept delivered retard late',
   },
-  '/labels/reseau': { words: 'label labellisé labelled obtenu ville métropole capitale cities city' },
+  '/labels/reseau': {
+    words: 'label labellisé labelled obtenu ville métropole capitale cities city',
+    lists: 'pages',
+    under: '/candidatures/',
+  },
   '/appels': {
     words: 'candidater postuler apply demander ouvert open échéance éligible eligible critère criteria',
     lists: 'appels',

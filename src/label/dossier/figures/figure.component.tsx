@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { Mark as MarkSign } from '#evidence/parts.tsx';
+import { agreedUnit } from '#evidence/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { withUnit } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -48,9 +49,10 @@ export function countText(count: Pick<SaidFigure, 'value' | 'precision'>, unit: 
 
 /** The value on a page: « environ 400 organisations », "about €200M". */
 export function figureText(figure: FigureValue, lang: Lang): string {
-  return lang === 'en' && figure.value !== null && figure.unit.en.endsWith('€')
-    ? precisionText(figure, lang) + withUnit(formatNumber(figure.value, lang), figure.unit.en, lang)
-    : exportedFigure(figure, lang);
+  const { value, unit } = figure;
+  return lang === 'en' && value !== null && unit.en.endsWith('€')
+    ? precisionText(figure, lang) + withUnit(formatNumber(value, lang), unit.en, lang)
+    : exportedFigure({ ...figure, unit: { ...unit, [lang]: agreedUnit(value, unit[lang], lang) } }, lang);
 }
 
 /** In documents and exports, the unit always comes last. */

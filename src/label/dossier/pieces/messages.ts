@@ -59,7 +59,7 @@ export const pieceWords = {
   },
   annexesNone: { fr: 'Aucune annexe.', en: 'No attachments.' },
   provided: { fr: 'Jointe', en: 'Attached' },
-  explained: { fr: 'Laissée vide', en: 'Left blank' },
+  explained: { fr: 'Laissée vide', en: 'Not attached' },
   missing: { fr: 'À joindre', en: 'Not attached yet' },
   waived: { fr: 'Dispense accordée', en: 'Waived' },
   reason: { fr: 'Raison', en: 'Reason' },

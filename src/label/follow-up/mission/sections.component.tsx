@@ -45,12 +45,13 @@ export function directoryLink(
 
 interface MissionParts {
   readonly leader: VNode | null;
+  readonly isLeaderNamed: boolean;
   readonly building: VNode | null;
   readonly actions: readonly PageAction[];
 }
 
 export async function missionParts(visit: Visit, candidature: Candidature): Promise<MissionParts> {
-  if (candidature.renews !== null) return { leader: null, building: null, actions: [] };
+  if (candidature.renews !== null) return { leader: null, isLeaderNamed: false, building: null, actions: [] };
   const w = inLang(missionWords, visit.lang);
   const team = await readLocalTeam(visit.ctx, candidature.id);
   const building = await readBuilding(visit.ctx, candidature.organisationId, team.building);
@@ -62,6 +63,7 @@ export async function missionParts(visit: Visit, candidature: Candidature): Prom
         {team.leaderName || team.leaderTitle ? <Leader visit={visit} team={team} /> : <p>{w.noLeader}</p>}
       </section>
     ),
+    isLeaderNamed: Boolean(team.leaderName),
     building: (
       <section aria-labelledby="batiment">
         <h2 id="batiment">{w.building}</h2>
