@@ -11,6 +11,7 @@ export { type PledgeResolution, resolutionsOf } from './deliberations/pledges.ru
 export { deliberationsOf, findDeliberation, listDeliberations } from './deliberations/queries.ts';
 export { type MissingFromScdl, missingFromScdl } from './deliberations/scdl/queries.ts';
 export { statutesSay } from './law/association.rules.ts';
+export { convocationNotice } from './law/notice.rules.ts';
 export type { QuorumShare, YesNo } from './law/profile.rules.ts';
 export { quorumOf } from './law/quorum.rules.ts';
 export { type Committee, findCommittee } from './members/queries.ts';

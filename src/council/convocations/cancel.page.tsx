@@ -24,7 +24,7 @@ export const cancelForm: ActScreens = actScreens({
     const w = inLang(cancellationWords, lang);
     // What stands whatever is typed: asked with a reason that would do.
     const closed = cancellationFaults(draft.state, '-')
-      .map((one) => refusalSentence(lang, one))
+      .map((one) => refusalSentence(lang, one, draft.assembly.profile))
       .join(' ');
     const title = titleSaid(draft.titleFr, draft.titleEn)[lang];
     return {
@@ -62,7 +62,7 @@ export const cancelForm: ActScreens = actScreens({
       // The message is written in French: its link leads to the French page.
       pageOf: (slug) => site.publicUrl + addressOf({ slug }),
     });
-    return withSentences(lang, acceptRepeat(done));
+    return withSentences(lang, acceptRepeat(done), draft.assembly.profile);
   },
   refusals: {},
   next: (_done, _visit, { draft }) => addressOf(draft, '/convocation'),

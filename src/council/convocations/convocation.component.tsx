@@ -17,6 +17,7 @@ import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import { bracketed, capitalised, citation } from '../core/wording.rules.ts';
+import type { ProfileName } from '../law/profile.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
@@ -288,23 +289,25 @@ function Urgency({ visit, convocation }: { visit: Visit; convocation: Convocatio
   );
 }
 
-/** A refusal with the items it concerns and its article of law. */
+/** A refusal with the items it concerns and its article of law. The CGCT does not bind an association or a fund's committee. */
 export function refusalSentence(
   lang: Lang,
   { code, ranks = [] }: Pick<ConvocationRefusal, 'code' | 'ranks'>,
+  profile?: ProfileName,
 ): string {
   return (
     convocationRefusals[code][lang] +
     convocationWords.items[lang](ranks) +
-    bracketed(articleBehindRefusal(code) ?? null, lang)
+    bracketed(profile === 'association' ? null : articleBehindRefusal(code), lang)
   );
 }
 
 export function withSentences(
   lang: Lang,
   done: Result<unknown, ConvocationRefusal>,
+  profile?: ProfileName,
 ): Result<unknown, WordedRefusal> {
   return done.ok
     ? done
-    : refuse(...done.refusals.map((one) => ({ ...one, sentence: refusalSentence(lang, one) })));
+    : refuse(...done.refusals.map((one) => ({ ...one, sentence: refusalSentence(lang, one, profile) })));
 }

@@ -11,6 +11,10 @@ export const convocationWords = {
     fr: 'Vérifiez le délai, l’ordre du jour et les destinataires. Après l’envoi, rien n’est modifiable et la séance devient publique.',
     en: 'Check the notice period, the agenda and the recipients. Once the notice is sent, nothing can be edited and the meeting becomes public.',
   },
+  committeeCheckLead: {
+    fr: 'Vérifiez le délai, l’ordre du jour et les destinataires. Après l’envoi, rien n’est modifiable. Le comité siège à huis clos.',
+    en: 'Check the notice period, the agenda and the recipients. Once the notice is sent, nothing can be edited. The committee meets in private.',
+  },
   noticeTitle: { fr: 'Délai', en: 'Notice period' },
   sentToday: { fr: 'Date d’envoi (aujourd’hui)', en: 'Date of sending (today)' },
   sittingOn: { fr: 'Séance', en: 'Meeting' },
@@ -45,14 +49,12 @@ export const convocationWords = {
     en: (day: string) => `Send the notice today for a meeting on ${day} or later.`,
   },
   wayUrgent: {
-    fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit et un délai d’au moins un jour franc. À l’ouverture, le président rend compte de l’urgence et le conseil se prononce (L2121-12 al. 3 CGCT).',
-    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides whether to accept it (L2121-12 para. 3 CGCT).',
+    fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit et un délai d’au moins un jour franc. À l’ouverture, le président rend compte de l’urgence et le conseil se prononce',
+    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides whether to accept it',
   },
   wayUrgentLater: {
-    fr: (day: string) =>
-      `Convoquer en urgence, avec un motif écrit, pour le ${day} au plus tôt (L2121-12 al. 3 CGCT).`,
-    en: (day: string) =>
-      `Send an urgent notice, with a written reason, for a meeting on ${day} or later (L2121-12 para. 3 CGCT).`,
+    fr: (day: string) => `Convoquer en urgence, avec un motif écrit, pour le ${day} au plus tôt`,
+    en: (day: string) => `Send an urgent notice, with a written reason, for a meeting on ${day} or later`,
   },
   changePlan: { fr: 'Changer la date ou la convocation', en: 'Change the date or the meeting notice' },
   toMembers: { fr: 'Destinataires', en: 'Recipients' },

@@ -15,7 +15,7 @@ import type { Enclosure } from '../agenda/papers.rules.ts';
 import { draftCrumbs, draftOf, preparationPath } from '../agenda/request.page.ts';
 import { membersInOffice } from '../assemblies/queries.ts';
 import { Panel } from '../core/panel.component.tsx';
-import { citation } from '../core/wording.rules.ts';
+import { bracketed, capitalised, citation } from '../core/wording.rules.ts';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
 import { copiesRule } from '../law/dated-law.rules.ts';
 import type { ConvocationNotice } from '../law/notice.rules.ts';
@@ -43,6 +43,11 @@ interface Props {
   readonly notice: ConvocationNotice;
 }
 
+/** No law sets the notice of a fund's committee. */
+function isCommittee({ assembly }: Draft): boolean {
+  return assembly.openTo === 'members';
+}
+
 /** The clear days as they are counted today, with the last lawful day and the text that asks for them. */
 export function NoticeJudged({ visit, draft, notice }: Props) {
   const { lang } = visit;
@@ -63,12 +68,18 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
         <Fact term={w.sentToday}>{formatDay(visit.ctx.now(), lang)}</Fact>
         <Fact term={w.sittingOn}>{formatDay(draft.plannedAt, lang)}</Fact>
         <Fact term={w.lastSending}>{formatPartialDate(notice.lastSending, visit.lang)}</Fact>
-        <Fact term={w.article}>
-          {citation(notice.article, lang)}
-          {lang === 'fr' ? ' : ' : ': '}
-          {rule.says[lang]}. {notice.mark === 'I' && <span class="badge">{w.inferred}</span>}
-        </Fact>
-        <Fact term={w.profile}>{profile.name[lang]}</Fact>
+        {isCommittee(draft) ? (
+          <Fact term={w.profile}>{capitalised(rule.says[lang])}.</Fact>
+        ) : (
+          <>
+            <Fact term={w.article}>
+              {citation(notice.article, lang)}
+              {lang === 'fr' ? ' : ' : ': '}
+              {rule.says[lang]}. {notice.mark === 'I' && <span class="badge">{w.inferred}</span>}
+            </Fact>
+            <Fact term={w.profile}>{profile.name[lang]}</Fact>
+          </>
+        )}
       </dl>
       <p class="muted">{w.howCounted}</p>
       {!lawful && <LawfulWays visit={visit} draft={draft} notice={notice} />}
@@ -80,18 +91,22 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
 function LawfulWays({ visit, draft, notice }: Props) {
   const w = inLang(convocationWords, visit.lang);
   const { earliest, earliestUrgent, urgencyWouldDo } = notice;
+  const urgency = bracketed(
+    draft.assembly.profile === 'association' ? null : 'L2121-12 al. 3 CGCT',
+    visit.lang,
+  );
   return (
     <Notice kind="info" title={w.ways}>
       <ul>
         <li>
           {w.wayLater(formatPartialDate(earliest, visit.lang))}{' '}
-          <small>({citation(notice.article, visit.lang)})</small>
+          {!isCommittee(draft) && <small>({citation(notice.article, visit.lang)})</small>}
         </li>
         {urgencyWouldDo === 'yes' ? (
-          <li>{w.wayUrgent}</li>
+          <li>{`${w.wayUrgent}${urgency}.`}</li>
         ) : (
           earliestUrgent !== null && (
-            <li>{w.wayUrgentLater(formatPartialDate(earliestUrgent, visit.lang))}</li>
+            <li>{`${w.wayUrgentLater(formatPartialDate(earliestUrgent, visit.lang))}${urgency}.`}</li>
           )
         )}
       </ul>
@@ -102,8 +117,8 @@ function LawfulWays({ visit, draft, notice }: Props) {
   );
 }
 
-function sendLabel({ assembly }: Draft): Said {
-  return assembly.openTo === 'members' ? convocationWords.sendToCommittee : convocationWords.send;
+function sendLabel(draft: Draft): Said {
+  return isCommittee(draft) ? convocationWords.sendToCommittee : convocationWords.send;
 }
 
 const sendForm = fieldForm({
@@ -118,7 +133,7 @@ const sendForm = fieldForm({
     hidden: { seen: frozenAgenda(draft).sha256 },
     button: sendLabel(draft)[lang],
   }),
-  act: async ({ ctx, viewer, lang, site: { publicUrl } }, { draft: { slug } }, { values, once }) =>
+  act: async ({ ctx, viewer, lang, site: { publicUrl } }, { draft: { slug, assembly } }, { values, once }) =>
     withSentences(
       lang,
       await sendConvocation(ctx, viewer, {
@@ -129,6 +144,7 @@ const sendForm = fieldForm({
         linkTo: (secret) => `${publicUrl}/convocations/${secret}`,
         pageOf: (sitting) => publicUrl + addressOf({ slug: sitting }),
       }),
+      assembly.profile,
     ),
   refusals: {},
   back: (_visit, { draft }) => addressOf(draft, '/convocation'),
@@ -155,7 +171,7 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
   return page(visit, {
     title: w.title,
     crumbs: draftCrumbs(visit, draft),
-    heading: { kicker: draft.assembly.name, lead: w.checkLead },
+    heading: { kicker: draft.assembly.name, lead: isCommittee(draft) ? w.committeeCheckLead : w.checkLead },
     body: (
       <>
         <MailNotice visit={visit} />
@@ -167,7 +183,7 @@ async function drawCheck(visit: Visit, draft: Draft, withheldNames: WithheldName
           ) : (
             <ul>
               {ready.lacks.map((lack) => (
-                <li key={lack.code}>{refusalSentence(visit.lang, lack)}</li>
+                <li key={lack.code}>{refusalSentence(visit.lang, lack, draft.assembly.profile)}</li>
               ))}
             </ul>
           )}

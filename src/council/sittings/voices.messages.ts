@@ -229,6 +229,10 @@ export const voiceWords = {
     fr: 'Chaque membre vote depuis sa place, en son nom et, s’il détient un pouvoir, au nom de son mandant. Les noms sont publiés.',
     en: 'Members vote from their seats, in their own name and on behalf of any member whose proxy they hold. Names are published.',
   },
+  modeCommitteeHint: {
+    fr: 'Chaque membre vote depuis sa place. Les noms figurent au procès-verbal, qui n’est pas public.',
+    en: 'Members vote from their seats. Names are recorded in the minutes, which are not public.',
+  },
   modeOrdinary: { fr: 'Vote ordinaire', en: 'Ordinary vote' },
   modeOrdinaryHint: {
     fr: 'À main levée : le secrétariat compte les voix contre et les abstentions.',

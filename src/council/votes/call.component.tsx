@@ -31,7 +31,7 @@ export function CallVote({ visit, sitting, item }: ItemProps) {
   const modes = callableModes(sitting, item);
   const proposed = proposedMode(modes);
   const words = {
-    public: [w.modePublic, w.modePublicHint],
+    public: [w.modePublic, sitting.assembly.openTo === 'members' ? w.modeCommitteeHint : w.modePublicHint],
     ordinary: [w.modeOrdinary, w.modeOrdinaryHint],
     secret: [w.modeSecret, w.modeSecretHint],
   } as const;

@@ -1,3 +1,4 @@
+import { convocationNotice } from '#council/public.ts';
 import { draftAgenda, type KnownInterest, noteKnownInterests } from '#council/writes.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -114,9 +115,17 @@ async function itemsOf(
   return items;
 }
 
+/** The notice of a committee's sitting, if it is sent today. */
+export function committeeNotice(today: string, sitting = today): ReturnType<typeof convocationNotice> {
+  return convocationNotice({ profile: 'association', notice: 'first', sent: today, sitting, newItems: 0 });
+}
+
+/** The page sends `checksNotice`, and refuses a day for which not even an urgent notice can be sent. */
 function readMeeting(read: Reader, { ctx, today }: ActionContext) {
   const day = read.day('day');
   if (day < today) read.object('day', 'DAY_PAST');
+  if (read.has('checksNotice') && read.sound('day') && committeeNotice(today, day).urgencyWouldDo === 'no')
+    read.object('day', 'DAY_TOO_CLOSE', { day: committeeNotice(today).earliest });
   const hour = read
     .text('hour')
     .replace(/\s*h\s*/i, ':')

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { convocationRefusals, convocationWords } from '#council/convocations/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { award, id, path, propose, slug } from '../../../test/harness/committee-file.ts';
@@ -8,6 +9,7 @@ import { story, type World } from '../../../test/harness/world.ts';
 import { type Fields, Stage } from '../example/example.ts';
 import { proposalSubject } from '../model/committee.rules.ts';
 import { taskWords } from '../overview/workspace.messages.ts';
+import { committeeRefusals, committeeWords } from './messages.ts';
 import { committeeOf, lastVote } from './queries.ts';
 
 async function constitution(world: World) {
@@ -132,4 +134,18 @@ story('new terms join the sitting being prepared, once', async (world) => {
     assert.match(again.text, /100 000 € À l’ordre du jour/);
     assert.equal(again.text.match(/En préparation/g)?.length, 1);
   }
+});
+
+story('the page refuses a day too close to convene, and a committee’s notice cites no law', async (world) => {
+  await constituteCommittee(world, slug);
+  await propose(world, '100 000');
+  const manager = await world.enter('mandate/fund-manager');
+  const form = (await manager.get(`${path}/seance`)).form(committeeWords.refer);
+  const today = { day: '2026-11-23', place: 'Salle 1' };
+  assert.deepEqual((await manager.send(form, today)).refusals(committeeRefusals), { day: 'DAY_TOO_CLOSE' });
+  const { checksNotice: _, ...released } = form.fields;
+  const committee = (await manager.post(form.action, { ...released, ...today })).withStatus(200);
+  (await manager.follow(committee, committeeWords.convene))
+    .shows(convocationRefusals.NOTICE_TOO_SHORT, convocationWords.committeeCheckLead)
+    .lacks('CGCT', '1901');
 });

@@ -6,6 +6,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { hiddenFromDemo, mayInvite, personCards } from '#people/public.ts';
@@ -15,7 +16,7 @@ import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { mayConstitute, quorums } from '../model/committee.rules.ts';
 import { namedAt } from '../model/recount.rules.ts';
 import { manages, stopIfInterested } from '../model/rights.rules.ts';
-import { putOnSitting } from './agenda.actions.ts';
+import { committeeNotice, putOnSitting } from './agenda.actions.ts';
 import { committeeCrumbs } from './detail.page.tsx';
 import { constituteCommittee, nameMember, revokeNaming } from './members.actions.ts';
 import { committeeRefusals, committeeWords } from './messages.ts';
@@ -55,9 +56,15 @@ async function loadForOperator(visit: Visit): ReturnType<typeof load> {
   return loaded;
 }
 
+function noticeText(visit: Visit, name: 'notice' | 'earliest'): string {
+  const { required, earliest } = committeeNotice(actionContextOf(visit).today);
+  return worded(committeeWords[name], { text: `${required}`, day: earliest }, visit.lang);
+}
+
 export const constitutionForm = actScreens({
   load: loadForOperator,
-  page: ({ lang }, { envelope, committee, isPlayed }) => {
+  page: (visit, { envelope, committee, isPlayed }) => {
+    const { lang } = visit;
     const w = inLang(committeeWords, lang);
     const questions: Question[] = [
       ...(['name', 'email', 'capacity'] as const).map(
@@ -72,7 +79,7 @@ export const constitutionForm = actScreens({
     ];
     return {
       title: w.constitute,
-      lead: w.constituteLead,
+      lead: `${w.constituteLead} ${noticeText(visit, 'notice')}`,
       crumbs: committeeCrumbs(envelope, lang),
       closed: committee && refusals.COMMITTEE_EXISTS[lang],
       values: isPlayed ? fictitious : {},
@@ -107,7 +114,8 @@ export const agendaForm = actScreens({
     const sentMeeting = visit.request.method === 'POST' && (await visit.form()).text('day') !== '';
     return { envelope, committee, sentMeeting, files: files.filter((one) => one.hearing === 'waiting') };
   },
-  page: ({ lang }, { envelope, committee, sentMeeting, files }) => {
+  page: (visit, { envelope, committee, sentMeeting, files }) => {
+    const { lang } = visit;
     const w = inLang(committeeWords, lang);
     const draft = draftOf(committee);
     const questions = files.map(
@@ -118,7 +126,12 @@ export const agendaForm = actScreens({
       }),
     );
     const meeting: Question[] = [
-      { kind: 'day', name: 'day', label: w.day },
+      {
+        kind: 'day',
+        name: 'day',
+        label: w.day,
+        hint: `${noticeText(visit, 'notice')} ${noticeText(visit, 'earliest')}`,
+      },
       { kind: 'hour', name: 'hour', label: w.hour },
       { kind: 'text', name: 'place', label: w.place },
     ];
@@ -129,7 +142,7 @@ export const agendaForm = actScreens({
       lead: w.referLead,
       crumbs: committeeCrumbs(envelope, lang),
       closed: files.length === 0 ? whyNone : null,
-      hidden: { draft: draft?.id ?? '' },
+      hidden: { draft: draft?.id ?? '', checksNotice: 'yes' },
       values: { hour: '14:30', ...Object.fromEntries(questions.map((one) => [one.name, 'yes'])) },
       questions: [
         { kind: 'group', name: 'agenda', label: w.files, hint, questions },

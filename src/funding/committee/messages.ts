@@ -75,6 +75,14 @@ export const committeeWords = {
     en: 'These applications will be added to the meeting being prepared.',
   },
   day: { fr: 'Jour de la séance', en: 'Meeting date' },
+  notice: {
+    fr: 'Le comité est convoqué au moins {text} jours francs avant chaque séance, sauf urgence motivée.',
+    en: 'The committee gets at least {text} clear days’ notice of each meeting, unless a reason is given for urgency.',
+  },
+  earliest: {
+    fr: 'Convoqué aujourd’hui, il peut siéger à partir du {day}.',
+    en: 'If the notice is sent today, it can meet from {day}.',
+  },
   hour: { fr: 'Heure', en: 'Time' },
   place: { fr: 'Lieu', en: 'Place' },
   files: { fr: 'Dossiers', en: 'Applications' },
@@ -156,6 +164,10 @@ export const committeeRefusals = {
   },
   NO_FILE: { fr: 'Cochez au moins un dossier.', en: 'Tick at least one application.' },
   DAY_PAST: { fr: 'Cette date est passée.', en: 'This date is in the past.' },
+  DAY_TOO_CLOSE: {
+    fr: 'Il est trop tard pour convoquer le comité à cette date. Choisissez le {day} ou un jour suivant.',
+    en: 'It is too late to convene the committee for that date. Choose {day} or later.',
+  },
   HOUR_INVALID: { fr: 'Saisissez une heure, par exemple 14h30.', en: 'Enter a time, for example 14:30.' },
   AGENDA_MOVED: {
     fr: 'Un dossier ou la séance a changé entre-temps. Vérifiez, puis renvoyez le formulaire.',
