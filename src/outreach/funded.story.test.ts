@@ -5,6 +5,7 @@ import { rehearsalSirets } from '#funding/example/example.ts';
 import { form, request } from '../../test/harness/applying-steps.ts';
 import { correct } from '../../test/harness/corrections.ts';
 import { anotherFile, events, fills } from '../../test/harness/funding-steps.ts';
+import { investor } from '../../test/harness/introduction-steps.ts';
 import {
   addCompany,
   bookMeeting,
@@ -23,8 +24,10 @@ import { phaseOf } from './calls/call.rules.ts';
 import { callWords } from './calls/messages.ts';
 import { listCalls } from './calls/queries.ts';
 import { refusals, words } from './core/messages.ts';
+import { missionMeasures } from './core/outcome.rules.ts';
 import { missionSurveyWords } from './mission-survey/messages.ts';
 import { callsOfMission } from './missions/calls.queries.ts';
+import { checkWords, delegationWords } from './missions/delegation.messages.ts';
 import { findFundedMissions } from './missions/funded.component.tsx';
 import { missionWords as w } from './missions/messages.ts';
 import { newsWords } from './missions/news.messages.ts';
@@ -186,6 +189,9 @@ onEmpty(
     (await office.post(`${lisbon}/modification`, { ...past, tie: awardId })).withStatus(200);
 
     (await holder.get(survey)).shows(missionSurveyWords.givenToOthers).lacks('739');
+    const warning = filled(missionSurveyWords.typedWithheld, missionMeasures.contacts.name.fr);
+    (await office.get(`${lisbon}/resultats`)).shows(warning);
+    (await holder.get(`${lisbon}/resultats`)).lacks(warning);
     assert.doesNotMatch((await holder.get(answer)).withStatus(200).body, /value="739"/);
     (await office.get(survey)).shows('739').lacks(missionSurveyWords.givenToOthers);
     (await holder.post(answer, { contacts: '857' })).shows('857').lacks(missionSurveyWords.givenToOthers);
@@ -241,4 +247,48 @@ onEmpty('the funder is told when the show moves or is cancelled', async (world) 
     assert.match(mail?.body ?? '', /Pavillon Armor/);
   }
   (await world.visitor().get(lisbon)).shows('Grève');
+});
+
+story('a holder that is no territory is named as the organiser, and gets the replies', async (world) => {
+  const file = await anotherFile(world, { call: events, until: 'agreed', by: 1 });
+  const [holder, lead] = [
+    await world.enter('mandate/beneficiary-1'),
+    await world.enter('mandate/territory-lead'),
+  ];
+  const page = await holder.follow(await holder.get(file), fundedMissionWords.announce);
+  await holder.send(page.form(w.create), missionPlan);
+  const name = (await findMission(world.ctx, 'salon-de-lisbonne'))?.award?.beneficiary ?? '';
+  (await world.visitor().get(lisbon))
+    .shows(filled(delegationWords.ledBy, name), filled(delegationWords.askHolder, name))
+    .lacks(delegationWords.organiser);
+  (await holder.post(`${lisbon}/ajout`, { actor: 'Libra', siren: '000000109' })).shows(
+    filled(checkWords.noRequests, 'Libra'),
+  );
+
+  await addCompany(world, lead, 'Brassik', 'zoe@brassik.invalid');
+  await holder.post(`${lisbon}/ajout`, { actor: 'Brassik' });
+  const edit = (await holder.get(`${lisbon}/modification`)).form(w.change);
+  await holder.send(edit, { endsOn: '2027-03-12' });
+  const news = await storedRow(world, 'people.outbox_message', { recipient: 'zoe@brassik.invalid' });
+  assert.equal(news['reply_to'], 'beneficiary-1@exemple.invalid');
+  assert.ok(String(news['body']).includes(delegationWords.organisedBy.fr(name)));
+});
+
+onEmpty('a mission’s team is told of a request that waits for another territory', async (world) => {
+  const { office, holder, manager, award, awardId, person, ids } = await fundPavilion(world);
+  const slug = await addCompany(world, holder, 'Brassik', 'zoe@brassik.invalid');
+  await office.post(announce, { ...missionPlan, tie: awardId, requestsTo: 'team' });
+  await office.post(`${lisbon}/ajout`, { actor: 'Brassik' });
+  const siret = rehearsalSirets[2];
+  await fills(await person('Ivan', ['territory_lead', 'iroise']), form, { ...request, siret });
+  const moved = { reasons: 'Reprise.', beneficiary: 'Iroise', siret, deMinimis: '0' };
+  await fills(manager, `${award}/avenant`, { ...moved, organisation: ids.get('iroise') ?? '' });
+  const second = await person('Marc', ['fund_manager', 'fund']);
+  (await fills(second, `${award}/approbation-avenant`, { act: 'Acte 3' }, 'avenant.pdf')).withStatus(200);
+
+  const mails = await mailsOf(world, () => bookMeeting(world, slug));
+  const [alert, ...others] = mails.filter((one) => /^ivan@/i.test(one.to));
+  assert.deepEqual(others, []);
+  assert.match(alert?.body ?? '', /Brassik/);
+  assert.ok(!alert?.body.includes(investor.author));
 });

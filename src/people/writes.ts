@@ -133,6 +133,15 @@ export async function addMessages(
   return rows.map((one) => one.id);
 }
 
+/** Of whoever signs the transaction: where replies go, for a message from `site` that they cause. */
+export async function authorAddress(tx: Tx): Promise<string | null> {
+  const { rows } = await sql<{ email: string | null }>`select p.email from people.mandate as m
+    join people.person as p on p.id = m.person_id where m.id = ${authorOf(tx)?.mandateId ?? null}::uuid`.execute(
+    tx,
+  );
+  return rows[0]?.email ?? null;
+}
+
 /** The text to keep, beside the body of each version. */
 function keptTexts({ body, versions, format, bulk = false }: Message & { readonly bulk?: boolean }): object {
   const withKept = (version: MailText): object => ({ ...version, kept: keptText(version.body, bulk) });

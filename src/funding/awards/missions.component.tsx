@@ -37,7 +37,16 @@ function missionTotals({ call }: Application, missions: readonly FundedMission[]
   });
 }
 
-/** Nothing is proposed below an accepted total, and one amount is not spread over a budget's lines. */
+function otherFigures({ otherResults }: FundedMission, lang: Lang): string[] {
+  return otherResults.map(({ name, count }) =>
+    fundedMissionWords.figure[lang](name[lang], formatNumber(count, lang)),
+  );
+}
+
+/**
+ * Nothing is proposed below an accepted total, and one amount is not spread over a budget's lines. A result that has no field
+ * starts the report's text.
+ */
 export function proposedFromMissions(
   award: Application,
   missions: readonly FundedMission[],
@@ -46,9 +55,16 @@ export function proposedFromMissions(
   const proposed = missionTotals(award, missions)
     .filter(([name, value]) => value >= (lastTotal(award, name)?.value ?? 0))
     .filter(([name]) => name !== 'spent' || plannedCosts(award).length === 0);
-  return Object.fromEntries(
-    proposed.map(([name, value]) => [name, isAmount(name) ? typedAmount(BigInt(value), lang) : `${value}`]),
+  const said = missions.flatMap((one) =>
+    otherFigures(one, lang).map((text) => `${one.name[lang]} · ${text}`),
   );
+  return Object.fromEntries([
+    ...proposed.map(([name, value]) => [
+      name,
+      isAmount(name) ? typedAmount(BigInt(value), lang) : `${value}`,
+    ]),
+    ['said', said.join('\n')],
+  ]);
 }
 
 interface Props {
@@ -69,7 +85,11 @@ function MissionLines({ visit, award, missions }: Props): VNode {
       {missions.map((one) => (
         <li key={one.path}>
           <a href={visit.href(one.path)}>{one.name[lang]}</a> ·{' '}
-          {[one.whereAndWhen[lang], ...missionTotals(award, [one]).map(figure)].join(' · ')}
+          {[
+            one.whereAndWhen[lang],
+            ...missionTotals(award, [one]).map(figure),
+            ...otherFigures(one, lang),
+          ].join(' · ')}
         </li>
       ))}
     </ul>
@@ -79,10 +99,13 @@ function MissionLines({ visit, award, missions }: Props): VNode {
 /** Above a report's form. */
 export function MissionFiguresNotice(props: Props): VNode | null {
   if (props.missions.length === 0) return null;
-  const hasFigures = missionTotals(props.award, props.missions).length > 0;
+  const hasFigures =
+    missionTotals(props.award, props.missions).length > 0 ||
+    props.missions.some((one) => one.otherResults.length > 0);
   return (
     <Notice kind="info" text={fundedMissionWords[hasFigures ? 'proposed' : 'notPublished'][props.visit.lang]}>
       <MissionLines {...props} />
+      <p>{fundedMissionWords.withheld[props.visit.lang]}</p>
     </Notice>
   );
 }

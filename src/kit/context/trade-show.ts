@@ -18,6 +18,8 @@ export interface TradeShow {
   readonly directIn: string | null;
   /** A team is mailed about each request that waits for it. */
   readonly alertsTeam: boolean;
+  /** The organisation that runs it. Null for the programme. */
+  readonly teamId: string | null;
 }
 
 /** A change to a mission, for those who have asked for a meeting there. */
@@ -39,4 +41,6 @@ export interface FundedMission {
   readonly path: string;
   /** Its public results, and `spent`. Amounts are cents, and what is absent is not known. */
   readonly results: Readonly<Partial<Record<string, number>>>;
+  /** Its public counts for which no report has a field. */
+  readonly otherResults: readonly { readonly name: Said; readonly count: number }[];
 }

@@ -184,6 +184,11 @@ export function fundingAward({ award }: Pick<Mission, 'award'>): Award | null {
   return award && stateOf(award) !== 'cancelled' ? award : null;
 }
 
+/** The territory or the award's holder that runs it. Null for the programme. */
+export function organiserName(mission: Pick<Mission, 'owner' | 'award'>): string | null {
+  return mission.owner?.name ?? fundingAward(mission)?.beneficiary ?? null;
+}
+
 export interface MissionResult {
   readonly id: string;
   readonly measure: MissionMeasure;

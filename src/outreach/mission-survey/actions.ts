@@ -10,9 +10,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
-import { aboutLink, addMessages, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessages, authorAddress, newLink, storeLinks } from '#people/writes.ts';
 import { missionPath, outreachPermissions } from '../core/access.rules.ts';
-import type { Mission } from '../core/model.rules.ts';
+import { type Mission, organiserName } from '../core/model.rules.ts';
 import { tripLine } from '../core/trip.messages.ts';
 import { lockMission } from '../missions/actions.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
@@ -72,20 +72,22 @@ async function mailLinks(
       at,
     })),
   );
+  const [organiser, replyTo] = [organiserName(mission), await authorAddress(tx)];
   await addMessages(
     tx,
     sent.map(({ link, name, email, companyId, keeperId }) => ({
       ...translatedMail((lang) => {
         const url = publicUrl + addressIn(lang, `${missionPath(mission)}/bilan/${link.secret}`);
+        const signature = organiser ? `\n\n${delegationWords.organisedBy[lang](organiser)}` : '';
         return {
           subject: w.subject[lang](mission.name[lang]),
-          body: `${tripLine(mission, lang)}\n\n${w.body[lang](name, mission.name[lang])}\n\n${url}`,
+          body: `${tripLine(mission, lang)}\n\n${w.body[lang](name, mission.name[lang])}\n\n${url}${signature}`,
         };
       }),
       recipient: email,
       ...(companyId && { companyId }),
       // Nobody may read another organisation's contacts among their own messages.
-      ...(keeperId !== senderId && { from: 'site' as const }),
+      ...(keeperId !== senderId && { from: 'site' as const, ...(replyTo && { replyTo }) }),
       about: aboutLink(link),
       usefulUntil: link.expiresAt,
       at,

@@ -26,6 +26,12 @@ export const missionSurveyWords = {
     fr: 'Un total est publiable si trois entreprises au moins y contribuent et qu’aucune n’en fait plus de 85 %.',
     en: 'A total can be published if at least three companies add to it and none makes up more than 85% of it.',
   },
+  typedWithheld: {
+    fr: (names: string) =>
+      `Ce que vous saisissez ici est publié. Ne recopiez pas ces totaux sans l’accord des entreprises, car ils révéleraient leurs réponses : ${names}.`,
+    en: (names: string) =>
+      `What you enter here is published. Do not copy these totals unless the companies agree, since they would reveal their answers: ${names}.`,
+  },
   ready: { fr: 'Publiable', en: 'Can be published' },
   withheld: { fr: 'Non publiable', en: 'Cannot be published' },
   published: { fr: 'Déjà publié', en: 'Already published' },

@@ -6,7 +6,7 @@ import { byParameter } from '../core/forms.page.ts';
 import { resultsForm } from '../missions/results.page.tsx';
 import { orWithdrawn } from '../missions/withdrawn.page.tsx';
 import { answerForm } from './answer.page.ts';
-import { publishForm, sendForm, showSurvey } from './team.page.tsx';
+import { publishForm, sendForm, showSurvey, withheldNotice } from './team.page.tsx';
 
 const post = byField('act', { send: sendForm.postOn(showSurvey), publish: publishForm.postOn(showSurvey) });
 
@@ -17,7 +17,7 @@ export const missionSurveyRoutes: readonly Route[] = [
     byParameter(
       'saisie',
       { entreprises: { show: showSurvey, post, upload: false }, reponse: answerForm },
-      resultsForm,
+      resultsForm(withheldNotice),
     ),
   ),
   ...form('/international/missions/:slug/bilan/:token', everybody(), {

@@ -195,6 +195,18 @@ function Totals({ visit, survey }: { visit: Visit; survey: Survey }): VNode {
   );
 }
 
+/** Above the form where results are typed, which would publish a withheld total like any other figure. */
+export async function withheldNotice(visit: Visit, mission: Mission): Promise<VNode | null> {
+  const { ctx, lang } = visit;
+  const w = inLang(all, lang);
+  const respondents = await readRespondents(ctx, mission, readerTeamId(actionContextOf(visit), mission));
+  const names = totalsOf(respondents, await readResults(ctx, mission.slug, { withdrawn: true }))
+    .filter((one) => one.state === 'withheld' && one.answered > 0)
+    .map((one) => missionMeasures[one.measure].name[lang]);
+  if (names.length === 0) return null;
+  return <Notice kind="warning" text={`${w.typedWithheld(names.join(', '))} ${w.secrecy}`} />;
+}
+
 /** GET /international/missions/:slug/resultats?saisie=entreprises */
 export const showSurvey: Screen = async (visit) => {
   const { ctx, lang } = visit;

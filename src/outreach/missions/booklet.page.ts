@@ -12,11 +12,12 @@ import { brochureLetterhead, logoBytes, monogramOf, needText, summaryIn } from '
 import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
-import { type Mission, mayStillRun } from '../core/model.rules.ts';
+import { type Mission, mayStillRun, organiserName } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import type { Delegation } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
+import { funderLines } from './funded.component.tsx';
 import { pressWords } from './messages.ts';
 import { readDelegation } from './mission.page.tsx';
 
@@ -62,7 +63,7 @@ export async function missionBooklet(
 ): Promise<Brochure> {
   const { ctx, lang, site } = visit;
   const w = inLang(delegationWords, lang);
-  const { owner, intro } = mission;
+  const { intro } = mission;
   const day = civilDay(ctx.now());
   const url = site.publicUrl + visit.href(missionPath(mission));
   const items: Profile[] = [];
@@ -94,8 +95,8 @@ export async function missionBooklet(
       {
         kind: 'contact',
         title: mayStillRun(mission, day) ? w.meet : w.meetAfter,
-        name: w.ledBy(owner?.name ?? site.identity.name),
-        address: [worded(pressWords.drawn, { day }, lang)],
+        name: w.ledBy(organiserName(mission) ?? site.identity.name),
+        address: [...funderLines(mission, lang), worded(pressWords.drawn, { day }, lang)],
         lines: [{ text: url.replace(/^https?:\/\//, ''), link: url }],
       },
     ],
@@ -108,8 +109,9 @@ export async function missionBooklet(
 export const downloadMissionBooklet: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const delegation = await readDelegation(visit);
-  const { owner, slug } = delegation.mission;
+  const { owner, holderId, slug } = delegation.mission;
+  const issuerId = owner?.id ?? holderId;
   const booklet = await missionBooklet(delegation);
-  const letterhead = await (owner ? brochureLetterhead(visit, owner.id) : programmeLetterhead(ctx));
+  const letterhead = await (issuerId ? brochureLetterhead(visit, issuerId) : programmeLetterhead(ctx));
   return download(await renderHandout(booklet, letterhead), `${slug}-${lang}.pdf`, 'application/pdf');
 };

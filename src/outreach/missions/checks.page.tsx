@@ -10,7 +10,7 @@ import { withWordsLeftOut } from '#kit/pdf/handout.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { invitationPickPath, needText, registerPermissions, someLackAccess } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
-import type { MissionPlan } from '../core/model.rules.ts';
+import { type MissionPlan, mayStillRun } from '../core/model.rules.ts';
 import { isPressEnglishOutdated, readPressSettings } from '../press/queries.ts';
 import type { Delegation } from './delegation.component.tsx';
 import { checkWords } from './delegation.messages.ts';
@@ -100,7 +100,8 @@ export async function checksNotice(delegation: Delegation): Promise<VNode | null
     ...(cards.length > 0 ? await pressFixes(visit, mission) : []),
   ];
   const names = await namesWithoutFont(delegation);
-  if (fixes.length + names.length === 0) return null;
+  const unlisted = mayStillRun(mission, civilDay(visit.ctx.now())) ? cards.filter((one) => !one.actor) : [];
+  if (fixes.length + names.length + unlisted.length === 0) return null;
   return (
     <Notice kind="warning" text={w.title}>
       {fixes.map(({ path, label }) => (
@@ -108,6 +109,7 @@ export async function checksNotice(delegation: Delegation): Promise<VNode | null
           <a href={addressIn(visit.lang, path)}>{label}</a>
         </p>
       ))}
+      {unlisted.length > 0 && <p>{w.noRequests(unlisted.map((one) => one.name).join(', '))}</p>}
       {names.length > 0 && <p>{w.noFont(names.join(', '))}</p>}
     </Notice>
   );

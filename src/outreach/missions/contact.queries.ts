@@ -3,9 +3,13 @@ import { letterheadAt } from '#people/public.ts';
 import type { NamedTerritory } from '../core/model.rules.ts';
 import { readPressSettings } from '../press/queries.ts';
 
+export async function letterheadAddress(ctx: Ctx, organisationId: string): Promise<string | null> {
+  const { contact } = await letterheadAt(ctx, organisationId);
+  return /[\p{L}\d._+-]+@[\p{L}\d-]+(\.[\p{L}\d-]+)+/u.exec(contact)?.[0] ?? null;
+}
+
 /** The address that a team has made public: its letterhead's, or else its press contact's. */
 export async function publicAddressOf(ctx: Ctx, territory: NamedTerritory): Promise<string | null> {
-  const { contact } = await letterheadAt(ctx, territory.id);
-  const [address] = /[\p{L}\d._+-]+@[\p{L}\d-]+(\.[\p{L}\d-]+)+/u.exec(contact) ?? [];
+  const address = await letterheadAddress(ctx, territory.id);
   return address ?? ((await readPressSettings({ db: ctx.db, territory })).email || null);
 }

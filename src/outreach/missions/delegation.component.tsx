@@ -7,7 +7,7 @@ import { ClosedTag, Logo, NeedTags } from '#register/parts.tsx';
 import { introductionRequestPath, summaryIn, withCompanies } from '#register/public.ts';
 import { missionPath, missionPicturePath } from '../core/access.rules.ts';
 import { cohortLinks, sectorAndTown } from '../core/display.component.tsx';
-import type { Mission } from '../core/model.rules.ts';
+import { type Mission, organiserName } from '../core/model.rules.ts';
 import { missionDates, missionPlace } from '../core/trip.messages.ts';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
@@ -39,13 +39,13 @@ function meetingAddress({ visit, mission, cards }: Delegation): string | null {
 export function DelegationHero({ visit, mission, cards }: Delegation): VNode {
   const { lang } = visit;
   const w = inLang(delegationWords, lang);
-  const { name, intro, picture, owner } = mission;
+  const { name, intro, picture } = mission;
   const meeting = meetingAddress({ visit, mission, cards });
   const path = missionPath(mission);
   return (
     <header class="delegation-hero">
       <div>
-        <p class="showcase-kicker">{w.ledBy(owner?.name ?? visit.site.identity.name)}</p>
+        <p class="showcase-kicker">{w.ledBy(organiserName(mission) ?? visit.site.identity.name)}</p>
         <h1 lang={untranslated(name, lang)}>{name[lang]}</h1>
         <p class="delegation-when">
           {missionPlace(mission, lang)}, <span>{missionDates(mission, lang)}</span>

@@ -59,6 +59,11 @@ export const delegationWords = {
   wantToJoin: { fr: 'Votre entreprise souhaite participer ?', en: 'Would your company like to take part?' },
   askFromSpace: { fr: 'Contactez l’équipe depuis votre espace', en: 'Contact the team from your account' },
   organiser: { fr: 'Coordonnées de l’organisateur', en: 'The organiser’s contact details' },
+  askHolder: {
+    fr: (name: string) => `Adressez-vous à ${name}, qui organise la mission.`,
+    en: (name: string) => `Contact ${name}, which organises the mission.`,
+  },
+  organisedBy: { fr: (name: string) => `Organisateur : ${name}`, en: (name: string) => `Organiser: ${name}` },
   delegates: { fr: 'Entreprises de la délégation', en: 'Companies in the delegation' },
   sectors: { fr: 'Domaines représentés', en: 'Sectors represented' },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -70,8 +75,8 @@ export const requestsToNames = {
     en: 'The company, or the team if it has no contact',
   },
   team: {
-    fr: 'L’équipe du territoire, si elle doit valider la demande',
-    en: 'The territory’s team, if it has to approve the request',
+    fr: 'L’équipe du territoire de l’entreprise, si elle doit valider la demande, et celle de la mission',
+    en: 'The team of the company’s territory, if it has to approve the request, and the mission’s team',
   },
   nobody: {
     fr: 'Personne : la demande suit le circuit habituel',
@@ -98,6 +103,12 @@ export const checkWords = {
     en: 'Some companies have no access to their own page, which shows their stand and meetings.',
   },
   invite: { fr: 'Inviter dans leur espace', en: 'Invite to their company page' },
+  noRequests: {
+    fr: (names: string) =>
+      `Ces entreprises ne figurent dans aucun annuaire, et la page ne propose donc pas de rendez-vous avec elles : ${names}. Donnez une adresse dans la présentation, ou faites-les ajouter à l’annuaire de leur territoire, avec leur SIREN.`,
+    en: (names: string) =>
+      `These companies are in no directory, so the page offers no meeting with them: ${names}. Give an address in the introduction, or have them added to their territory’s directory, with their SIREN.`,
+  },
   pressContact: { fr: 'Ajouter un contact au dossier de presse', en: 'Add a contact to the press kit' },
   noFont: {
     fr: (names: string) =>

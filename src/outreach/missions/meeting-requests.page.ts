@@ -43,5 +43,6 @@ export async function findTradeShow(ctx: Ctx, asked: string): Promise<TradeShow 
     stands: new Map(delegatesOf(mission).map((one) => [one.key, standOf(mission, one)])),
     directIn: isDirect && owner ? owner.id : null,
     alertsTeam: requestsTo !== 'nobody' && standing === 'real',
+    teamId: owner?.id ?? mission.holderId,
   };
 }

@@ -20,12 +20,12 @@ import { LargeFigures } from '#register/parts.tsx';
 import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
 import { AwardTable, missionCrumbs } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
-import { delegatesOf, type Mission } from '../core/model.rules.ts';
+import { delegatesOf, type Mission, organiserName } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import { missionAlerts } from './alerts.component.tsx';
 import { callsOfMission } from './calls.queries.ts';
 import { checksNotice, invitationOffer } from './checks.page.tsx';
-import { publicAddressOf } from './contact.queries.ts';
+import { letterheadAddress, publicAddressOf } from './contact.queries.ts';
 import { DelegateCards, type Delegation, DelegationHero } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import { readDelegateCards } from './delegation.queries.ts';
@@ -101,9 +101,14 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
 }
 
 /** For a mission without a call. A team that has published no address gives one only to its signed-in companies. */
-async function howToJoin({ visit, mission: { owner } }: Delegation): Promise<VNode> {
+async function howToJoin({ visit, mission }: Delegation): Promise<VNode> {
+  const { owner, holderId } = mission;
   const w = inLang(all, visit.lang);
-  const address = owner && (await publicAddressOf(visit.ctx, owner));
+  const address = await (owner
+    ? publicAddressOf(visit.ctx, owner)
+    : holderId && letterheadAddress(visit.ctx, holderId));
+  const holder = owner ? null : organiserName(mission);
+  if (holder && !address) return <p>{`${w.wantToJoin} ${w.askHolder(holder)}`}</p>;
   const path = owner ? scopedPath('territory', owner, '/mon-entreprise') : '/mentions-legales';
   return (
     <p>

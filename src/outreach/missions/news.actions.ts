@@ -4,9 +4,16 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { addMessages } from '#people/writes.ts';
+import { addMessages, authorAddress } from '#people/writes.ts';
 import { missionPath } from '../core/access.rules.ts';
-import { delegatesOf, keysOf, type Mission, mayStillRun, standOf } from '../core/model.rules.ts';
+import {
+  delegatesOf,
+  keysOf,
+  type Mission,
+  mayStillRun,
+  organiserName,
+  standOf,
+} from '../core/model.rules.ts';
 import { tripLine } from '../core/trip.messages.ts';
 import { delegationWords } from './delegation.messages.ts';
 import { memberNews, type News, newsSubject, newsWords, planNews } from './news.messages.ts';
@@ -37,6 +44,7 @@ async function tell(
   const subject = newsSubject(mission, news);
   const isCancelled = news.kinds.includes('cancelled');
   const stands = new Map(delegatesOf(mission).map((one) => [one.key, standOf(mission, one)]));
+  const [organiser, replyTo] = [organiserName(mission), await authorAddress(tx)];
   await addMessages(
     tx,
     recipients.map(({ key, name, email, keeperId, companyId, isFunder }) => ({
@@ -48,13 +56,19 @@ async function tell(
           isCancelled ? newsWords.cancelled[lang] : stand && delegationWords.stand[lang](stand),
         ];
         const url = publicUrl + addressIn(lang, missionPath(mission));
-        const body = [heading.filter(Boolean).join('\n'), news.text(name, lang), url].join('\n\n');
+        const signature = organiser && delegationWords.organisedBy[lang](organiser);
+        const body = [heading.filter(Boolean).join('\n'), news.text(name, lang), url, signature]
+          .filter(Boolean)
+          .join('\n\n');
         return { subject: subject[lang], body };
       }),
       recipient: email,
       ...(companyId && { companyId }),
       // Nobody may read another organisation's contacts among their own messages.
-      ...(keeperId !== viewer.acting?.organisationId && { from: 'site' as const }),
+      ...(keeperId !== viewer.acting?.organisationId && {
+        from: 'site' as const,
+        ...(replyTo && { replyTo }),
+      }),
       at: ctx.now(),
     })),
   );

@@ -126,18 +126,24 @@ function resultsFields(mission: Mission, isBudget: boolean): FormField<NewResult
 }
 
 /** /international/missions/:slug/resultats, and the budget with `?saisie=budget`. */
-export const resultsForm: ActScreens = fieldScreens({
-  load: async (visit) => ({
-    mission: await ownMission(visit),
-    isBudget: (await hiddenField(visit, 'act', 'saisie')) === 'budget',
-  }),
-  fields: (_, { mission, isBudget }) => resultsFields(mission, isBudget),
-  page: ({ lang }, { mission, isBudget }) => ({
-    title: (isBudget ? all.recordBudget : all.record)[lang],
-    lead: (isBudget ? all.budgetLead : all.recordLead)[lang],
-    crumbs: crumbsTo(mission, lang),
-    ...(isBudget && { hidden: { act: 'budget' } }),
-  }),
-  act: ({ ctx }, { mission }, sent) => recordResults(ctx, mission, sent),
-  refusals,
-});
+export function resultsForm(
+  warningOf: (visit: Visit, mission: Mission) => Promise<VNode | null>,
+): ActScreens {
+  return fieldScreens({
+    load: async (visit) => {
+      const mission = await ownMission(visit);
+      const isBudget = (await hiddenField(visit, 'act', 'saisie')) === 'budget';
+      return { mission, isBudget, warning: isBudget ? null : await warningOf(visit, mission) };
+    },
+    fields: (_, { mission, isBudget }) => resultsFields(mission, isBudget),
+    page: ({ lang }, { mission, isBudget, warning }) => ({
+      title: (isBudget ? all.recordBudget : all.record)[lang],
+      lead: (isBudget ? all.budgetLead : all.recordLead)[lang],
+      crumbs: crumbsTo(mission, lang),
+      before: warning,
+      ...(isBudget && { hidden: { act: 'budget' } }),
+    }),
+    act: ({ ctx }, { mission }, sent) => recordResults(ctx, mission, sent),
+    refusals,
+  });
+}

@@ -8,9 +8,10 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { LargeFigure } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
-import type { Mission } from '../core/model.rules.ts';
+import { type Mission, organiserName } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
+import { funderLines } from '../missions/funded.component.tsx';
 import { resultFigures } from '../missions/result-figures.component.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import type { PressSettings } from '../press/queries.ts';
@@ -50,8 +51,8 @@ export function territoryIntroduction({
   ];
 }
 
-export function delegationName({ visit }: PressKit, { owner }: Mission): string {
-  return delegationWords.ledBy[visit.lang](owner?.name ?? visit.site.identity.name);
+export function delegationName({ visit }: PressKit, mission: Mission): string {
+  return delegationWords.ledBy[visit.lang](organiserName(mission) ?? visit.site.identity.name);
 }
 
 /** A mission's kit opens on the mission, and presents the territory after the companies. */
@@ -63,6 +64,7 @@ export function introductionBlocks(kit: PressKit): PdfBlock[] {
     ...(mission.standing === 'rehearsal' ? [{ kind: 'note', text: all.rehearsal[lang] } as const] : []),
     ...said(whereAndWhen(mission, lang)),
     ...(mission.intro ? said(mission.intro[lang], untranslated(mission.intro, lang)) : []),
+    ...funderLines(mission, lang).flatMap((line) => said(line)),
   ];
 }
 

@@ -94,7 +94,9 @@ async function load(visit: Visit) {
     mission,
     facts,
     territory,
-    issuerId: mission ? mission.owner?.id : (cohort?.owner.id ?? presented?.id),
+    issuerId: mission
+      ? (mission.owner?.id ?? mission.holderId ?? undefined)
+      : (cohort?.owner.id ?? presented?.id),
     kit,
     shown: [...facts.portraits.map((one) => one.actor), ...network.companies].map((one) => one.slug),
     query: query.size > 0 ? `?${query}` : '',

@@ -9,7 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { aboutRole, isDemoAddress, signInLinkKind } from '#people/public.ts';
-import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
+import { addMessages, authorAddress, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
 import { invitationDays, invitationMail, newcomersMail } from './invitation.rules.ts';
 
@@ -55,14 +55,6 @@ async function requestLanguages(tx: Tx, guests: readonly Guest[]): Promise<Map<s
     tx,
   );
   return new Map(rows.map((row) => [row.email, row.lang]));
-}
-
-async function authorAddress(tx: Tx): Promise<string | null> {
-  const { rows } = await sql<{ email: string | null }>`select p.email from people.mandate as m
-    join people.person as p on p.id = m.person_id where m.id = ${authorOf(tx)?.mandateId ?? null}::uuid`.execute(
-    tx,
-  );
-  return rows[0]?.email ?? null;
 }
 
 /** Names the guests to their company's present managers, other than the author. Call it before they get their role. */

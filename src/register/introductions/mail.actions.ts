@@ -1,6 +1,7 @@
 // Queues the mail of introductions, each with its own personal link.
 
 import { type RawBuilder, sql } from 'kysely';
+import { firstEmailIn } from '#kit/base/email.ts';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -8,10 +9,10 @@ import { mailAbout } from '#kit/context/mail-topic.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { TradeShow } from '#kit/context/trade-show.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { addressesOfHolders, isDemoAddress } from '#people/public.ts';
+import { addressesOfHolders, isDemoAddress, savedLetterhead } from '#people/public.ts';
 import { addMessages, eraseMessages, type Message, newLink, storeLinks } from '#people/writes.ts';
 import { introductionLinkKind } from '../core/link-kinds.rules.ts';
-import { requestMail, type WriteMail, waitingMail, withShow } from './mail.messages.ts';
+import { requestMail, type WriteMail, waitingElsewhereMail, waitingMail, withShow } from './mail.messages.ts';
 import type { Recipient } from './queries.ts';
 import { type MailSite, queuePath, requestPath, type Side, type WithSender } from './rules.ts';
 import { readShows } from './shows.queries.ts';
@@ -109,6 +110,41 @@ export async function alertTeam(
   await addMessages(
     tx,
     [...addresses].map((recipient) => ({ ...text, recipient, from, at: now() })),
+  );
+}
+
+/** Tells the mission's team that these parts of one request wait for another territory's team, to which it can reply. */
+export async function alertMissionTeam(
+  tx: Tx,
+  { now }: Ctx,
+  site: MailSite,
+  { show, rows: waiting }: { readonly show: TradeShow; readonly rows: readonly WithSender[] },
+): Promise<void> {
+  const rows = waiting.filter((row) => show.stands.has(row.slug));
+  const territory = rows[0]?.territory;
+  if (!territory || !show.teamId || show.teamId === territory.id || site.mail === 'none') return;
+  const text = translatedMail((lang) => {
+    const url = site.publicUrl + addressIn(lang, show.path);
+    return withShow(waitingElsewhereMail(rows, territory.name, lang, url), show, rows, lang);
+  });
+  const reader = { db: readOnly(tx), now };
+  const team = await addressesOfHolders(
+    reader,
+    [show.teamId],
+    ['territory_lead', 'territory_editor', 'beneficiary'],
+  );
+  const [lead] = await addressesOfHolders(reader, [territory.id], ['territory_lead']);
+  const replyTo = firstEmailIn((await savedLetterhead(reader, territory.id)).contact) ?? lead?.email;
+  // From the site: the territory may not read another organisation's addresses among its own messages.
+  const sender = { from: 'site', ...(replyTo && { replyTo }) } as const;
+  await addMessages(
+    tx,
+    [...new Set(team.map((one) => one.email))].map((recipient) => ({
+      ...text,
+      ...sender,
+      recipient,
+      at: now(),
+    })),
   );
 }
 

@@ -50,6 +50,16 @@ export const mailWords = {
     fr: 'Une demande de rendez-vous vous attend',
     en: 'A request for a meeting is waiting for you',
   },
+  waitsElsewhereSubject: {
+    fr: 'Demande de rendez-vous pour votre délégation',
+    en: 'A request for a meeting with your delegation',
+  },
+  waitsElsewhere: {
+    fr: (names: string, territory: string) =>
+      `Un visiteur demande un rendez-vous avec : ${names}. Sa demande attend l’équipe de ${territory}, qui tient cet annuaire et peut seule la lire et la transmettre. Elle est prévenue. Répondez à ce message pour lui écrire.`,
+    en: (names: string, territory: string) =>
+      `A visitor is asking for a meeting with: ${names}. The request is waiting for the ${territory} team, which keeps that directory and alone can read and forward it. It has been told. Reply to this message to write to it.`,
+  },
   waits: {
     fr: (names: string) =>
       `Un visiteur demande un rendez-vous avec : ${names}. Sa demande n’a pas encore été transmise. Pour la lire et la transmettre :`,
@@ -222,6 +232,21 @@ export function withShow(
 export function waitingMail(rows: readonly Introduction[], lang: Lang, url: string): MailText {
   const w = inLang(mailWords, lang);
   return mail(w.waitsSubject, w.waits(rows.map((row) => row.company).join(', ')), url);
+}
+
+/** To the team of a mission, about delegates of another territory. It holds nothing about the visitor either. */
+export function waitingElsewhereMail(
+  rows: readonly Introduction[],
+  territory: string,
+  lang: Lang,
+  url: string,
+): MailText {
+  const w = inLang(mailWords, lang);
+  return mail(
+    w.waitsElsewhereSubject,
+    w.waitsElsewhere(rows.map((row) => row.company).join(', '), territory),
+    url,
+  );
 }
 
 export type WriteMail = (lang: Lang, url: string) => MailText;

@@ -12,7 +12,14 @@ import { countMailboxRequest } from '#people/writes.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { type DailyLimit, dailyLimit } from '../submissions/daily-limit.queries.ts';
-import { alertTeam, eraseMails, requestMails, sendMails, toVisitor } from './mail.actions.ts';
+import {
+  alertMissionTeam,
+  alertTeam,
+  eraseMails,
+  requestMails,
+  sendMails,
+  toVisitor,
+} from './mail.actions.ts';
 import { confirmationMail } from './mail.messages.ts';
 import {
   addresseesOf,
@@ -215,7 +222,10 @@ export function confirmRequest(ctx: Ctx, site: MailSite, requestId: string): Cha
       .flatMap(({ row, addressees }) => requestMails(row, addressees));
     await sendMails(tx, ctx, site, mails);
     const waiting = routed.filter((one) => one.state === 'waiting').map((one) => one.row);
-    if (show?.alertsTeam) await alertTeam(tx, ctx, site, { show, rows: waiting });
+    if (show?.alertsTeam) {
+      await alertTeam(tx, ctx, site, { show, rows: waiting });
+      await alertMissionTeam(tx, ctx, site, { show, rows: waiting });
+    }
     return ok(null);
   });
 }

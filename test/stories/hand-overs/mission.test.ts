@@ -79,7 +79,10 @@ async function reportResults({ world, filler, compare, person, award }: Chain): 
   const page = await readPages(anybody, inBothLanguages(lisbon));
   assert.ok(page.includes(funder));
   compare('page', page);
-  compare('booklet', await readPdfs(anybody, inBothLanguages(`${lisbon}/livret.pdf`)));
+  const booklet = await readPdfs(anybody, inBothLanguages(`${lisbon}/livret.pdf`));
+  assert.ok(booklet === null || booklet.includes(funder));
+  compare('booklet', booklet);
+  (await anybody.get(`${lisbon}/presse`)).shows(funder);
   compare('report', await readPages(lead, inBothLanguages(`${award}/rapport`)));
 }
 

@@ -121,7 +121,7 @@ export const forms = {
       press: marked('8102', reported),
       investment: marked('8103', reported),
       settlements: marked('8104', reported),
-      contracts: marked('8105', pageAlone),
+      contracts: marked('8105', reported),
       asOf: marked('2027-04-17', pageAlone, /17 (avril|April)/),
       source: marked('Carnet du salon', pageAlone),
       url: marked('https://carnet.invalid/salon', pageAlone),
