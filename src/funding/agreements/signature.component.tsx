@@ -24,8 +24,8 @@ export async function signatureSection(reading: Reading): Promise<VNode> {
   const w = inLang({ ...fundingWords, ...signatureWords }, lang);
   const reviews = application.signedCopies.flatMap((one) => one.reviews);
   const reviewers = reviews.length > 0 ? await copyReviewers(ctx, application.id) : [];
-  const approvals = (await readOrders(ctx, [application])).flatMap(({ rank, cents, approval }) =>
-    approval?.unsigned ? { ...approval, unsigned: approval.unsigned, rank, cents } : [],
+  const approvals = (await readOrders(ctx, [application])).flatMap(({ rank, cents, approval, state }) =>
+    approval?.unsigned && state !== 'voided' ? { ...approval, unsigned: approval.unsigned, rank, cents } : [],
   );
   const hidden = await hiddenFromDemo(visit);
   const people = [...reviewers, ...approvals.map((one) => one.personId)].filter((id) => !hidden.has(id));

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
+import { press } from '../../../test/harness/bank-steps.ts';
+import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
 import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { acceptsCopy, anotherFile, fills } from '../../../test/harness/funding-steps.ts';
-import { storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { stepTitles } from '../applications/messages.ts';
+import { mailFact } from '../core/mail-facts.messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { repaymentWords } from '../core/repayment.messages.ts';
 import { signatureNames, signatureWords } from '../core/signature.messages.ts';
@@ -210,5 +213,38 @@ onPeople(
     const repayment = { interestRate: '1 %', repaidBy: '01/12/2030', repayment: 'En une fois' };
     const preview = await manager.send(form, { ...shared, ...repayment });
     preview.withStatus(200).shows('En une fois', '1er décembre 2030');
+  },
+);
+
+onPeople(
+  'an unsigned loan says so on its tranche and its task, and a cancelled order is no payment',
+  async (world) => {
+    await stageOf(world);
+    const file = await loan(world, 1, 'payable');
+    const [manager, operator, holder] = [
+      await world.enter('mandate/fund-manager'),
+      await world.enter('mandate/operator'),
+      await world.enter('mandate/beneficiary-1'),
+    ];
+    (await manager.get(file)).shows(signatureWords.lacking);
+    (await manager.get('/mon-espace')).shows(signatureWords.lacking.fr.toLowerCase());
+    (await world.visitor().get(file)).lacks(signatureWords.lacking);
+    await press(manager, paymentWords.prepare.fr);
+    const approval = await operator.follow(await operator.get(paymentsPath), paymentWords.approve);
+    await operator.send(approval.form(paymentWords.approve), { unsigned: true });
+    (await manager.get(file)).shows(signatureWords.approvals);
+
+    await holder.post(`${file}/compte`, { iban: fictitiousIban(77) });
+    const [order] = await storedRows(world, 'funding.entry', { kind: 'order' });
+    const held = mailFact('orderHeld', { amount: BigInt(String(order?.['cents'])), text: '1' });
+    assert.ok((await outbox(world)).some((one) => one.body.includes(held.fr)));
+    (
+      await fills(manager, `${paymentsPath}/ordres/${order?.['id']}/annulation`, { act: 'Compte changé' })
+    ).withStatus(200);
+    (await manager.get(file)).lacks(signatureWords.approvals);
+
+    await fills(holder, `${file}/exemplaire`, {}, 'nom-prive.pdf');
+    const seen = (await world.visitor().get(`${file}?onglet=decision`)).shows(signatureWords.notPublic);
+    assert.doesNotMatch(seen.body, /nom-prive/);
   },
 );

@@ -324,12 +324,12 @@ export const stepLeads = {
     en: 'Attach the signed agreement and its signed amendments, received on paper or by e-mail. This copy replaces any earlier one. You then check it.',
   },
   sendCopy: {
-    fr: 'Joignez la convention et ses avenants signés. Cet exemplaire remplace tout envoi précédent. Le gestionnaire le vérifie avant tout paiement.',
-    en: 'Attach the signed agreement and its signed amendments. This copy replaces any earlier one. The manager checks it before any payment.',
+    fr: 'Joignez la convention et ses avenants signés. Cet exemplaire remplace tout envoi précédent. Le gestionnaire le vérifie avant de préparer un nouveau paiement.',
+    en: 'Attach the signed agreement and its signed amendments. This copy replaces any earlier one. The manager checks it before preparing another payment.',
   },
   reviewCopy: {
-    fr: 'Vérifiez que la convention est complète et signée. Aucun paiement n’est possible avant son acceptation.',
-    en: 'Check that the agreement is complete and signed. No payment is possible until you accept it.',
+    fr: 'Vérifiez que la convention est complète et signée. Dès qu’un exemplaire est reçu, aucun nouvel ordre de paiement ne peut être préparé avant son acceptation.',
+    en: 'Check that the agreement is complete and signed. Once a copy has been received, no new payment order can be prepared until you accept it.',
   },
   reopenCopy: {
     fr: 'La convention signée devra être vérifiée de nouveau. Vous pouvez annuler la vérification tant que rien n’a été payé.',

@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { letterWords } from '#intake/public.ts';
 import { attachFiles } from '#intake/writes.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present, refuse } from '#kit/base/result.ts';
@@ -30,7 +31,7 @@ import { decisionRound, isAward } from '../model/application.rules.ts';
 import { advancePostings, awardTotals, unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, isSameAccount, readAccount } from '../model/bank-account.rules.ts';
 import { awaitsSiret } from '../model/beneficiary.rules.ts';
-import { accountInForce } from '../model/order.rules.ts';
+import { accountInForce, isWithAccountant, type Order } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { accountWords } from '../payments/account.messages.ts';
 
@@ -177,6 +178,7 @@ export const changeAccount = stepAction('changeAccount', async (scene) => {
   const { application } = scene;
   const given = accountRow(scene, account.value);
   const isSame = hasAccount(application) && isSameAccount(given, accountInForce(application), application);
+  const toFormer = (await scene.orders()).filter((one) => !isSameAccount(given, one.account, application));
   return ok({
     event: 'account.changed',
     rows: { bank_account: [given] },
@@ -186,10 +188,19 @@ export const changeAccount = stepAction('changeAccount', async (scene) => {
       subject: isSame ? 'accountGivenAgain' : 'accountChanged',
       says: isSame ? accountWords.givenAgain : mailWords.accountChanged,
       text: accountEnding(account.value),
-      facts: isSame ? [] : [mailFact('changedOn', { day: scene.hand.today })],
+      facts: isSame
+        ? []
+        : [mailFact('changedOn', { day: scene.hand.today }), ...toFormer.flatMap(formerAccountFacts)],
     },
   });
 });
+
+/** What becomes of an order that was approved for an account that is being replaced. */
+function formerAccountFacts(order: Order): Said[] {
+  const particulars = { amount: order.cents, text: `${order.rank}` };
+  if (order.state === 'approved' || order.state === 'blocked') return [mailFact('orderHeld', particulars)];
+  return order.state === 'sent' || isWithAccountant(order) ? [mailFact('orderLeft', particulars)] : [];
+}
 
 async function checkStatement(read: FormReader<FundingRefusal>, { otherFiles }: StepScene): Promise<void> {
   const [file, another] = otherFiles?.get('statement') ?? [];

@@ -29,7 +29,7 @@ import { filingDetails, filingNotice } from '../applications/filing.component.ts
 import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { renderDraft } from '../applications/issued.queries.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
-import { applicationWords, stepDone } from '../applications/messages.ts';
+import { applicationWords, stepDone, stepWords } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
 import { askedFile, StepLinks } from '../applications/section.component.tsx';
@@ -42,6 +42,7 @@ import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
+import { signatureWords } from '../core/signature.messages.ts';
 import { countNotice } from '../de-minimis/count.component.tsx';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { scopeNotice } from '../de-minimis/scope.component.tsx';
@@ -141,6 +142,8 @@ export function DecisionFacts({
   const { vote } = decision;
   const imported = isImported(application);
   const copies = application.signedCopies.length;
+  const slot = copySlot(copies || 1);
+  const listsCopy = (reader === 'public' || copies === 0) && reading.pieces.some((one) => one.slot === slot);
   return (
     <section id="decision">
       <h2>{w.decision}</h2>
@@ -174,7 +177,13 @@ export function DecisionFacts({
         {agreedOn && !imported && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
         <AccountFacts {...reading} accounts={accounts} />
       </dl>
-      {(reader === 'public' || copies === 0) && <Pieces {...reading} slot={copySlot(copies || 1)} />}
+      {listsCopy && (
+        <>
+          <h3>{stepWords.agreement[lang]}</h3>
+          {reader === 'public' && <p>{signatureWords.notPublic[lang]}</p>}
+          <Pieces {...reading} slot={slot} />
+        </>
+      )}
     </section>
   );
 }

@@ -18,6 +18,7 @@ import { StepLinks } from '../applications/section.component.tsx';
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { signatureMark } from '../core/signature.messages.ts';
 import { conditionSaid } from '../core/tranche.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { isImported, presentName, type Report } from '../model/application.rules.ts';
@@ -231,11 +232,13 @@ export function Terms(reading: Reading) {
   if (proposal === null) return null;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
   const leverage = leverageOf(proposal.cents, proposal.partners);
+  const unsigned = reading.reader === 'public' ? null : signatureMark(application);
   const fate = ({ state, paidOn: day, balances, repaid }: TrancheNow) => (
     <>
       <span class="badge" data-tone={trancheTones[state]}>
         {trancheStateNames[state][lang]}
       </span>{' '}
+      {unsigned && (state === 'payable' || state === 'ordered') && <p>{unsigned[lang]}</p>}
       {day && repaid === 0n && worded(applicationWords.paidOn, { amount: balances.outstanding, day }, lang)}
       {day && repaid > 0n && (
         <p>{worded(applicationWords.paidBefore, { amount: balances.outstanding, day }, lang)}</p>

@@ -32,6 +32,14 @@ const mailFacts = {
     en: 'Account for payments: ending in {text}',
   },
   changedOn: { fr: 'Date du changement : {day}', en: 'Date of the change: {day}' },
+  orderHeld: {
+    fr: 'L’ordre de {amount} (tranche {text}), approuvé pour l’ancien compte, est suspendu. Le gestionnaire doit l’annuler, puis en préparer un autre.',
+    en: 'The order for {amount} (instalment {text}), approved for the former account, is held back. The manager must cancel it and prepare another.',
+  },
+  orderLeft: {
+    fr: 'L’ordre de {amount} (tranche {text}) est déjà émis pour l’ancien compte : ce changement ne l’arrête pas.',
+    en: 'The order for {amount} (instalment {text}) has already been issued for the former account. This change does not stop it.',
+  },
   repayTo: { fr: 'Compte sur lequel rembourser : {text}', en: 'Account to repay to: {text}' },
   collected: {
     fr: 'Le comptable public vous indiquera comment payer.',

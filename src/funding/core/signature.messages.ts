@@ -1,3 +1,7 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Application } from '../model/application.rules.ts';
+import { awaitsCopy, signatureOf } from '../model/signature.rules.ts';
+
 export const signatureNames = {
   checked: { fr: 'Signée et vérifiée', en: 'Signed and checked' },
   waiting: { fr: 'Exemplaire signé pas encore vérifié', en: 'Signed copy not checked yet' },
@@ -16,6 +20,8 @@ export const signatureWords = {
   agreement: { fr: 'Convention', en: 'Agreement' },
   sendFirst: { fr: 'Envoyer la convention signée', en: 'Send the signed agreement' },
   obtain: { fr: 'Obtenir la convention signée', en: 'Get the signed agreement' },
+  lacking: { fr: 'Convention signée manquante', en: 'Signed agreement missing' },
+  notPublic: { fr: 'Ce document n’est pas public.', en: 'This document is not public.' },
   warning: {
     fr: 'Les conditions de cette aide n’ont pas d’exemplaire signé et vérifié.',
     en: 'There is no signed and checked copy of this award’s terms.',
@@ -33,3 +39,9 @@ export const signatureWords = {
   unconfirmed: { fr: 'Non affiché (envoi par un programme)', en: 'Not shown (sent by a program)' },
   unsignedApproval: { fr: 'Approuvé sans convention signée', en: 'Approved without a signed agreement' },
 } as const;
+
+/** What to say beside a payment to come. Null if its terms are signed, or need not be. */
+export function signatureMark(award: Application): Said | null {
+  if (signatureOf(award) === 'waiting') return signatureNames.waiting;
+  return awaitsCopy(award) ? signatureWords.lacking : null;
+}

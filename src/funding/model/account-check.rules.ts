@@ -94,8 +94,16 @@ function warningsOf(award: Application, related: readonly RelatedAccount[]): Acc
 
 /** Changes with the warnings that call for a reason. A form sends it back, to show which ones its author saw. */
 export function warningsVersion({ warnings, needsReason }: AccountCheck): string {
-  const lines = needsReason ? warnings.map(({ kind, other }) => `${kind} ${other.id}`) : [];
-  return sha256(lines.join()).slice(0, 12);
+  return sha256((needsReason ? warnings.map(warningKey) : []).join()).slice(0, 12);
+}
+
+function warningKey({ kind, other }: AccountWarning): string {
+  return `${kind} ${other.id}`;
+}
+
+/** A warning that has gone is no conflict: approving one order may settle it for the next. */
+export function hasUnseenWarning(check: AccountCheck, seen: readonly AccountWarning[]): boolean {
+  return check.needsReason && check.warnings.some((one) => !seen.map(warningKey).includes(warningKey(one)));
 }
 
 /** Where the bank's statement of an account's details is kept, among the application's files. */

@@ -19,7 +19,7 @@ import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
 import { actTitles } from '../core/messages.ts';
-import { signatureWords } from '../core/signature.messages.ts';
+import { signatureMark, signatureWords } from '../core/signature.messages.ts';
 import { registerWords } from '../de-minimis/messages.ts';
 import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
@@ -287,6 +287,18 @@ function blockedAwardTasks(application: Application, files: readonly CommitteeFi
   return [task(applicationPath(application.id), taskWords.revise, application)];
 }
 
+/** Marked tasks are grouped apart from the others, since their list has another label. */
+function withSignatureMark(own: FileTask, award: Application): FileTask {
+  const mark = signatureMark(award);
+  if (!mark) return own;
+  const marked = ({ fr, en }: Said): Said => ({
+    fr: `${fr} – ${mark.fr.toLowerCase()}`,
+    en: `${en} – ${mark.en.toLowerCase()}`,
+  });
+  const { label, list } = own;
+  return { ...own, label: marked(label), ...(list && { list: { ...list, label: marked(list.label) } }) };
+}
+
 async function paymentTasks(
   hand: ActionContext,
   envelopes: readonly Envelope[],
@@ -309,7 +321,7 @@ async function paymentTasks(
           trancheDue(award, tranche.id),
         );
         return !obstacle && mayPrepare(hand, award)
-          ? inPaymentList(own, award, 'payable', actTitles.ordre)
+          ? withSignatureMark(inPaymentList(own, award, 'payable', actTitles.ordre), award)
           : [];
       }),
   );
@@ -341,7 +353,9 @@ function orderTasks(hand: ActionContext, order: Order): Task[] {
     return [own];
   }
   const own = task(`${paymentsPath}/ordres/${id}/${orderVerbs[verb]}`, paymentWords[verb], award, due);
-  return [verb === 'void' ? own : inPaymentList(own, award, order.state, actTitles[orderVerbs[verb]])];
+  if (verb === 'void') return [own];
+  const listed = inPaymentList(own, award, order.state, actTitles[orderVerbs[verb]]);
+  return [verb === 'approve' ? withSignatureMark(listed, award) : listed];
 }
 
 /** One task for each envelope, due when its first aid is. */

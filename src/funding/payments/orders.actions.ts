@@ -12,7 +12,13 @@ import { outcomeOf } from '../applications/step.actions.ts';
 import { mailFact, trancheFactsOf } from '../core/mail-facts.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import { type AccountCheck, checkAccount, warningsVersion } from '../model/account-check.rules.ts';
+import {
+  type AccountCheck,
+  type AccountWarning,
+  checkAccount,
+  hasUnseenWarning,
+  warningsVersion,
+} from '../model/account-check.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
 import { accountEnding } from '../model/bank-account.rules.ts';
@@ -111,8 +117,16 @@ function readUnsigned(read: FormReader<BankRefusal>, award: Application): Approv
   return 'unconfirmed';
 }
 
-/** The second pair of eyes, on the very account that the page showed. The approval also confirms that account. */
-export async function approveOrder(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
+/**
+ * The second pair of eyes, on the very account that the page showed. The approval also confirms that account. `seenWarnings` are
+ * those that the page showed, if the caller knows them.
+ */
+export async function approveOrder(
+  hand: ActionContext,
+  { id, award }: OrderRef,
+  sent: Sent,
+  seenWarnings: readonly AccountWarning[] = [],
+) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
     const order = await lockedOrder(held, id);
@@ -122,13 +136,16 @@ export async function approveOrder(hand: ActionContext, { id, award }: OrderRef,
     const account = accountInForce(order.award);
     if (read.optional('text', 'seen') !== account.id) read.object(null, 'CHANGED_MEANWHILE');
     const check = checkAccount(order.award, await held.orders(), await held.relatedAccounts());
-    const hasNewWarning = read.has('warnings') && sent.form.text('warnings') !== warningsVersion(check);
+    const warningsDiffer = read.has('warnings') && sent.form.text('warnings') !== warningsVersion(check);
+    const hasNewWarning = warningsDiffer && hasUnseenWarning(check, seenWarnings);
+    // The reason that was given for a warning is kept, even if the warning has gone since.
+    const needsReason = check.needsReason || (warningsDiffer && read.has('accountReason'));
     if (hasNewWarning && sent.form.text('seen') === account.id) read.object(null, 'CHANGED_MEANWHILE');
     const person_id = present(hand.viewer.personId, 'a mandate is a person’s');
     const approval = {
       order_id: id,
       account_id: account.id,
-      account_reason: readAccountReason(read, check),
+      account_reason: readAccountReason(read, { ...check, needsReason }),
       unsigned: readUnsigned(read, order.award),
       person_id,
       on_day: hand.today,

@@ -89,7 +89,7 @@ export const approveAct: SelectionAct = {
         }),
         seen: { seen: check.account.id, warnings: warningsVersion(check) },
         isUnsigned,
-        action: (by, sent) => approveOrder(by, order, sent),
+        action: (by, sent) => approveOrder(by, order, sent, check.needsReason ? check.warnings : []),
       });
     };
   },

@@ -14,7 +14,7 @@ import { stepTitles } from '../applications/messages.ts';
 import { changeAccount } from '../awards/award.actions.ts';
 import { actsDone, actTitles, selectionWords } from '../core/messages.ts';
 import { reverseEntry } from '../envelopes/entries.actions.ts';
-import { played, rehearseCalls, Stage } from '../example/example.ts';
+import { played, rehearseCalls, rehearseOrder, rehearseProject, Stage } from '../example/example.ts';
 import { stateOf } from '../model/application-state.rules.ts';
 import { awardsPath, paymentsPath } from '../model/paths.rules.ts';
 import { type ActName, selectionPath } from '../model/selection.rules.ts';
@@ -109,4 +109,30 @@ onPeople('a selection accepts a final report, and releases what stays committed 
   closing.shows(filled(effectWords.released, { amount: 600_000n }));
   await manager.send(closing.form(actTitles.cloture), { grounds: 'Solde non utilisé' });
   assert.equal(stateOf(await read()), 'closed');
+});
+
+onPeople('approving one order settles a warning of the next, which is no conflict', async (world) => {
+  const { stage, award, operator } = await payableLoans(world, [1]);
+  const loan = {
+    by: 1,
+    call: award.call.slug,
+    instrument: 'loan',
+    days: -40,
+    until: 'payable',
+    papers: true,
+  } as const;
+  for (const key of ['second', 'third']) {
+    const says = { iban: fictitiousIban(78) };
+    await rehearseOrder(
+      stage,
+      await rehearseProject(stage, { ...loan, key, title: key, tranches: [700], says }),
+      0,
+    );
+  }
+  const page = await selectAll(operator, 'approbation');
+  const typed = (name: string, value: string | true): [string, string | true][] =>
+    page.root.querySelectorAll(`[name^="${name}-"]`).map((one) => [one.getAttribute('name') ?? '', value]);
+  const answers = Object.fromEntries([...typed('row', true), ...typed('reason', 'Appel.')]);
+  (await operator.send(page.form(actTitles.approbation), answers)).notice('success').is(actsDone.approbation);
+  assert.equal((await storedRows(world, 'funding.approval', { account_reason: 'Appel.' })).length, 2);
 });
