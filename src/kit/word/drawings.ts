@@ -1,4 +1,5 @@
 // The pictures and text boxes of a drawing, in DrawingML or in the older VML. Anything else is reported.
+import { isIcon, signOfIcon, stockIconName } from './icons.ts';
 import type { Crop, WordPicture } from './model.ts';
 import { pictureFile, writtenDescription } from './pictures.ts';
 import { type Place, type Reading, spend } from './reading.ts';
@@ -8,6 +9,8 @@ export interface Drawing {
   readonly pictures: WordPicture[];
   /** Each `w:txbxContent`, and the words of each WordArt. */
   readonly boxes: (Xml | string)[];
+  /** The text that stands for its icons. */
+  readonly signs: string[];
   isFloating: boolean;
 }
 
@@ -29,11 +32,14 @@ interface Shown {
   readonly size: readonly number[];
   readonly degrees: number;
   readonly flips: readonly [across: boolean, down: boolean];
-  readonly label: string;
+  readonly description: string;
+  readonly isSvg?: boolean;
   readonly name: string;
 }
 
 const mmPerEmu = 1 / 36_000;
+/** Totem would print a smaller picture several times as large. */
+const pictureMmMin = 2;
 const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true';
 /** Without its unit. */
 const numberOf = (value: string | undefined): number => {
@@ -43,7 +49,7 @@ const numberOf = (value: string | undefined): number => {
 
 /** For a `w:drawing`, a `w:pict` or a `w:object`. */
 export function readDrawing(element: Xml, place: Place, reading: Reading): Drawing {
-  const search: Search = { pictures: [], boxes: [], isFloating: false, place, reading };
+  const search: Search = { pictures: [], boxes: [], signs: [], isFloating: false, place, reading };
   if (element.name === 'w:object') reading.notices.add('objects');
   for (const one of shownChildren(element)) {
     if (one.name === 'wp:inline' || one.name === 'wp:anchor') readFrame(one, search);
@@ -110,7 +116,8 @@ function readPicture(fill: Xml | undefined, shape: Xml | undefined, frame: Frame
     size: [numberOf(cx) * frame.scale[0], numberOf(cy) * frame.scale[1]],
     degrees: numberOf(rot) / 60_000,
     flips: [isTrue(flipH), isTrue(flipV)],
-    label: writtenDescription(descr, title),
+    description: writtenDescription(descr, title),
+    isSvg: descendants(blip, 'a:ext').some(({ children }) => children[0]?.name.endsWith(':svgBlip')),
     name,
   });
 }
@@ -158,9 +165,17 @@ function readVml(element: Xml, scale: readonly number[], search: Search): void {
     const hasImage = image !== undefined && Object.keys(image).some((key) => key !== 'title');
     const cuts = ['left', 'top', 'right', 'bottom'].map((side) => vmlShare(image?.[`crop${side}`]));
     const flips = [/x/.test(style('flip') ?? ''), /y/.test(style('flip') ?? '')] as const;
-    const [id, label] = [image?.['r:id'] ?? image?.['relid'], writtenDescription(attributes['alt'])];
+    const [id, description] = [image?.['r:id'] ?? image?.['relid'], writtenDescription(attributes['alt'])];
     if (hasImage)
-      addPicture(search, { id, cuts, size, degrees: numberOf(style('rotation')), flips, label, name: '' });
+      addPicture(search, {
+        id,
+        cuts,
+        size,
+        degrees: numberOf(style('rotation')),
+        flips,
+        description,
+        name: '',
+      });
     const text = box ?? words;
     if (text) search.boxes.push(text);
     if (!hasImage && !words && descendants(box, 'w:t').length === 0) notices.add('shapes');
@@ -172,10 +187,14 @@ function vmlShare(value = ''): number {
   return numberOf(value) / (value.endsWith('f') ? 65_536 : 1);
 }
 
-function addPicture({ pictures, place, reading }: Search, shown: Shown): void {
+function addPicture({ pictures, signs, isFloating, place, reading }: Search, shown: Shown): void {
   const [left = 0, top = 0, right = 0, bottom = 0] = shown.cuts.map((cut) => Math.max(0, cut));
   if (left + right >= 1 || top + bottom >= 1) {
     reading.notices.add('hidden');
+    return;
+  }
+  if (shown.size.every((side) => side > 0 && side < pictureMmMin)) {
+    reading.notices.add('tinyPictures');
     return;
   }
   const file = pictureFile(shown.id, place, reading);
@@ -189,9 +208,8 @@ function addPicture({ pictures, place, reading }: Search, shown: Shown): void {
   const lengths = shown.size.map((length) => Math.max(0, Math.round(length * 10) / 10));
   const [widthMm = 0, heightMm = 0] = rotation % 180 === 0 ? lengths : lengths.toReversed();
   const share = Math.min(1, widthMm / reading.textWidthMm) || 1;
-  const { label, name } = shown;
-  if (label !== '') reading.descriptions.add(label);
-  pictures.push({
+  const iconName = stockIconName(shown.description, shown.isSvg ?? false);
+  const picture: WordPicture = {
     ...file,
     crop,
     isMirrored: across !== down,
@@ -199,7 +217,12 @@ function addPicture({ pictures, place, reading }: Search, shown: Shown): void {
     widthMm,
     heightMm,
     share,
-    label,
-    name,
-  });
+    label: iconName ? '' : shown.description,
+    name: shown.name,
+  };
+  const isTurned = rotation !== 0 || picture.isMirrored;
+  const sign = iconName && isIcon(picture) && !isFloating && !isTurned && signOfIcon(iconName);
+  if (sign) signs.push(sign);
+  else pictures.push(picture);
+  if (picture.label !== '') reading.described.add(picture);
 }

@@ -80,6 +80,18 @@ export const wordNotices = {
     fr: 'Les images ne sont plus des liens.',
     en: 'Pictures are no longer links.',
   },
+  icons: {
+    fr: 'Les petites icônes d’un texte sont remplacées par un signe, comme (1) ou ✓, ou ne sont pas reprises : relisez ces passages.',
+    en: 'Small icons in the text were replaced with a sign, such as (1) or ✓, or left out: check those passages.',
+  },
+  tinyPictures: {
+    fr: 'Les images de moins de 2 mm, comme les points d’encre, ne sont pas reprises.',
+    en: 'Pictures under 2 mm, such as ink dots, were left out.',
+  },
+  cellMarks: {
+    fr: 'Des cases de tableau vides et colorées, comme celles d’un planning, portent maintenant le signe ■.',
+    en: 'Some empty, coloured table cells, such as those of a schedule, now have the sign ■.',
+  },
   cellColours: {
     fr: 'Des cases de tableau vides ont perdu leur couleur : écrivez ce qu’elle signifiait.',
     en: 'Some empty table cells lost their colour: write what it meant.',

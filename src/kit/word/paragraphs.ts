@@ -1,6 +1,7 @@
 // What a paragraph is, from its style, and the items that its content makes.
 import type { Node } from 'prosemirror-model';
 import { tidyLines } from '../editor/html-text.ts';
+import { isIcon } from './icons.ts';
 import type { WordPicture } from './model.ts';
 import type { Numbered } from './numbering.ts';
 import type { Reading } from './reading.ts';
@@ -49,13 +50,17 @@ export interface Layout {
   readonly below: WordPicture[][];
 }
 
-/** Totem's pictures stand between paragraphs. Those that shared a line in Word share a row. */
+/** Totem's pictures stand between paragraphs. Those that shared a line in Word share a row. A text's icons are left out. */
 export function layOut({ inline, drawings }: Content, { notices, textWidthMm }: Reading): Layout {
   const isWritten = (node: Node): boolean => node.textContent.trim() !== '';
   const [first, last] = [inline.findIndex(isWritten), inline.findLastIndex(isWritten)];
   const layout: Layout = { lines: tidyLines(inline), above: [], below: [] };
   let previous = 0;
   for (const { pictures, boxes, isFloating, at } of drawings) {
+    if (first >= 0 && boxes.length === 0 && pictures.length > 0 && pictures.every(isIcon)) {
+      notices.add('icons');
+      continue;
+    }
     const rows = at <= first && !isFloating ? layout.above : layout.below;
     const isInText = at > first && at <= last;
     if (boxes.length > 0) notices.add('textBoxes');

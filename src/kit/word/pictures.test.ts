@@ -50,6 +50,41 @@ test('a description that becomes a caption is announced', () => {
   const described = paragraph(picture('a', { attributes: 'descr="À remplacer"' }));
   assertImport(described, '![À remplacer](image:x--30mm)', ['descriptions'], parts);
   assertImport(described + caption('1'), '![Figure 1](image:x--30mm)', [], parts);
+  assert.deepEqual(documentOf(described, parts).blocks[0]?.notices, ['descriptions']);
+  assert.deepEqual(documentOf(table(row([described, a]), row(['À remplacer', 'B'])), parts).notices, []);
+});
+
+test('an icon is a sign in its sentence or is left out, and Word’s name for it is no caption', () => {
+  const stock = (name: string): string =>
+    picture('a', { attributes: `descr="${name}"` }).replace(
+      '"a"/>',
+      '"a"><a:extLst><a:ext><asvg:svgBlip/></a:ext></a:extLst></a:blip>',
+    );
+  const icon = (name: string): string => stock(name).replace(/cx="\d+" cy="\d+"/, 'cx="288000" cy="288000"');
+  assertImport(
+    paragraph(icon('Badge 1 with solid fill') + run(' : le menu')),
+    '(1) : le menu',
+    ['icons'],
+    parts,
+  );
+  assertImport(
+    paragraph(run('Notre') + icon('Groupe contour') + run('équipe')),
+    'Notre équipe',
+    ['icons'],
+    parts,
+  );
+  assertImport(table(row(['Wifi', icon('Coche contour')])), '| Wifi | ✓ |', ['icons'], parts);
+  assertImport(paragraph(stock('Groupe contour')), '![](image:x--30mm)', [], parts);
+  assert.equal(first(picture('a', { attributes: 'descr="Site outline"' }))?.label, 'Site outline');
+});
+
+test('an ink dot is left out, with a notice', () => {
+  const ink = '<v:shape style="width:1.45pt;height:1.45pt"><v:imagedata r:id="a"/></v:shape>';
+  for (const dot of [
+    `<w:r><w:pict>${ink}</w:pict></w:r>`,
+    a.replace(/cx="\d+" cy="\d+"/, 'cx="360" cy="360"'),
+  ])
+    assertImport(paragraph('Texte') + paragraph(dot), 'Texte', ['tinyPictures'], parts);
 });
 
 test('a caption goes to its own picture, above or below, and not to the next one after a chart', () => {

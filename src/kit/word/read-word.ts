@@ -23,10 +23,9 @@ export function readWord(bytes: Uint8Array): WordReading {
 
 function readDocument(reading: Reading): WordDocument {
   const { notices } = reading;
-  const read = blocksOf(readBody(reading));
+  const read = blocksOf(readBody(reading)).map((block) => withDescriptionNotice(block, reading));
   const blocks = notices.has('contents') ? read.filter(({ text }) => !contentsTitle.test(text)) : read;
   refuseIf(blocks.length === 0, 'empty');
-  if (printsDescription(blocks, reading)) notices.add('descriptions');
   if (hasHeaderOrFooter(reading)) notices.add('headers');
   if (new Set(blocks.flatMap(({ level }) => level || [])).size > 2) notices.add('headingLevels');
   return {
@@ -36,11 +35,12 @@ function readDocument(reading: Reading): WordDocument {
 }
 
 /** What Totem exported has its own descriptions: its pictures have its name, or stand in its bookmarks. */
-function printsDescription(blocks: readonly WordBlock[], { descriptions }: Reading): boolean {
-  return blocks
-    .filter(({ bookmarks }) => !bookmarks.some((name) => name.startsWith('_Tm')))
-    .flatMap(({ pictures }) => pictures)
-    .some(({ label, name }) => descriptions.has(label) && !name.startsWith('Totem '));
+function withDescriptionNotice(block: WordBlock, { described, notices }: Reading): WordBlock {
+  const isOwn = block.bookmarks.some((name) => name.startsWith('_Tm'));
+  if (isOwn || !block.pictures.some((one) => described.has(one) && !one.name.startsWith('Totem ')))
+    return block;
+  notices.add('descriptions');
+  return { ...block, notices: [...block.notices, 'descriptions'] };
 }
 
 function hasHeaderOrFooter({ file }: Reading): boolean {

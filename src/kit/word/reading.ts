@@ -26,8 +26,8 @@ export interface Reading {
   readonly styles: Styles;
   readonly numbering: Numbering;
   readonly notices: Notices;
-  /** The pictures' alternative texts that a person wrote. */
-  readonly descriptions: Set<string>;
+  /** The pictures whose label is an alternative text. One that gets a caption is copied, and the copy is not here. */
+  readonly described: Set<WordPicture>;
   readonly left: typeof limits;
   readonly textWidthMm: number;
   /** Whether the page has a colour, or something drawn behind its text. */
@@ -85,7 +85,7 @@ export function startReading(file: WordPackage): Reading {
     styles,
     numbering: new Numbering(relatedParts(file, 'numbering')[0]?.root, styles, notices),
     notices,
-    descriptions: new Set(),
+    described: new Set(),
     left: { ...limits },
     textWidthMm: textWidthMm(child(file.main.root, 'w:body', 'w:sectPr')),
     hasBackdrop: pages.some(({ root }) => hasBackdrop(root)),

@@ -236,6 +236,11 @@ export class RunReader {
     if (!this.#isShown(look)) return;
     const drawing = readDrawing(element, this.#setting.place, this.#flow.reading);
     if (drawing.pictures.length > 0 && this.#href(false)) this.#flow.reading.notices.add('pictureLinks');
+    if (drawing.signs.length > 0) {
+      this.#flow.reading.notices.add('icons');
+      this.#add(drawing.signs.join(' '), look, {});
+      if (drawing.pictures.length + drawing.boxes.length === 0) return;
+    }
     this.#content.drawings.push({ ...drawing, at: this.#content.inline.length });
     // The words on both sides of it do not touch.
     if (!drawing.isFloating) this.#add(' ', look, {});

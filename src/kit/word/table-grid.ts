@@ -9,7 +9,8 @@ const cellsMax = 10_000;
 
 export interface GridCell {
   readonly items: Item[];
-  readonly isShaded: boolean;
+  /** Its own colour, as `fillOf` gives it. Undefined for white. */
+  readonly fill: string | undefined;
   /** The lines of the grid on its left and on its right. */
   readonly start: number;
   end: number;
@@ -129,7 +130,7 @@ function readRow(
     const items = isDeleted(properties, reading)
       ? []
       : readCell(element, { ...place, fill: fill ?? place.fill });
-    const cell = { items, isShaded: fill !== undefined && fill !== 'FFFFFF', start, end, rowspan: 1 };
+    const cell = { items, fill: fill === 'FFFFFF' ? undefined : fill, start, end, rowspan: 1 };
     read.cells.push(cell);
     read.covering.push(cell);
     return true;

@@ -52,3 +52,16 @@ test('a table in a cell becomes lines, a frame its content, and a colour alone i
   assertImport(table(row([paragraph('Un') + paragraph('Deux')])), 'Un\n\nDeux');
   assertImport(table(row(['Mai', cell('', '<w:shd w:fill="00AA00"/>')])), '| Mai |  |', ['cellColours']);
 });
+
+test('the bars of a Gantt chart keep a mark, and headings, bands and ordinary cells get none', () => {
+  const shaded = (fill: string, text = ''): string => cell(text, `<w:shd w:fill="${fill}"/>`);
+  const [bar, band] = [shaded('00AA00'), shaded('DDDDFF')];
+  const head = row([shaded('000080'), shaded('000080', 'Mai'), shaded('000080')], header);
+  const rows = [row(['A', bar, '']), row(['B', bar, bar]), row([shaded('DDDDFF', 'C'), band, band])];
+  const top = '|  | Mai |  |\n| --- | --- | --- |\n';
+  assertImport(table(head, ...rows), `${top}| A | ■ |  |\n| B | ■ | ■ |\n| C |  |  |`, ['cellMarks']);
+  const notices = ['cellMarks', 'cellColours'] as const;
+  assertImport(table(head, row(['A', bar, band])), `${top}| A | ■ |  |`, notices);
+  const mixed = table(head, row(['A', bar, shaded('F2F2F2')]), row(['B', '', shaded('AA0000')]));
+  assertImport(mixed, `${top}| A | ■ |  |\n| B |  | ■ |`, notices);
+});

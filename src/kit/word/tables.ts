@@ -3,11 +3,12 @@ import type { Node } from 'prosemirror-model';
 import { nestLists } from '../editor/html-lists.ts';
 import { type PastedCell, pastedTable } from '../editor/html-table.ts';
 import { tableOf } from '../editor/read-text.ts';
-import { marks } from '../editor/schema.ts';
+import { marks, paragraphOf, schema } from '../editor/schema.ts';
 import { asLabel } from './captions.ts';
 import { entryOf } from './entries.ts';
 import { joinPictures, pictureRows, picturesIn, textsIn } from './picture-grid.ts';
 import { type Item, joinOrigins, type PicturesItem, type Place, type Reading, spend } from './reading.ts';
+import { cellMark, markedCells } from './shaded-cells.ts';
 import { type CellReader, type GridCell, type GridRow, readGrid } from './table-grid.ts';
 import { child, valueAt, type Xml } from './xml.ts';
 
@@ -30,12 +31,11 @@ export function readTable(element: Xml, place: Place, reading: Reading, readCell
   if (hasHeader && !isMarked) notices.add('header');
   if (pictures.length > 0) notices.add('picturesMoved');
   if (items.some((item) => item.kind === 'table' || isList(item))) notices.add('cellLines');
-  if (rows.some(saysByColour)) notices.add('cellColours');
   spend(reading, 'items', cells.length / 4);
   const origin = joinOrigins(items.filter(({ kind }) => kind !== 'pictures'));
   const table: Item = {
     kind: 'table',
-    table: pastedTable(rectangleOf(rows), hasHeader),
+    table: pastedTable(rectangleOf(rows, markedCells(rows, hasHeader, reading)), hasHeader),
     style: valueAt(element, 'w:tblPr', 'w:tblStyle') ?? '',
     tags: place.tags,
     bookmarks: [...new Set([...around, ...origin.bookmarks])],
@@ -63,16 +63,8 @@ function mayHaveHeader(table: Xml, first: readonly GridCell[]): boolean {
   );
 }
 
-/** As in a timetable, where some empty cells of a row are coloured. */
-function saysByColour({ cells }: GridRow): boolean {
-  return (
-    cells.some(({ isShaded, items }) => isShaded && items.length === 0) &&
-    cells.some((cell) => !cell.isShaded)
-  );
-}
-
 /** Without the lines of the grid that no cell touches. A place that no cell covers gets an empty one. */
-function rectangleOf(rows: readonly GridRow[]): PastedCell[][] {
+function rectangleOf(rows: readonly GridRow[], marked: ReadonlySet<GridCell>): PastedCell[][] {
   const edges = rows.flatMap(({ cells }) => cells.flatMap(({ start, end }) => [start, end]));
   const columnAt = new Map([...new Set(edges)].sort((a, b) => a - b).map((edge, column) => [edge, column]));
   return rows.map(({ cells, covering }) => {
@@ -82,7 +74,8 @@ function rectangleOf(rows: readonly GridRow[]): PastedCell[][] {
       const gap = start > column ? [{ blocks: [], colspan: start - column, rowspan: 1 }] : [];
       column = end;
       if (!cells.includes(cell)) return gap;
-      return [...gap, { blocks: cellBlocks(cell.items), colspan: end - start, rowspan: cell.rowspan }];
+      const blocks = marked.has(cell) ? [paragraphOf([schema.text(cellMark)])] : cellBlocks(cell.items);
+      return [...gap, { blocks, colspan: end - start, rowspan: cell.rowspan }];
     });
   });
 }
@@ -94,7 +87,9 @@ function movedPictures(rows: readonly GridRow[], { textWidthMm }: Reading): Pict
       picturesIn(cell).map((item) => {
         const texts = [cell, ...cells].map(textsIn).find((found) => found.length > 0) ?? [];
         const words = asLabel(texts.slice(0, 1)) ?? '';
-        const pictures = item.pictures.map((picture) => ({ ...picture, label: picture.label || words }));
+        const pictures = item.pictures.map((picture) =>
+          picture.label ? picture : { ...picture, label: words },
+        );
         return { ...item, pictures, hasCaption: true };
       }),
     ),

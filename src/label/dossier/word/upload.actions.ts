@@ -91,7 +91,14 @@ export async function uploadWordFile(
   });
 }
 
-const tableNotices: readonly WordNotice[] = ['cellColours', 'header', 'cellLines', 'picturesMoved'];
+const layoutNotices: readonly WordNotice[] = [
+  'descriptions',
+  'cellMarks',
+  'cellColours',
+  'header',
+  'cellLines',
+  'picturesMoved',
+];
 
 function isEdited(part: Part): boolean {
   const { kind, base, question } = part;
@@ -99,9 +106,9 @@ function isEdited(part: Part): boolean {
   return withWordEdits(base, joinedText([part], question ?? '')) !== base;
 }
 
-/** In Totem's own file, the footer is Totem's, and so are the tables that nobody edited, such as those that draw a chart. */
+/** In Totem's own file, the footer is Totem's, and so are the pictures and tables that nobody edited, such as those that draw a chart. */
 function isAboutOwnLayout(notice: WordNotice, parts: readonly Part[]): boolean {
-  if (!tableNotices.includes(notice)) return notice === 'headers';
+  if (!layoutNotices.includes(notice)) return notice === 'headers';
   return !parts.some((part) => part.notices?.includes(notice) && isEdited(part));
 }
 
