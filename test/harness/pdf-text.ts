@@ -12,6 +12,10 @@ export function canReadPdf(): boolean {
 
 /** The text of a PDF in reading order, spaces folded. Without the program, a story stops there and is counted as skipped. */
 export function pdfText(input: Uint8Array): string {
+  return pdfPages(input).join(' ').replace(/\s+/g, ' ');
+}
+
+export function pdfPages(input: Uint8Array): string[] {
   if (withoutPdftotext) throw new MissingProgram(withoutPdftotext);
-  return execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().replace(/\s+/g, ' ');
+  return execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().split('\f');
 }

@@ -16,6 +16,7 @@ export function writtenTableData(table: WrittenTable, set: (text: string, limit:
     return {
       ...cell,
       runs: cell.runs.map((run) => ({ ...run, text: set(run.text, limit) })),
+      hasManyLines: lines > unbrokenLinesMax,
       isLong: cell.rowspan > 1 || lines > unbrokenLinesMax,
     };
   });

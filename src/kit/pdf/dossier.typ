@@ -9,7 +9,13 @@
 #show heading.where(level: 4): set text(size: 11pt, weight: "semibold", fill: soft)
 #show heading.where(level: 4): set block(above: 0.55cm, below: 0.3cm)
 
-#let paragraphs(body) = for each in body.split(regex("\n{2,}")) { par(text(each)) }
+// With `sticky`, the last one stays on the page where the next block starts.
+#let paragraphs(body, sticky: false) = {
+  let all = body.split(regex("\n{2,}"))
+  for (rank, each) in all.enumerate(start: 1) {
+    if sticky and rank == all.len() { block(sticky: true, par(text(each))) } else { par(text(each)) }
+  }
+}
 #let block-title(body) = if body != "" {
   block(sticky: true, above: 0.7cm, below: 0.35cm, par(leading: 0.45em, text(size: 11.5pt, weight: "bold", fill: deep, body)))
 }
@@ -56,14 +62,26 @@
   let is-long(cells) = cells.any(each => each.isLong)
   // PDF/UA allows no link in a repeated header.
   let has-link = header.any(each => each.runs.any(run => run.link != none))
-  let repeats = it.headerRows < 4 and not is-long(header) and not has-link
-  block(above: 0.45cm, below: 0.65cm, breakable: it.cells.last().y > 6 or is-long(it.cells), table(
+  let is-tall = if data.keepsTogether { header.any(each => each.hasManyLines) } else { is-long(header) }
+  let repeats = it.headerRows < 4 and not is-tall and not has-link
+  let breakable = it.cells.last().y > 6 or is-long(it.cells)
+  // A sticky table would never be split. One that may be keeps room for its caption in an empty footer.
+  let lines = it.at("captionLines", default: 0)
+  let room = 0.65cm + lines * 0.55cm
+  let has-room = breakable and lines > 0
+  let footer = table.footer(table.cell(
+    x: 0, y: calc.max(..it.cells.map(each => each.y + each.rowspan)), colspan: it.widths.len(),
+    inset: 0pt, stroke: (x: none, bottom: none), v(room),
+  ))
+  block(above: 0.45cm, below: 0.65cm, breakable: breakable, sticky: lines > 0 and not breakable, table(
     columns: it.widths.map(share => share * 1fr),
     stroke: 0.6pt + line-colour,
     inset: 0.6em,
     ..if header.len() > 0 { (table.header(repeat: repeats, ..header.map(cell)),) },
     ..it.cells.slice(header.len()).map(cell),
+    ..if has-room { (footer,) },
   ))
+  if has-room { v(-room) }
 }
 
 // A small picture is not enlarged beyond its size on a screen.
@@ -83,9 +101,23 @@
   }))
 })
 
+// How many lines a paragraph such as « Tableau 2 : Planning » takes at most. 0 for any other block.
+#let caption-lines(it) = {
+  let words = if it.kind == "runs" { it.runs.map(run => run.text).sum(default: "") } else { "" }
+  if words.len() < 400 and words.contains(regex("(?i)^\\s*(tableau|table|tab\\.)\\s*(n°\\s*)?([a-z]\\.?)?\\d")) { calc.ceil(words.len() / 85) } else { 0 }
+}
+
+// A table and its caption, above or below, share a page.
+#let with-captions(blocks) = blocks.zip(blocks.slice(calc.min(1, blocks.len())) + ((kind: ""),)).map(((it, next)) => {
+  if it.kind == "writtenTable" { (..it, captionLines: caption-lines(next)) }
+  else if next.kind == "writtenTable" and caption-lines(it) > 0 { (..it, sticky: true) }
+  else { it }
+})
+
 #let draw(it) = {
-  draw-text(it)
-  if it.kind in ("paragraph", "note") { paragraphs(it.text) }
+  let sticky = data.keepsTogether and "sticky" in it
+  if sticky and it.kind == "runs" { block(sticky: true, draw-text(it)) } else { draw-text(it) }
+  if it.kind in ("paragraph", "note") { paragraphs(it.text, sticky: sticky) }
   if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
   if it.kind == "list" { list(..it.items.map(item => text(item))) }
   if it.kind == "facts" { terms(..it.rows.map(row => terms.item(text(row.label), text(row.value)))) }
@@ -127,4 +159,5 @@
 #for it in data.opening { set text(lang: it.at("lang", default: data.lang)); draw(it) }
 #contents()
 #pagebreak(weak: true)
-#for it in data.blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }
+#let blocks = if data.keepsTogether { with-captions(data.blocks) } else { data.blocks }
+#for it in blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }

@@ -87,6 +87,7 @@ function dossierData(
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
     splitsRows: !issuedBefore09,
+    keepsTogether: !issuedBefore09,
     coverText: set(coverText),
     contentsDepth,
     opening: blocksData(opening, set),

@@ -97,19 +97,23 @@ function provenance(letters: readonly SignedLetter[], lang: Lang): PdfBlock[] {
 function oneLetter(dossier: PrintedDossier, letter: SignedLetter, body: string, lang: Lang): PdfBlock[] {
   const { structureName, signatoryName, capacity, signedAt, origin } = letter;
   const pledge = printedPledge(dossier, letter);
+  const texts = pledge ? [body, pledgeText(pledge, lang)] : [body];
+  const staysWithSignature = (rank: number): boolean => !dossier.isBefore09 && rank === texts.length - 1;
   return [
     { kind: 'heading', level: 2, text: structureName },
-    { kind: 'paragraph', text: body },
-    ...(pledge ? [pledgeParagraph(pledge, lang)] : []),
+    ...texts.map(
+      (text, rank): PdfBlock => ({
+        kind: 'paragraph',
+        text,
+        ...(staysWithSignature(rank) && { keepWithNext: true }),
+      }),
+    ),
     muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
     ...(origin && dossier.isBefore09 ? [muted(originWords.signedOn[lang](origin.site))] : []),
   ];
 }
 
-function pledgeParagraph({ kind, wording, amountCents, due }: LetterPromise, lang: Lang): PdfBlock {
+function pledgeText({ kind, wording, amountCents, due }: LetterPromise, lang: Lang): string {
   const amount = amountText(kind, amountCents, lang);
-  return {
-    kind: 'paragraph',
-    text: downloadWords.pledge[lang](wording, amount, formatPartialDate(due, lang)),
-  };
+  return downloadWords.pledge[lang](wording, amount, formatPartialDate(due, lang));
 }
