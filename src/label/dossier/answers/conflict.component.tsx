@@ -47,7 +47,12 @@ export function AnswerConflict(props: AnswerConflictProps): VNode {
   const { visit, path, mine, theirs, theirName, base, chosen } = props;
   const { lang } = visit;
   const [w, m] = [inLang(dossierWords, lang), inLang(mergeWords, lang)];
-  const hidden = { version: String(theirs?.version ?? 0), syntax: '2', ready: mine.isReady ? 'yes' : '' };
+  const hidden = {
+    version: String(theirs?.version ?? 0),
+    syntax: '2',
+    merge: 'yes',
+    ready: mine.isReady ? 'yes' : '',
+  };
   const texts = { base: base.text, mine: mine.text, theirs: editableText(theirs) };
   const { text, disputes } = withBothEdits(texts);
   const isDisputed = disputes.length > 0;
@@ -58,8 +63,12 @@ export function AnswerConflict(props: AnswerConflictProps): VNode {
   return (
     <section class="conflict" aria-labelledby="conflict">
       <h2 id="conflict">{w.conflict}</h2>
-      <p role="alert">{w.conflictLead(theirName, theirs ? formatInstant(theirs.editedAt, lang) : '')}</p>
-      {chosen && <Notice kind="error" text={m.choiceMissing} />}
+      <Notice
+        kind="error"
+        text={w.conflictLead(theirName, theirs ? formatInstant(theirs.editedAt, lang) : '')}
+      >
+        {chosen && <p>{m.choiceMissing}</p>}
+      </Notice>
       <Blank title={w.mine} text={mine.isBlank && w.leftBlank(mine.reason)} />
       <Blank title={w.theirs} text={theirs?.blankReason && w.leftBlank(theirs.blankReason)} />
       {isDisputed && (

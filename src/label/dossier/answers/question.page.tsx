@@ -5,7 +5,8 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { photoBytesMax } from '#kit/files/photo-upload.ts';
-import { mergeByChoice, withBothEdits } from '#kit/formats/merge-texts.ts';
+import { mergeByChoice, mergeTexts, withBothEdits } from '#kit/formats/merge-texts.ts';
+import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import { acceptsJson } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
@@ -27,7 +28,7 @@ import { savedAnswer } from '../../core/saved-answer.page.ts';
 import { assetsOf } from '../../model/rich-answer.rules.ts';
 import { plainAnswer } from '../../model/rich-answer-text.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { findAnswer, findAnswerText, type SavedAnswer } from '../draft.queries.ts';
+import { findAnswer, findAnswerText, findRevision, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
 import { teamworkSection } from '../writing/comments.page.tsx';
@@ -126,6 +127,36 @@ async function store(
   });
 }
 
+/**
+ * If a colleague saved meanwhile and changed other passages, both edits are stored. A post without `merge=yes`, as release 0.8 sent it, is
+ * still refused.
+ */
+async function storeOrMerge(
+  visit: Visit,
+  answering: Answering,
+  mine: MyAnswer,
+  version: number,
+): Promise<Result<AnswerSaved & { readonly isMerged?: true }, SaveAnswerRefusal>> {
+  const done = await store(visit, answering, mine, version);
+  const theirs = done.ok ? null : done.refusals.find((one) => one.code === 'STALE')?.theirs;
+  if (!theirs || mine.isBlank || theirs.blankReason !== null) return done;
+  if (!answering.isRich || acceptsJson(visit) || (await hiddenField(visit, 'merge')) !== 'yes') return done;
+  const { candidature, place } = answering;
+  const base = await findRevision(visit.ctx, candidature.id, place.question.key, String(version));
+  if (!base && version > 0) return done;
+  const text = mergeTexts(editableText(base), mine.text, editableText(theirs));
+  if (text === null) return done;
+  const isReady =
+    mine.isReady === (base?.readiness === 'ready') ? theirs.readiness === 'ready' : mine.isReady;
+  const merged = await store(
+    visit,
+    { ...answering, saved: theirs },
+    { ...mine, text, isReady },
+    theirs.version,
+  );
+  return merged.ok ? ok({ ...merged.value, isMerged: true }) : merged;
+}
+
 /** A reason without a text is a blank, whichever button sent it. */
 function hasOnlyReason(text: string, reason: string): boolean {
   return text.trim() === '' && reason !== '';
@@ -167,7 +198,7 @@ const answerForm = fieldForm({
   },
   form: ({ lang }, { path, saved, version }) => ({
     path,
-    hidden: { version, syntax: '2' },
+    hidden: { version, syntax: '2', merge: 'yes' },
     values: { text: editableText(saved), ready: saved?.readiness === 'ready', reason: saved?.blankReason },
     button: [
       { label: words.saveNext[lang], name: 'act', value: 'next' },
@@ -204,7 +235,7 @@ const answerForm = fieldForm({
     const typed = { text, reason, isBlank: act === 'blank' || hasOnlyReason(text, reason), isReady: ready };
     const mine = act === 'choose' ? await withChoices(visit, answering, typed) : typed;
     if (mine instanceof Response) return ok(mine);
-    const done = await store(visit, answering, mine, version);
+    const done = await storeOrMerge(visit, answering, mine, version);
     if (!done.ok) {
       const fault = done.refusals.find((one) => 'text' in one);
       if (fault) return refuse({ ...fault, field: 'text' });
@@ -214,7 +245,7 @@ const answerForm = fieldForm({
     if (acceptsJson(visit)) return ok(savedAnswer(visit.lang, done.value));
     if (act === 'insert') return ok(`${path}/ajout`);
     if (act === 'arrange') return ok(`${path}/disposition`);
-    if (act !== 'next') return ok(path);
+    if (act !== 'next') return ok(done.value.isMerged ? `${path}?fusion` : path);
     return ok(
       place.next ? questionPath(candidature, place.next.key) : `/candidatures/${candidature.slug}/dossier`,
     );
@@ -321,6 +352,9 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
     visit,
     answering,
     <>
+      {visit.url.searchParams.has('fusion') && (
+        <Notice kind="info" role="status" text={autosaveWords.merged[lang]} />
+      )}
       <div class="answer-with-comments">
         <div {...(await editorSettings(visit, candidature))}>
           <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
 import { imageRefusals } from '#kit/files/images.ts';
+import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { perimeterOf } from '#register/places/in-perimeter.rules.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
@@ -175,7 +176,28 @@ story('limits count what a reader sees, and a refused text comes back', async (w
   assert.equal((await stored(world)).version, 1);
 });
 
-story('without scripts, the conflict page proposes both writers’ changes', async (world) => {
+story(
+  'the Save button stores both writers’ changes to neighbouring rows, and a colleague’s tick',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const editor = await world.enter('mandate/territory-editor');
+    const rows = (rent, wages) => `| Loyer | ${rent} |\n| Salaires | ${wages} |`;
+    await writeAnswer(lead, file, 'directeur', rows(10, 20));
+    await lead.send((await lead.get(question)).form(dossierWords.save), { ready: [] });
+    const form = (await lead.get(question)).form(dossierWords.save);
+    await editor.send((await editor.get(question)).form(dossierWords.save), {
+      text: rows(11, 20),
+      ready: 'yes',
+    });
+    (await lead.send(form, { text: rows(10, 21) })).withStatus(200).shows(autosaveWords.merged);
+    await lead.send(form);
+    assert.partialDeepStrictEqual(await stored(world), { text: rows(11, 21), readiness: 'ready' });
+    const conflict = await lead.send(form, { text: rows(12, 20) });
+    assert.ok(conflict.withStatus(422).root.querySelector('.conflict > .notice[autofocus]'));
+  },
+);
+
+story('a post of release 0.8 gets the conflict page, which proposes both writers’ changes', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   await writeAnswer(lead, file, 'directeur', 'Un\n\nDeux\n\n| a | b |');
   const form = (await lead.get(question)).form(dossierWords.save);
@@ -185,7 +207,8 @@ story('without scripts, the conflict page proposes both writers’ changes', asy
     'directeur',
     'Un\n\nDeux\n\n| a | c |',
   );
-  const conflict = await lead.send(form, { text: 'Premier\n\nDeux\n\n| a | b |' });
+  const old = { act: 'save', syntax: '2', version: form.fields.version };
+  const conflict = await lead.post(question, { ...old, text: 'Premier\n\nDeux\n\n| a | b |' });
   await lead.send(conflict.form(dossierWords.keepMerged));
   assert.partialDeepStrictEqual(await stored(world), { text: 'Premier\n\nDeux\n\n| a | c |', syntax: 2 });
   const disputed = await lead.send(form, { text: 'Début\n\nDeux\n\n| a | b |' });
@@ -212,8 +235,7 @@ story('a conflict shows its passages alone, and saves the choices with every oth
   assert.equal((await stored(world)).version, 2);
 
   await writeAnswer(editor, file, 'directeur', text('Sien', 11, 22, 'Fin'));
-  const again = await lead.send(unfinished.form(mergeWords.saveChoices), { 'passage-2': 'mine' });
-  await lead.send(again.form(dossierWords.keepMerged));
+  await lead.send(unfinished.form(mergeWords.saveChoices), { 'passage-2': 'mine' });
   assert.equal((await stored(world)).text, text('Mien\n\nSien', 12, 22, 'Suite'));
 });
 
