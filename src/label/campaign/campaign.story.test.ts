@@ -259,6 +259,9 @@ onEmpty(
       filled(requestWords.received, 1),
       filled(requestWords.awaited, 1),
     );
+    const received = await lead.get(list.path);
+    for (const page of [received, await lead.follow(received, letterWords.read)])
+      page.shows(fileWords.acceptedBy.fr('').trim()).lacks(fileWords.addedBy.fr('').trim());
     assert.deepEqual(await outbox(world), []);
     assert.ok((await world.visitor().get('/sitemap.xml')).body.includes(dossier));
   },

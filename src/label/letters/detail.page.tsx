@@ -8,7 +8,6 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { personName } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -16,6 +15,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, supportPermissions } from '../core/permissions.ts';
 import { letterCrumbs, type ManagedLetter, managedLetter } from './access.page.ts';
 import { teamCopies } from './copies/page.ts';
+import { addedByTexts } from './files/added-by.component.ts';
 import { eraseSignatory } from './files/erasure.actions.ts';
 import { erasureWords, fileWords } from './files/messages.ts';
 import { letterPdf } from './files/page.tsx';
@@ -115,14 +115,11 @@ export const showLetter: Screen = async (visit) => {
   const { slug } = candidature;
   const managed = ours ? await managedLetter(visit) : null;
   const erasable = managed ? await erasableSignatories(visit, managed) : [];
-  const names = await personName(
-    visit.ctx,
-    [current, ...earlier].flatMap((one) => one.addedBy ?? []),
-  );
+  const addedBy = await addedByTexts(visit, candidature.id, [current, ...earlier]);
   const sheet = (letter: SignedLetter): VNode => (
     <>
       <LetterSheet visit={visit} letter={letter} folder={`${lettersPath(slug)}/${letter.id}`} />
-      {letter.addedBy && <p>{fileWords.addedBy[visit.lang](names.get(letter.addedBy) ?? null)}.</p>}
+      {letter.addedBy && <p>{addedBy(letter)}.</p>}
     </>
   );
   const w = inLang(letterSigningWords, visit.lang);

@@ -32,6 +32,10 @@ export const fileWords = {
     fr: (name: string | null) => `Ajoutée par ${name ?? 'l’équipe'}`,
     en: (name: string | null) => `Added by ${name ?? 'the team'}`,
   },
+  acceptedBy: {
+    fr: (name: string | null) => `Envoyée depuis la page publique, acceptée par ${name ?? 'l’équipe'}`,
+    en: (name: string | null) => `Sent from the public page, accepted by ${name ?? 'the team'}`,
+  },
   addedOn: { fr: (moment: string) => `Ajoutée le ${moment}.`, en: (moment: string) => `Added on ${moment}.` },
   bySignatory: { fr: 'PDF envoyé par le signataire', en: 'PDF sent by the signatory' },
   attachedAs: {

@@ -25,6 +25,16 @@ export async function countWaitingOffers(ctx: Reader, candidatureId: string): Pr
   return rows[0]?.count ?? 0;
 }
 
+/** The requests whose first letter came from the public page without a confirmed address. Its `addedBy` only accepted it. */
+export async function acceptedUnconfirmed(ctx: Reader, candidatureId: string): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string }>`select letter.invitation_id as id from label.letter as letter
+    join label.letter_offer as offer on offer.candidature_id = letter.candidature_id and offer.at = letter.signed_at
+      and offer.content ->> 'structureName' = letter.structure_name
+    where letter.candidature_id = ${candidatureId} and letter.version = 1 and letter.added_by is not null
+      and offer.state = 'accepted' and offer.confirmed_at is null`.execute(ctx.db);
+  return new Set(rows.map(({ id }) => id));
+}
+
 export function isExpiredOffer(now: Date): RawBuilder<boolean> {
   return sql`(state = 'unconfirmed' and at <= ${now}::timestamptz - make_interval(days => ${offerLimits.unconfirmedDays}))`;
 }

@@ -3,8 +3,8 @@ import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { personName } from '#people/public.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
+import { addedByTexts } from '../files/added-by.component.ts';
 import { fileWords } from '../files/messages.ts';
 import { AlsoSupports } from '../letter.component.tsx';
 import type { LetterState } from '../letter.rules.ts';
@@ -45,10 +45,7 @@ export async function requestTable(visit: Visit, requests: Requests): Promise<VN
   const { ctx, lang, site } = visit;
   const w = inLang(letterWords, lang);
   const { candidature, letters } = requests;
-  const names = await personName(
-    ctx,
-    letters.flatMap((one) => one.addedBy ?? []),
-  );
+  const addedBy = await addedByTexts(visit, candidature.id, letters);
   const elsewhere = await alsoSupported(
     ctx,
     candidature.id,
@@ -79,7 +76,7 @@ export async function requestTable(visit: Visit, requests: Requests): Promise<VN
           head: w.details,
           cell: (letter) =>
             letter.state === 'signed'
-              ? letterDetail(lang, letter, names)
+              ? letterDetail(lang, letter, addedBy(letter))
               : requestDetail(visit, letter, requests),
         },
         elsewhere.size > 0 && {
@@ -108,14 +105,8 @@ function Supporter({ lang, letter }: { lang: Lang; letter: TeamLetter }): VNode 
   );
 }
 
-function letterDetail(
-  lang: Lang,
-  { addedBy, isPdf, consent, hasPledge }: TeamLetter,
-  names: ReadonlyMap<string, string | null>,
-): string {
-  const origin = addedBy
-    ? fileWords.addedBy[lang](names.get(addedBy) ?? null)
-    : isPdf && fileWords.bySignatory[lang];
+function letterDetail(lang: Lang, { isPdf, consent, hasPledge }: TeamLetter, addedBy: string | null): string {
+  const origin = addedBy ?? (isPdf && fileWords.bySignatory[lang]);
   const isUnnamed = consent === 'refused' || consent === 'unknown';
   return [origin, hasPledge && requestWords.withPledge[lang], isUnnamed && requestWords.unnamed[lang]]
     .filter(Boolean)
