@@ -6,6 +6,7 @@ import { getRequestListener } from '@hono/node-server';
 import type { BrowserContext, Page } from 'playwright-core';
 import { createApp } from '#app/app.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { formatHour } from '#kit/dates/instant.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { backgroundWords } from '#kit/forms/autosave.messages.ts';
 import { formWords } from '#kit/forms/messages.ts';
@@ -58,8 +59,12 @@ const lead = await world.enter('mandate/territory-lead');
 const signIn = (context: BrowserContext, who: Visitor) =>
   context.addCookies(who.cookies.map((one) => ({ ...one, url })));
 
-async function browserOf(who: Visitor): Promise<BrowserContext> {
-  const context = await browser.newContext({ baseURL: url, viewport: { width: 1440, height: 900 } });
+async function browserOf(who: Visitor, timezoneId?: string): Promise<BrowserContext> {
+  const context = await browser.newContext({
+    baseURL: url,
+    viewport: { width: 1440, height: 900 },
+    timezoneId,
+  });
   context.setDefaultTimeout(15_000);
   await signIn(context, who);
   return context;
@@ -134,11 +139,12 @@ test('a text that went through a sign-in and a conflict is offered once, and lea
 test('an answer of the dossier comes back in the editor, and shows a newer one before replacing it', async () => {
   const writer = await territoryLead(world, 'Brestois', 'brestois@exemple.invalid');
   const path = `${await openDraft(writer, 'Brestois', '29019')}/dossier/questions/entrepreneurs`;
-  const page = await tab(await browserOf(writer), path);
+  const page = await tab(await browserOf(writer, 'Pacific/Auckland'), path);
   const stored = async () => (await writer.get(path)).field('text').values[0];
   for (const theirs of [null, 'Texte du collègue']) {
     const mine = theirs ? 'Seconde panne' : 'Première panne';
     isDown = true;
+    const hours = [0, 1, 2].map((minutes) => formatHour(new Date(Date.now() + minutes * 60_000), 'fr'));
     await types(page, 'text', mine);
     await status(page, 'failed');
     if (theirs) await writer.post(path, { text: theirs, version: '1', act: 'save' });
@@ -147,6 +153,7 @@ test('an answer of the dossier comes back in the editor, and shows a newer one b
       .getByText(theirs ?? w.title.fr)
       .waitFor();
     assert.equal(await stored(), theirs ?? '');
+    assert.match((await offers(page).textContent()) ?? '', new RegExp(hours.join('|')));
     isDown = false;
     await press(page, theirs ? w.replace : w.restore);
     await page.locator('.editor-text', { hasText: mine }).waitFor();

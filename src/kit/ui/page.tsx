@@ -5,6 +5,7 @@ import { assert } from '../base/result.ts';
 import { isOffered } from '../context/areas.ts';
 import { splitScope } from '../context/scope.ts';
 import { isCompanyRole } from '../context/viewer.ts';
+import { timeZone } from '../dates/instant.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
 import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
@@ -178,6 +179,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <title>{options.title === name ? name : `${options.title} · ${name}`}</title>
         {options.description && <meta name="description" content={options.description} />}
+        <meta name="time-zone" content={timeZone()} />
         <meta name="color-scheme" content="light dark" />
         <meta name="turbo-refresh-method" content="morph" />
         <meta name="turbo-refresh-scroll" content="preserve" />

@@ -46,7 +46,8 @@ function draw(notice: HTMLElement, offer: Offer): void {
   const replaces = shown.some(isDisputed);
   const canRestore = shown.some((one) => one.control);
   const locale = pageLang() === 'en' ? 'en-GB' : 'fr';
-  const time = new Date(copy.at).toLocaleString(locale, { dateStyle: 'long', timeStyle: 'short' });
+  const timeZone = document.querySelector<HTMLMetaElement>('meta[name=time-zone]')?.content;
+  const time = new Date(copy.at).toLocaleString(locale, { dateStyle: 'long', timeStyle: 'short', timeZone });
   const warning = replaces ? w.changed : canRestore ? '' : w.noField;
   const details = element(
     'details',
