@@ -74,7 +74,7 @@ test('pictures and data go in with their labels, and the page is accessible at 3
   await editor.locator('input:focus').pressSequentially('Le hall\n');
   await press(w.data);
   await page.getByRole('menuitem').first().click();
-  await editor.getByLabel(w.caption).fill('Nos chiffres');
+  await editor.getByLabel(w.caption, { exact: true }).fill('Nos chiffres');
   await reopen();
   assert.match(
     await source(),

@@ -34,7 +34,7 @@ export const editorWords = {
   deleteColumn: { fr: 'Supprimer la colonne', en: 'Delete the column' },
   deleteTable: { fr: 'Supprimer le tableau', en: 'Delete the table' },
   picture: { fr: 'Image', en: 'Picture' },
-  description: { fr: 'Description de l’image', en: 'Picture description' },
+  description: { fr: 'Légende de l’image', en: 'Picture caption' },
   chooseFile: { fr: 'Choisir le fichier', en: 'Choose the file' },
   replace: { fr: 'Remplacer', en: 'Replace' },
   remove: { fr: 'Retirer', en: 'Remove' },

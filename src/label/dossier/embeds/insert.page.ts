@@ -56,7 +56,9 @@ export const insertForm: FormScreens = fieldScreens({
     ask
       .group({
         block: ask.one(embedWords.block, choices, ({ id, label }) => ({ value: id, label })).optional(),
-        description: ask.text(embedWords.description, { hint: imageWords.altHint, max: 300 }).ifBlank(''),
+        description: ask
+          .text(embedWords.description, { hint: embedWords.descriptionHint, max: 300 })
+          .ifBlank(''),
         files: photoFileField(imageWords.image).optional(),
       })
       .check(

@@ -34,7 +34,11 @@ export const embedWords = {
     en: 'A line is added at the end of the answer, and you can move or delete it. A picture takes the place of a missing one first.',
   },
   block: { fr: 'Données du territoire', en: 'The territory’s data' },
-  description: { fr: 'Description de l’image', en: 'Description of the picture' },
+  description: { fr: 'Légende de l’image', en: 'Picture caption' },
+  descriptionHint: {
+    fr: 'Elle est imprimée sous l’image, et lue aux personnes qui ne peuvent pas la voir.',
+    en: 'It is printed below the picture, and read out to people who cannot see it.',
+  },
   insert: { fr: 'Ajouter à la réponse', en: 'Add to the answer' },
   saveAndArrange: { fr: 'Enregistrer et disposer les images', en: 'Save and arrange the pictures' },
   layoutTitle: { fr: 'Disposer les images', en: 'Arrange the pictures' },

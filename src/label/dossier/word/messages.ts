@@ -61,6 +61,10 @@ export const wordImportWords = {
     en: (count: number) => counted(count, 'en', 'picture'),
   },
   headingOnly: { fr: 'Titre seul.', en: 'Heading only.' },
+  headingOf: {
+    fr: (count: number) => `Titre suivi de ${counted(count, 'fr', 'sous-partie')}.`,
+    en: (count: number) => `Heading followed by ${counted(count, 'en', 'subsection')}.`,
+  },
   likely: {
     fr: (rank: number) => `Peut-être la question ${rank}.`,
     en: (rank: number) => `Possibly question ${rank}.`,
@@ -99,6 +103,12 @@ export const wordImportWords = {
   readCurrent: { fr: 'Lire la réponse actuelle', en: 'Read the current answer' },
   picture: { fr: 'Image', en: 'Picture' },
   data: { fr: 'Données', en: 'Data' },
+  onlyBefore: { fr: 'dans Totem seulement', en: 'only in Totem' },
+  onlyAfter: { fr: 'dans le fichier seulement', en: 'only in the file' },
+  width: {
+    fr: (mm: number) => `large de ${(mm / 10).toLocaleString('fr')} cm`,
+    en: (mm: number) => `${mm / 10} cm wide`,
+  },
   beside: { fr: 'à côté de la précédente', en: 'beside the previous one' },
   choice: { fr: (rank: number) => `Réponse ${rank}`, en: (rank: number) => `Answer ${rank}` },
   accept: { fr: 'Accepter', en: 'Accept' },

@@ -13,7 +13,7 @@ import { placeParts } from './actions.ts';
 import { likelyQuestion, questionsOf } from './headings.rules.ts';
 import { importRefusals, wordImportWords as w } from './messages.ts';
 import { partTitle, sizeText } from './notices.component.tsx';
-import { type Part, type Place, proposedPlaces } from './parts.rules.ts';
+import { countUnder, type Part, type Place, proposedPlaces } from './parts.rules.ts';
 import { excerpt, shortened } from './readable.rules.ts';
 
 type PlaceFields = Record<string, FormField<Place>>;
@@ -36,10 +36,10 @@ function placeField(label: string, choices: readonly Choice[], hint?: string): F
   return ask.one(label, [...byValue.keys()] as Place[], describe, { hint, prompt: w.choose }).ifBlank('');
 }
 
-function hintOf(part: Part, call: CallContent, isAsked: boolean, lang: Lang): string {
+function hintOf(part: Part, under: number, call: CallContent, isAsked: boolean, lang: Lang): string {
   const likely = isAsked ? likelyQuestion(call, part.title) : null;
-  const content =
-    part.text === '' ? w.headingOnly[lang] : `${excerpt(part.text)} (${sizeText(part.text, lang)})`;
+  const heading = under > 0 ? w.headingOf[lang](under) : w.headingOnly[lang];
+  const content = part.text === '' ? heading : `${excerpt(part.text)} (${sizeText(part.text, lang)})`;
   return likely ? `${w.likely[lang](questionsOf(call).indexOf(likely) + 1)} ${content}` : content;
 }
 
@@ -58,7 +58,8 @@ function partFields({ candidature, imported }: OwnImport, lang: Lang): PlaceFiel
       { value: 'out', label: w.out[lang] },
       ...questions,
     ];
-    const field = placeField(partTitle(part, lang), choices, hintOf(part, call, proposed[rank] === '', lang));
+    const hint = hintOf(part, countUnder(parts, rank), call, proposed[rank] === '', lang);
+    const field = placeField(partTitle(part, lang), choices, hint);
     const group = groups.at(-1);
     if (group && proposed[rank] === 'parent') group.under[fieldName(rank)] = field;
     else groups.push({ part, own: { [fieldName(rank)]: field }, under: {} });

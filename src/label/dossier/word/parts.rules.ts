@@ -72,6 +72,13 @@ export function proposedPlaces(parts: readonly Part[]): Place[] {
   });
 }
 
+/** How many parts come under this one, at any depth. They follow it. */
+export function countUnder(parts: readonly Part[], rank: number): number {
+  const later = parts.slice(rank + 1);
+  const next = later.findIndex(({ parent }) => parent === null || parent < rank);
+  return next < 0 ? later.length : next;
+}
+
 /** Each part's question. Null for one that is left out. */
 export function destinations(parts: readonly Part[], places: readonly Place[]): (string | null)[] {
   const found: (string | null)[] = [];

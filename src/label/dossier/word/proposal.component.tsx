@@ -2,15 +2,17 @@ import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { richParts } from '#kit/formats/rich-text.ts';
+import type { Embed } from '#kit/formats/rich-text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { type DifferenceBudget, type TextPart, textDifference } from '../../core/text-difference.rules.ts';
 import { WordDifference } from '../../core/word-difference.component.tsx';
+import { blockTitle } from '../../model/rich-answer-text.rules.ts';
 import { limitRefusals } from '../answers/messages.ts';
 import type { LimitFault } from '../answers/rules.ts';
 import { AnswerText, type ShownText } from '../answers/text.component.tsx';
+import { comparedTexts } from './compared.component.ts';
 import { situationWords, wordImportWords as w } from './messages.ts';
 import { sizeText } from './notices.component.tsx';
 import type { Proposal } from './proposals.rules.ts';
@@ -29,25 +31,19 @@ export function limitText({ code, text }: LimitFault, lang: Lang): string {
 
 type Reading = (source: string) => string;
 
-/** A picture is named by its description and its size. One that the other text lacks also has the start of its id, so that it shows as a change. */
-function comparedText(text: string, other: string, read: Reading, lang: Lang): string {
-  const sources = richParts(text).map((part) => {
-    if (!('id' in part)) return read(part.source);
-    const details = [
-      !other.includes(`:${part.id}`) && part.id.slice(0, part.kind === 'block' ? undefined : 6),
-      part.width && `${part.width} mm`,
-      part.isBeside && w.beside[lang],
-    ];
-    const name = w[part.kind === 'block' ? 'data' : 'picture'][lang];
-    return `[${[name, part.label, ...details].filter(Boolean).join(', ')}]`;
-  });
-  return sources.join('\n\n');
-}
-
 /** The words that differ. The syntax's marks are shown only where nothing else has changed. */
-function difference(before: string, after: string, budget: DifferenceBudget, lang: Lang): TextPart[] {
+function difference(
+  { before, take, current, after }: ShownProposal,
+  budget: DifferenceBudget,
+  lang: Lang,
+): TextPart[] {
+  const blocks = [current, after].flatMap((answer) => answer?.rich?.blocks ?? []);
+  const titleOf = (embed: Embed): string => {
+    const block = embed.kind === 'block' && blocks.find(({ id }) => id === embed.id);
+    return block ? blockTitle(embed, block, lang) : embed.label;
+  };
   const compare = (read: Reading): TextPart[] =>
-    textDifference(comparedText(before, after, read, lang), comparedText(after, before, read, lang), budget);
+    textDifference(...comparedTexts(before, take.written.text, { read, titleOf, lang }), budget);
   const words = compare(withoutMarks);
   return words.every(({ kind }) => kind === 'same') ? compare(withoutLiteralMarks) : words;
 }
@@ -65,7 +61,7 @@ export function ProposalView({ visit, proposal, images, budget }: Props): VNode 
   const { rank, title, situation, before, take, add, current, after } = proposal;
   const { text } = take.written;
   const isCompared = before.trim() !== '' && !take.fault;
-  const compared = isCompared && difference(before, text, budget, lang);
+  const compared = isCompared && difference(proposal, budget, lang);
   const parts = compared && (situation !== 'replaces' || isMostlySame(compared)) && compared;
   const summary = (label: string, source: string): VNode => (
     <p>
