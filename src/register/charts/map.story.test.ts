@@ -281,7 +281,7 @@ onPeople('a company abroad is imported, typed, mapped, exported and corrected', 
 onPeople('a territory abroad says where it is, and its towns are read in its country', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const [path, abroad] = ['/territoire/perimetre/modifier', { city: 'Montréal', country: 'CA' }];
-  assert.equal((await saveForm(lead, path, { city: 'Montréal' })).status, 422);
+  assert.equal((await saveForm(lead, path, { city: 'Laval' })).status, 422);
   await saveForm(lead, path, { city: 'Montréal', country: 'Canada' });
   await lead.post(path, { perimeter: '' });
   assert.partialDeepStrictEqual(await storedRow(world, 'register.map_setting'), abroad);
