@@ -116,11 +116,11 @@ test('two writers’ paragraphs merge, with the cursor and undo kept; the same l
 });
 
 test('two writers’ cells and new rows merge, and the cursor stays in its cell', async () => {
-  const first = await writer('| Loyer | dix |\n| Salaires | vingt |');
+  const first = await writer('| Loyer | bureau | dix |\n| Salaires | équipe | vingt |');
   const second = await writer(null, 'territory-editor');
-  await first.editor.getByText('Loyer').click();
+  await first.editor.getByText('bureau').click();
   await first.page.keyboard.press('End');
-  await first.page.keyboard.type('s');
+  await first.page.keyboard.type('x');
   await first.press(w.table, w.rowAfter);
   await first.autosave();
   await second.editor.getByText('dix').click();
@@ -129,7 +129,10 @@ test('two writers’ cells and new rows merge, and the cursor stays in its cell'
   await second.autosave();
   await second.page.getByText(autosaveWords.merged.fr).waitFor();
   await second.page.keyboard.type('sept');
-  assert.equal(await second.source(), '| Loyers | dix-sept |\n|  |  |\n| Salaires | vingt |');
+  assert.equal(
+    await second.source(),
+    '| Loyer | bureaux | dix-sept |\n|  |  |  |\n| Salaires | équipe | vingt |',
+  );
 });
 
 test('pasted pictures keep their widths, rows and captions, which the keyboard changes', async () => {
