@@ -40,6 +40,8 @@ export interface MailingRequest {
   readonly event: InvitedEvent | null;
   /** Whether the sender chose a dues reminder. Null if the post lacks the question. */
   readonly reminderChoice: boolean | null;
+  /** The same subject was sent lately, and the sender's page did not say so. False if the post lacks that check. */
+  readonly repeatsUnseen: boolean;
 }
 
 /** Puts each message in the outbox, and answers how many. */
@@ -61,6 +63,7 @@ export async function sendMailing(
     work: async (tx) => {
       if (obstacle) return refuse({ field: null, code: obstacle });
       if (values.seen !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
+      if (request.repeatsUnseen) return refuse({ field: null, code: 'SENT_LATELY' });
       if (merged.gaps.length > 0 && merged.missing === null)
         return refuse({
           field: 'missing',

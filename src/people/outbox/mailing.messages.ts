@@ -97,6 +97,13 @@ export const mailingWords = {
     fr: (address: string) => `Un essai est en cours d’envoi à ${address}.`,
     en: (address: string) => `A test is being sent to ${address}.`,
   },
+  sentLately: {
+    fr: (subject: string, when: string, sender: string, count: number) =>
+      `«\u00a0${subject}\u00a0» a déjà été envoyé le ${when} par ${sender}, à ${count} de ces destinataires.`,
+    en: (subject: string, when: string, sender: string, count: number) =>
+      `“${subject}” was already sent on ${when} by ${sender}, to ${count} of these recipients.`,
+  },
+  formerColleague: { fr: 'un ancien membre de l’équipe', en: 'a former team member' },
   send: { fr: 'Envoyer', en: 'Send' },
   replyTo: {
     fr: (address: string) => `Pour répondre, écrivez à ${address}`,
@@ -121,6 +128,10 @@ export const mailingRefusals = {
   RECIPIENTS_CHANGED: {
     fr: 'Les destinataires ont changé depuis l’ouverture de cette page. Rien n’est parti : vérifiez-les, puis envoyez de nouveau.',
     en: 'The recipients have changed since you opened this page. Nothing was sent: check them, then send again.',
+  },
+  SENT_LATELY: {
+    fr: 'Un courriel de même objet est déjà parti. Rien n’a été envoyé cette fois\u00a0: envoyez de nouveau si c’est voulu.',
+    en: 'An email with this subject has already gone out. Nothing was sent this time: send again if you mean to.',
   },
   UNKNOWN_FIELD: {
     fr: 'Champ inconnu dans cette liste\u00a0: {text}. Utilisez un des champs de fusion proposés, comme {nom_du_destinataire}, ou retirez les accolades.',
@@ -223,13 +234,13 @@ export const reminderWords = {
 export const unsubscribeWords = {
   title: { fr: 'Se désabonner', en: 'Unsubscribe' },
   lead: {
-    fr: 'Vous ne recevrez plus les enquêtes, leurs rappels ni les autres envois groupés de ce site. Les rappels de cotisation continuent.',
-    en: 'You will no longer get surveys, their reminders or other mailings from this site. Dues reminders continue.',
+    fr: 'Vous ne recevrez plus les actualités, les invitations ni les autres envois groupés de ce site. Si vous êtes adhérent, les rappels de cotisation continuent.',
+    en: 'You will no longer get news, invitations or other mailings from this site. If you are a member, dues reminders continue.',
   },
   done: { fr: 'Désabonnement enregistré', en: 'You are unsubscribed' },
   doneLead: {
-    fr: 'Vous ne recevrez plus les envois groupés de ce site. Vous recevrez toujours les rappels de cotisation et les réponses à vos demandes.',
-    en: 'This site will send you no more mailings. You will still get dues reminders and replies to your own requests.',
+    fr: 'Vous ne recevrez plus les actualités ni les autres envois groupés de ce site. Vous recevrez toujours les réponses à vos demandes et, si vous êtes adhérent, les rappels de cotisation.',
+    en: 'This site will send you no more news or other mailings. You will still get replies to your own requests and, if you are a member, dues reminders.',
   },
   subscribe: { fr: 'Se réabonner', en: 'Subscribe again' },
   unknown: {

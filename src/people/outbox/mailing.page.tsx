@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
-import { fieldScreens, type WithValues } from '#kit/fields/field-form.ts';
+import { tidyValue } from '#kit/base/text.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import { fieldScreens, hiddenField, type WithValues } from '#kit/fields/field-form.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -14,6 +16,7 @@ import { newsTemplate } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { findRecentMailing, type RecentMailing } from '../waiting-mail/mailings.queries.ts';
 import type { DraftValues } from './draft.component.tsx';
 import { ChosenEvent, EventChoice } from './invitation.component.tsx';
 import { AddressesToCopy } from './mail-notice.component.tsx';
@@ -33,14 +36,39 @@ import {
 } from './templates.page.tsx';
 import { templateParameter, templateVersion } from './templates.rules.ts';
 
+interface PageState extends MailingState {
+  /** A mailing that some of these recipients got lately under the same subject. */
+  readonly recent: RecentMailing | null;
+}
+
+async function withRecent(visit: Visit, list: MailedList, state: MailingState): Promise<PageState> {
+  if (!isBulkList(list)) return { ...state, recent: null };
+  const { subject, otherSubject } = startingValues(visit, state);
+  const subjects =
+    state.typed?.merged.messages.map((one) => one.subject) ??
+    [subject, otherSubject].flatMap((one) => (one ? tidyValue(one) : []));
+  return { ...state, recent: await findRecentMailing(visit.ctx, subjects, state.mailing.addresses) };
+}
+
+function RecentNotice({ lang, recent }: { lang: Lang; recent: RecentMailing }): VNode {
+  const { subject, writtenAt, sender, count } = recent;
+  const w = inLang(mailingWords, lang);
+  return (
+    <Notice
+      kind="warning"
+      text={w.sentLately(subject, formatInstant(writtenAt, lang), sender ?? w.formerColleague, count)}
+    />
+  );
+}
+
 /** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
 export function mailingForm(list: MailedList, sources: MailingSources): ActScreens {
   const deletion = templateDeletion(list, sources.templates);
   const screens: ActScreens = fieldScreens({
     refusals: mailingRefusals,
     faultFields: { TITLE_TAKEN: 'templateTitle' },
-    load: (visit) => readMailing(visit, list, sources),
-    fields: (_visit: Visit, state: MailingState) => state.form,
+    load: async (visit) => withRecent(visit, list, await readMailing(visit, list, sources)),
+    fields: (_visit: Visit, state: PageState) => state.form,
     page: (visit, state) => mailingPage(visit, state, deletion),
     act: (visit, state, sent) => submit(visit, { list, sources, state }, sent),
     next: (path: string | null, visit) => path ?? Promise.resolve(screens.show(visit)),
@@ -55,7 +83,7 @@ export function mailingForm(list: MailedList, sources: MailingSources): ActScree
 /** Answers where to go next; null to show the form again, with its preview. */
 async function submit(
   visit: Visit,
-  { list, sources, state }: { list: MailedList; sources: MailingSources; state: MailingState },
+  { list, sources, state }: { list: MailedList; sources: MailingSources; state: PageState },
   sent: Submitted<DraftValues>,
 ): Promise<Result<string | null, FormRefusal<keyof typeof mailingRefusals>>> {
   const { audience, mailing, obstacle, templates, invitation, query } = state;
@@ -66,6 +94,7 @@ async function submit(
     return saveTemplate(visit, { ...templates, store: sources.templates, allowed: list.writers }, sent);
   const { merged, ownAddress } = present(state.typed, 'a form that is acted on was read');
   const event = invitation?.event ?? null;
+  const recentSeen = await hiddenField(visit, 'recentSeen');
   const request = {
     audience,
     recordMailing: sources.recordMailing,
@@ -78,6 +107,7 @@ async function submit(
     bulk: isBulkList(list) ? { publicUrl: visit.site.publicUrl, lang: visit.lang } : null,
     event,
     reminderChoice: state.reminderChoice,
+    repeatsUnseen: recentSeen !== '' && state.recent !== null && recentSeen !== state.recent.key,
   };
   if (act === 'test') {
     const tested = await sendTest(visit.ctx, request, ownAddress);
@@ -111,7 +141,7 @@ function startingValues({ lang }: Visit, state: MailingState): Partial<DraftValu
 
 function mailingPage(
   visit: Visit,
-  state: MailingState,
+  state: PageState,
   deletion: DeclaredForm<Templates>,
 ): WithValues<ActPage, DraftValues> {
   const { audience, mailing, obstacle, templates, invitation, query, pause, typed } = state;
@@ -138,6 +168,7 @@ function mailingPage(
         {tried?.values.act === 'test' && (
           <Notice kind="success" text={ifMailed(visit, w.tested(tried.ownAddress ?? ''))} />
         )}
+        {state.recent && <RecentNotice lang={lang} recent={state.recent} />}
         <PauseNotice lang={lang} pause={pause} />
         {invitation?.event && (
           <ChosenEvent visit={visit} query={query} event={invitation.event} mailing={mailing} />
@@ -162,6 +193,7 @@ function mailingPage(
       format: 'markdown',
       seen: mailing.version,
       reminderAsked: 'yes',
+      ...(startsFromNews(state) && { recentSeen: state.recent?.key ?? 'none' }),
       ...(open && { templateSeen: templateVersion(open) }),
     },
     values: typed?.values ?? {

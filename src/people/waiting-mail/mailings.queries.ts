@@ -29,3 +29,34 @@ export async function listWaitingMailings(
   );
   return rows;
 }
+
+export interface RecentMailing {
+  readonly key: string;
+  readonly subject: string;
+  readonly writtenAt: Date;
+  /** Null once erased. */
+  readonly sender: string | null;
+  /** How many of the given addresses it went to. */
+  readonly count: number;
+}
+
+const recentDays = 21;
+
+/** The territory's latest mailing that had one of these subjects and went to some of these addresses. */
+export async function findRecentMailing(
+  { db, territory, now }: Pick<Ctx, 'db' | 'territory' | 'now'>,
+  subjects: readonly string[],
+  addresses: readonly string[],
+): Promise<RecentMailing | null> {
+  if (subjects.length === 0) return null;
+  const { rows } = await sql<RecentMailing>`
+    select mailing_id as key, min(subject) as subject, max(m.created_at) as "writtenAt", min(sender.name) as sender,
+      count(distinct lower(recipient))::int as count
+    from people.outbox_message as m join people.mandate as held on held.id = m.mandate_id
+    join people.person as sender on sender.id = held.person_id
+    where held.organisation_id = ${territory?.id ?? null} and mailing_id is not null and m.state <> 'given_up' and m.erased_at is null
+      and m.created_at > ${now()}::timestamptz - make_interval(days => ${recentDays})
+      and subject in (select unnest(${subjects}::text[])) and lower(recipient) in (select unnest(${addresses}::text[]))
+    group by mailing_id order by "writtenAt" desc, key limit 1`.execute(db);
+  return rows[0] ?? null;
+}

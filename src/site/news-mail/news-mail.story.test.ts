@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { formWords } from '#kit/forms/messages.ts';
+import { newsMailPath } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
-import { mailingWords } from '#people/outbox/mailing.messages.ts';
+import { mailingRefusals, mailingWords } from '#people/outbox/mailing.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { deliveredMail } from '../../../test/harness/sent-mail.ts';
@@ -40,6 +41,7 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   await deliveredMail(world);
 
   const form = await team.follow(await team.get('/territoire/personnes'), listWords.writeNews);
+  const late = await team.get(newsMailPath('/territoire/personnes'));
   const drafted = form.form(mailingWords.send).fields['text'] ?? '';
   const urls = [`${site}/agenda/${id}`, `${site}/actualites/levee-record`];
   assert.deepEqual(drafted.match(/^http.*/gm), urls);
@@ -61,4 +63,12 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   }
   assert.match(mail?.listId ?? '', /^[\w-]+\.localhost$/);
   assert.ok(mail?.text.endsWith(`\n${mail.unsubscribeUrl}`));
+
+  // A colleague had opened the page before it was sent.
+  const warned = await team.send(late.form(mailingWords.send));
+  assert.deepEqual(warned.refusals(mailingRefusals), { _form: 'SENT_LATELY' });
+  assert.deepEqual(await deliveredMail(world), []);
+  (await team.get(newsMailPath('/territoire/personnes'))).shows(mail?.subject ?? '?');
+  await team.send(warned.form(mailingWords.send));
+  assert.equal((await deliveredMail(world)).length, 1);
 });
