@@ -206,6 +206,8 @@ onPeople(
     ]);
     await api.done('PATCH', `/actors/${actorId}`, { country: 'DE', city: 'Berlin' });
     assert.equal(await headings(), before);
+    const profile = await team.get(`/acteurs/${(await api.done('GET', `/actors/${actorId}`)).slug}`);
+    assert.equal(profile.root.querySelector('.profile-details li')?.text, 'Berlin, Allemagne');
   },
 );
 

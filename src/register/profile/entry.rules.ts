@@ -1,12 +1,16 @@
 import { type Entry, inBoth } from '#kit/context/public-pages.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import { placeText } from '../core/country.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 
-export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Actor): Entry {
+export function actorEntry(actor: Actor): Entry {
+  const { slug, name, kind, ownKind, summary } = actor;
   return {
     path: `/acteurs/${slug}`,
     title: { fr: name, en: name },
-    detail: inBoth((lang) => [(ownKind?.name ?? kinds[kind])[lang], commune].filter(Boolean).join(' · ')),
+    detail: inBoth((lang) =>
+      [(ownKind?.name ?? kinds[kind])[lang], placeText(actor, lang)].filter(Boolean).join(' · '),
+    ),
     summary: inBoth((lang) => summary[lang] ?? summary.fr ?? summary.en ?? ''),
   };
 }

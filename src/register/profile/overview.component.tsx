@@ -5,6 +5,7 @@ import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import { acronymOf } from '../core/acronym.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
+import { placeText } from '../core/country.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
@@ -166,12 +167,13 @@ function ContactLinks({
 
 function Details({ visit, actor, stage }: Pick<OverviewProps, 'visit' | 'actor' | 'stage'>): VNode {
   const w = inLang(overviewWords, visit.lang);
-  const { commune, activeFrom, activeUntil, website } = actor;
+  const { activeFrom, activeUntil, website } = actor;
+  const place = placeText(actor, visit.lang);
   const fields = fieldsInOrder(actor);
   return (
     <>
       <ul class="profile-details">
-        {commune !== null && <li>{commune}</li>}
+        {place !== null && <li>{place}</li>}
         {activeFrom !== null && <li>{w.since(activeFrom.slice(0, 4))}</li>}
         {stage !== null && <li>{roundKinds[stage][visit.lang]}</li>}
         {activeUntil !== null && <li>{w.until(activeUntil.slice(0, 4))}</li>}
