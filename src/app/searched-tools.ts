@@ -15,7 +15,9 @@ export function toolsOf(visit: Visit): Promise<MandateTools[]> {
       const isAdmitted = ({ path }: Link): boolean =>
         routes.some(
           (route) =>
-            route.method === 'GET' && route.path === path.split('#')[0] && admits(route.gate, under.viewer),
+            route.method === 'GET' &&
+            route.path === path.split(/[?#]/)[0] &&
+            admits(route.gate, under.viewer),
         );
       return {
         mandate,

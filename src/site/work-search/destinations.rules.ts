@@ -1,5 +1,7 @@
 // What the search knows of the workspace beyond its menu. A word's synonyms need not be repeated here.
 import type { Said } from '#kit/base/i18n.ts';
+import { newsMailPath } from '#kit/lists/list.ts';
+import { listWords } from '#kit/lists/messages.ts';
 
 /** By a tool's path, what people come there for. */
 export const toolWords: Readonly<Record<string, string>> = {
@@ -136,6 +138,18 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       words: 'intégrer',
     },
     { path: '/territoire/presse', label: { fr: 'Dossier de presse', en: 'Press kit' } },
+  ],
+  '/territoire/personnes': [
+    {
+      path: newsMailPath('/territoire/personnes'),
+      label: listWords.writeNews,
+      words: 'envoyer newsletter infolettre actualités abonnés subscribers',
+    },
+    {
+      path: '/territoire/personnes/import',
+      label: { fr: 'Importer des personnes', en: 'Import people' },
+      words: 'abonnés brevo mailchimp luma subscribers',
+    },
   ],
   '/territoire/adherents': [
     {

@@ -32,6 +32,9 @@ onPeople('the team’s own words lead to the page, among the first three', async
     laboratoire: '/acteurs/tableau#parcours',
     survie: '/acteurs/tableau#parcours',
     'envoyer une newsletter': '/territoire/acteurs',
+    'nouvelles du mois': '/territoire/personnes/selection/courriel?selection=tout&modele=actualites',
+    'importer mailchimp': '/territoire/personnes/import',
+    personnes: '/territoire/personnes',
     'candidater au label French Tech': '/candidatures/externes/nouveau',
     'mot de passe': '/mon-compte/cles-d-acces',
   };
