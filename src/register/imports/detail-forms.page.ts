@@ -9,6 +9,7 @@ import { rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo } from '#kit/jobs/progress.ts';
+import { peopleImportPath } from '../contacts/paths.rules.ts';
 import { isAcceptable, isAlert, isNotLocal } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
 import { takeImportTurn } from './batches/job.page.ts';
@@ -218,5 +219,6 @@ export const abandonForm = declareForm({
   }),
   act: ({ ctx, viewer }, { id }) => abandonImport(ctx, viewer, id),
   refusals: importRefusals,
+  next: async (_, visit) => ((await visit.form()).text('next') === 'people' ? peopleImportPath : importsPath),
   back: () => importsPath,
 });

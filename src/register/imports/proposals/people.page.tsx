@@ -3,11 +3,11 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { peopleImportPath } from '../../contacts/paths.rules.ts';
 import { importWords } from '../../sources/messages.ts';
 import { abandonForm } from '../detail-forms.page.ts';
 import { importCrumbs } from '../layout.page.tsx';
 import type { ImportNow } from '../queries.ts';
+import { importStepsWords } from '../steps.messages.ts';
 
 const words = {
   title: { fr: 'Ce fichier est une liste de personnes', en: 'This file is a list of people' },
@@ -31,12 +31,14 @@ export function peopleFilePage(visit: Visit, one: ImportNow): Response {
     body: (
       <>
         <Notice kind="warning" text={w.why} />
-        <div class="row">
-          <a class="button" href={visit.href(peopleImportPath)}>
-            {w.importPeople}
-          </a>
-          <abandonForm.Form visit={visit} thing={one} />
-        </div>
+        <abandonForm.Form
+          visit={visit}
+          thing={one}
+          button={[
+            { label: w.importPeople, name: 'next', value: 'people' },
+            { label: importStepsWords.abandon[visit.lang], kind: 'quiet' },
+          ]}
+        />
         <p>
           <a href={visit.href(`${visit.path}?contenu=actors`)}>{w.anyway}</a>
         </p>

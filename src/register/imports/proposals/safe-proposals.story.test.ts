@@ -117,10 +117,11 @@ onPeople('a file of people is sent to their own import', async (world) => {
     'own-sheet.csv',
     'mailchimp.zip',
   ]) {
-    const { root } = await sendOwnFile(lead, caseBytes(`people-lists/${name}`), name);
-    const links = root.querySelectorAll(`main a[href^="${peopleImportPath}"]`);
-    assert.deepEqual([name, links.length, root.querySelector('[name=c0]')], [name, 1, null]);
+    const page = await sendOwnFile(lead, caseBytes(`people-lists/${name}`), name);
+    const { path } = await lead.send(page.form('Importer des personnes'));
+    assert.deepEqual([name, path, page.root.querySelector('[name=c0]')], [name, peopleImportPath, null]);
   }
+  (await lead.get('/mon-espace')).lacks('Terminer l’import');
   const contacts = 'Prénom;Nom;E-mail;Entreprise;Ville\nMaud;Perlaine;maud@arvelle.example;Arvelle;Vif';
   await imported(lead, `${contacts}\nRémi;Quinsol;remi@quinsol.example;Quinsol Labs;Vif`);
   assert.deepEqual(await slugs(world, 'public'), ['arvelle', 'quinsol-labs']);
