@@ -1,7 +1,12 @@
 export { isEmail } from '#kit/base/email.ts';
 export { formerNames } from './account/former-names.queries.ts';
 export type { StoredChange as AddressQuestion } from './addresses/plan.rules.ts';
-export { type LaterAddress, readAddressQuestions, readLaterAddresses } from './addresses/queries.ts';
+export {
+  isMovedPerson,
+  type LaterAddress,
+  readAddressQuestions,
+  readLaterAddresses,
+} from './addresses/queries.ts';
 export { compareNames } from './addresses/same-person.rules.ts';
 export { addressesHiddenFromDemo, hiddenFromDemo, mayInvite, uninvitableAmong } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl, storySubject } from './core/demo.rules.ts';

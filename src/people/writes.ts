@@ -20,7 +20,7 @@ import { type BulkOrigin, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
-export { answerAddressQuestion, recordSamePerson } from './addresses/changes.writes.ts';
+export { answerAddressQuestion, passAddressChanges, recordSamePerson } from './addresses/changes.writes.ts';
 export { recordAddresses, type WrittenPerson } from './addresses/writes.ts';
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { aboutLink, newLink } from './links/rules.ts';
@@ -49,6 +49,7 @@ export {
 export type { MailAttachment } from './outbox/attachment.rules.ts';
 export { countMailboxRequest, eraseMessages } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
+export { noteErasedKeys } from './privacy/erased-keys.writes.ts';
 export { openSession } from './sign-in/writes.ts';
 export { dropMessages } from './waiting-mail/writes.ts';
 

@@ -339,7 +339,7 @@ export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
 export { countSubscribers, isSubscriber } from './subscribers/counts.queries.ts';
-export { territoriesTakingSubscribers } from './subscribers/queries.ts';
+export { readRemovedConsents, territoriesTakingSubscribers } from './subscribers/queries.ts';
 export type { SubscriberValues } from './subscribers/rules.ts';
 export { consentWording, subscribePath, subscribersSubject, subscribeTopic } from './subscribers/rules.ts';
 export { campaignPath, surveysPath } from './survey/campaign.rules.ts';

@@ -3,10 +3,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { agreedUnder } from '#kit/imports/mail-refusals/consent.ts';
 import { refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import { personOf } from '#kit/imports/person-columns.ts';
-import { isAnotherPerson } from '#kit/imports/person-names.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
-import { readLaterAddresses, unsubscribedAmong } from '#people/public.ts';
-import { type SubscriberValues, subscribedAmong } from '#register/public.ts';
+import { isMovedPerson, readLaterAddresses, unsubscribedAmong } from '#people/public.ts';
+import { readRemovedConsents, type SubscriberValues, subscribedAmong } from '#register/public.ts';
 import type { ImportedRegistration } from '../registrations/rules.ts';
 import { attendanceWords } from './messages.ts';
 
@@ -40,11 +39,12 @@ export async function withSubscriptions(
   const leftOut = [
     ...(await subscribedAmong(ctx, emails)).keys(),
     ...(await unsubscribedAmong(ctx, emails)),
+    ...emails.filter(await readRemovedConsents(ctx)),
     ...file.rows.flatMap((row) => refusalsOfRow(row.texts, file.choices.columns).map((one) => one.email)),
   ];
   for (const email of leftOut) agreeing.delete(email);
-  for (const [former, { name }] of await readLaterAddresses(ctx))
-    if (!isAnotherPerson(name, agreeing.get(former)?.name ?? null)) agreeing.delete(former);
+  for (const [former, moved] of await readLaterAddresses(ctx))
+    if (isMovedPerson(moved, agreeing.get(former)?.name ?? null)) agreeing.delete(former);
   if (agreeing.size === 0) return plan;
   const items = plan.items.map((row): Attendee => {
     const subscriber = agreeing.get(row.email ?? '');

@@ -23,7 +23,7 @@ import {
   revokeLinksWhere,
   undoImportedRefusals,
 } from '#people/writes.ts';
-import { consentWording } from '#register/public.ts';
+import { consentWording, subscribedAmong } from '#register/public.ts';
 import { noteSubscriberActive, storeSubscriptionRequest, undoImportedSubscribers } from '#register/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
@@ -106,13 +106,15 @@ interface Target {
 
 type Registrant = Pick<RegistrationValues, 'name' | 'organisation' | 'lang'> & { readonly email: string };
 
-/** The subscription is confirmed from the registration's own mail. */
+/** The subscription is confirmed from the registration's own mail. A subscriber has nothing to confirm. */
 async function requestNews(
   { ctx, site, tx }: Locked,
   person: Registrant,
   isAsked = false,
 ): Promise<Locked['newsLink']> {
   if (!isAsked) return undefined;
+  if ((await subscribedAmong({ db: tx, territory: ctx.territory }, [person.email])).size > 0)
+    return undefined;
   const wording = consentWording(site.identity.name, person.lang);
   const { path } = await storeSubscriptionRequest(tx, ctx, { ...person, source: 'event', wording });
   return { email: person.email, path };

@@ -65,6 +65,12 @@ export async function recordSamePerson(tx: Tx, move: SamePerson, revocation: Rev
   await insertChanges(tx, [{ ...change, state: 'confirmed' }], revocation.at);
 }
 
+/** For a record that is merged into another and then deleted, so that its former addresses stay known. */
+export async function passAddressChanges(tx: Tx, fromId: string, toId: string): Promise<void> {
+  await sql`update people.address_change set record_id = ${toId}
+    where record_id = ${fromId} and state in ('assumed', 'confirmed')`.execute(tx);
+}
+
 async function reverseMoves(tx: Tx, changes: readonly Change[], revocation: Revocation): Promise<void> {
   const moves = changes.flatMap((one) => moveOf(one)).map((one) => ({ ...one, from: one.to, to: one.from }));
   await changeAddresses(tx, moves, revocation);

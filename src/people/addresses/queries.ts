@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { StoredChange } from './plan.rules.ts';
+import { compareNames } from './same-person.rules.ts';
 import { changeColumns } from './tables.ts';
 
 /** The new addresses of which the territory's team must say whether they are the same person's. */
@@ -16,6 +17,11 @@ export async function readAddressQuestions({
 export interface LaterAddress {
   readonly email: string;
   readonly name: string | null;
+}
+
+/** Whether a row under a former address is about the person who left it. They may have corrected their name too. */
+export function isMovedPerson({ name }: LaterAddress, rowName: string | null): boolean {
+  return compareNames(name, rowName) !== 'other';
 }
 
 /** By former address, the present one of the territory's people who changed theirs, while that change is remembered. */

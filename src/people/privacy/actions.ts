@@ -4,7 +4,6 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { erasedDigest } from '#kit/context/declared-addresses.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -14,6 +13,7 @@ import { found } from '#kit/http/stop.ts';
 import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { erasedKeysOf } from './addresses.queries.ts';
+import { noteErasedKeys } from './erased-keys.writes.ts';
 import { readErasedPerson } from './erased-person.queries.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { eraseMailAbout } from './mail.actions.ts';
@@ -62,9 +62,11 @@ export async function erasePerson(
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
-      for (const key of await erasedKeysOf(reader, await readErasedPerson(reader, subject)))
-        await sql`insert into people.erased_address (id, digest, at)
-          values (${newId(at)}, ${erasedDigest(sql`${key}::text`)}, ${at})`.execute(tx);
+      await noteErasedKeys(
+        tx,
+        [...(await erasedKeysOf(reader, await readErasedPerson(reader, subject)))],
+        at,
+      );
       return ok(await eraseSubject(tx, ctx, subject, at, given.ticked));
     },
   });

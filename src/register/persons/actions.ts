@@ -92,7 +92,11 @@ export async function storePeopleImport(
 }
 
 /** For an import of people, or of refusals alone. */
-export function undoPeopleImport(ctx: Ctx, importId: string): Promise<Result<unknown, Repeated>> {
+export function undoPeopleImport(
+  ctx: Ctx,
+  importId: string,
+  liftsRefusals: boolean,
+): Promise<Result<unknown, Repeated>> {
   const undone = { event: 'subscribers.import_undone', subject: subscribersSubject };
   return runAction<{ people: number; refusals: number }, never>(ctx, {
     allowed,
@@ -100,7 +104,7 @@ export function undoPeopleImport(ctx: Ctx, importId: string): Promise<Result<unk
     events: ({ people, refusals }) => [...(people > 0 ? [undone] : []), ...(refusals > 0 ? [removed] : [])],
     work: async (tx) => {
       const people = await undoImportedSubscribers(tx, ctx, importId);
-      const refusals = await undoImportedRefusals(tx, found(ctx.territory).id, importId);
+      const refusals = liftsRefusals ? await undoImportedRefusals(tx, found(ctx.territory).id, importId) : 0;
       if (people + refusals > 0) await forgetChoices(tx, importId);
       return ok({ people, refusals });
     },

@@ -30,13 +30,19 @@ import {
   withoutTags,
   withTags,
 } from '../subscribers/rules.ts';
-import { deleteSubscribers, followPerson, lockSubscribers, storeSubscribers } from '../subscribers/writes.ts';
+import {
+  deleteSubscribers,
+  followPerson,
+  lockSubscribers,
+  noteRemoved,
+  storeSubscribers,
+} from '../subscribers/writes.ts';
 import { contactsById } from './card.queries.ts';
 import { readPeople } from './list.queries.ts';
 import { type Registrants, readPerson } from './queries.ts';
 import type { PersonRow } from './rules.ts';
 
-type Refusal = Objection<'ALREADY_LISTED' | 'ADDRESS_TAKEN' | 'TAGS_INVALID'>;
+type Refusal = Objection<'ALREADY_LISTED' | 'ADDRESS_TAKEN' | 'ADDRESS_LISTED' | 'TAGS_INVALID'>;
 type Done<Value> = Promise<Result<Value, Refusal | Repeated>>;
 
 interface Work {
@@ -131,6 +137,8 @@ async function changeAddress(
 
 export interface PersonChanges extends Partial<Omit<SubscriberValues, 'lang'>> {
   readonly email: string;
+  /** The team knows that the new address is listed, and wants the two to become one. */
+  readonly merges: boolean;
 }
 
 /** `changes` holds the address, and what else was changed. Answers an id that opens the person's card. */
@@ -138,7 +146,7 @@ export function savePerson(
   outer: Ctx,
   registrants: Registrants,
   id: string,
-  { email, ...changes }: PersonChanges,
+  { email, merges, ...changes }: PersonChanges,
   once: string,
 ): Done<string> {
   return change(outer, 'subscribers.saved', once, async (work) => {
@@ -148,10 +156,14 @@ export function savePerson(
     const names = [...namesOf(rows), ...(changes.name ? [changes.name] : [])];
     if (former !== email && (await isSomebodyElses(ctx, registrants, email, names)))
       return refuse({ field: 'email', code: 'ADDRESS_TAKEN' });
+    const [holder] =
+      former === email || merges ? [] : await readPeople({ ...ctx, areasOff: [] }, registrants, [email]);
+    if (holder) return refuse({ field: 'email', code: 'ADDRESS_LISTED', text: holder.name ?? email });
     if (Object.keys(changes).length > 0) {
       const held =
         (await readSubscribers(ctx, [former])).get(former) ?? newSubscriber(newId(ctx.now()), former);
       const row = { ...held, ...changes, ...(isOwnConsent(held.consent) && { consent: held.consent }) };
+      if (held.consent && !row.consent) await noteRemoved(tx, ctx, 'consent', [...new Set([former, email])]);
       await storeSubscribers(tx, ctx, [
         { ...row, tags: row.tags.map(await readTagSpelling(ctx)), imported: null },
       ]);
@@ -253,7 +265,20 @@ export function changeTags(
 /** Deletes their consent and tags. Answers how many people had any. */
 export function removePeople(outer: Ctx, emails: readonly string[], once: string): Done<number> {
   return change(outer, 'subscribers.removed', once, async ({ tx, ctx }) => {
-    const ids = [...(await readSubscribers(ctx, emails)).values()].map((row) => row.id);
+    const rows = [...(await readSubscribers(ctx, emails)).values()];
+    const ids = rows.map((row) => row.id);
+    await noteRemoved(
+      tx,
+      ctx,
+      'subscriber',
+      rows.map((row) => row.email),
+    );
+    await noteRemoved(
+      tx,
+      ctx,
+      'consent',
+      rows.flatMap((row) => (row.consent ? row.email : [])),
+    );
     await deleteSubscribers(tx, ids);
     return ok(ids.length);
   });

@@ -11,6 +11,14 @@ export const editWords = {
     fr: 'Une nouvelle adresse remplace l’ancienne dans ses contacts, ses adhésions et ses inscriptions. Ses refus la suivent.',
     en: 'A new address replaces the old one in their contacts, memberships and registrations. Their refusals follow.',
   },
+  merges: {
+    fr: 'Réunir avec la personne qui a déjà cette adresse',
+    en: 'Merge with the person who already has this address',
+  },
+  mergesHint: {
+    fr: 'Cela ne peut pas être annulé. Ce qu’elle a saisi elle-même et son lien personnel sont conservés.',
+    en: 'This cannot be undone. What they entered themselves and their personal link are kept.',
+  },
   contactHint: {
     fr: 'Le nom d’un contact se corrige depuis son organisation.',
     en: 'A contact’s name is corrected from their organisation.',
@@ -61,6 +69,10 @@ export const editRefusals = {
   ADDRESS_TAKEN: {
     fr: 'Cette adresse est déjà celle d’une autre personne ou d’un autre contact.',
     en: 'This address already belongs to another person or contact.',
+  },
+  ADDRESS_LISTED: {
+    fr: 'Cette adresse est déjà dans la liste : {text}. Si c’est la même personne, cochez la case pour réunir les deux fiches.',
+    en: 'This address is already in the list: {text}. If this is the same person, tick the box to merge the two.',
   },
   CONSENT_UNSOURCED: { fr: 'Indiquez où cet accord a été donné.', en: 'Say where this consent was given.' },
   ORGANISATION_UNKNOWN: {

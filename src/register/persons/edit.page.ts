@@ -67,6 +67,7 @@ export const addPersonForm: ActScreens = fieldScreens({
 
 interface PersonValues {
   readonly email: string;
+  readonly merges: boolean;
   readonly details: TypedDetails;
   readonly tags: readonly string[];
   readonly consent: TypedConsent;
@@ -75,7 +76,7 @@ interface PersonValues {
 function valuesOf(person: ListedPerson): PersonValues {
   const { email, tags, consent } = person;
   const typedConsent = { text: consent?.text ?? null, on: consent?.on ?? null };
-  return { email: email ?? '', details: typedDetails(person), tags, consent: typedConsent };
+  return { email: email ?? '', merges: false, details: typedDetails(person), tags, consent: typedConsent };
 }
 
 /** Only what was changed is stored, so that a new address alone copies nothing from the person's other records. */
@@ -84,6 +85,7 @@ function changesOf(saved: PersonValues, typed: PersonValues): PersonChanges {
     JSON.stringify(saved[key]) !== JSON.stringify(typed[key]);
   return {
     email: typed.email,
+    merges: typed.merges,
     ...(isChanged('details') && storedDetails(typed.details)),
     ...(isChanged('tags') && { tags: typed.tags }),
     ...(isChanged('consent') && { consent: teamConsent(typed.consent) }),
@@ -97,10 +99,15 @@ export function editPersonForm(registrants: Registrants): ActScreens {
       const rows = isTeam(visit) ? await readPerson(visit.ctx, registrants, visit.params['id'] ?? '') : [];
       return found((await readPeople(visit.ctx, registrants, [found(rows[0]?.email)]))[0]);
     },
-    fields: (_: Visit, person: ListedPerson) => {
+    fields: ({ request }: Visit, person: ListedPerson) => {
       const saved = valuesOf(person);
       return {
         email: ask.email(personWords.email, { hint: w.emailHint, autocomplete: 'off' }),
+        // It is only asked on a form that comes back refused.
+        merges:
+          request.method === 'POST'
+            ? ask.tick(w.merges, { hint: w.mergesHint }).or(false)
+            : ask.fixed<boolean>(false),
         details: person.kinds.includes('contact') ? ask.fixed<TypedDetails>(saved.details) : detailsField,
         tags: personTags,
         consent: isOwnConsent(person.consent) ? ask.fixed<TypedConsent>(saved.consent) : consentField,

@@ -1,8 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
-import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inviteAction, type List, newsMailPath, type Recipient } from '#kit/lists/list.ts';
@@ -22,35 +23,63 @@ import { undoPeopleImport } from './actions.ts';
 import { personColumns, personLabel } from './columns.component.tsx';
 import { editWords } from './edit.messages.ts';
 import { personExportNames } from './export-names.rules.ts';
-import { readPersonList } from './list.queries.ts';
+import { type PersonList, readPersonList } from './list.queries.ts';
 import { type ListedPerson, whyNotMailed } from './list.rules.ts';
 import { isOthersOnly, personReader } from './list-rows.page.ts';
 import { leftOutWords, personWords, statusWords } from './messages.ts';
+import { peopleImportWords } from './people-import.messages.ts';
 import type { Registrants } from './queries.ts';
 import { personResults } from './results.component.tsx';
 import { personPaths } from './rules.ts';
 
-export const undoImportForm: DeclaredForm<string> = fieldForm({
-  load: async (visit) => found(isTeam(visit) ? await hiddenField(visit, 'import') : null),
+async function postedImport(visit: Visit): Promise<string> {
+  return found(isTeam(visit) ? await hiddenField(visit, 'import') : null);
+}
+
+/** A refusal is the person's own word, so it outlives the import unless the team says that it was misread. */
+export const undoPeopleForm: DeclaredForm<string> = fieldForm({
+  load: postedImport,
+  fields: {
+    liftsRefusals: ask.tick(peopleImportWords.liftRefusals, { hint: peopleImportWords.liftHint }).or(false),
+  },
+  form: ({ lang }, id) => ({
+    path: personsPath,
+    hidden: { import: id, act: 'people' },
+    folded: statusWords.undo[lang],
+    intro: peopleImportWords.undoIntro[lang],
+    button: { label: peopleImportWords.confirmUndo[lang], kind: 'danger' },
+  }),
+  act: ({ ctx }, id, { values }) => undoPeopleImport(ctx, id, values.liftsRefusals),
+  refusals: {},
+  back: () => personsPath,
+});
+
+const undoRefusalsForm: DeclaredForm<string> = fieldForm({
+  load: postedImport,
   form: ({ lang }, id) => ({
     path: personsPath,
     hidden: { import: id },
     button: { label: statusWords.undo[lang], kind: 'secondary' },
   }),
-  act: ({ ctx }, id) => undoPeopleImport(ctx, id),
+  act: ({ ctx }, id) => undoPeopleImport(ctx, id, true),
   refusals: {},
   back: () => personsPath,
 });
 
 /** A subscriber or a member is written to even if their organisation has closed. */
-async function recipientsOf(visit: Visit, rows: readonly ListedPerson[]): Promise<Recipient[]> {
+async function recipientsOf(
+  visit: Visit,
+  rows: readonly ListedPerson[],
+  { statuses }: PersonList,
+): Promise<Recipient[]> {
   const hasOwnTie = (row: ListedPerson): boolean => row.consent !== null || row.isRecentMember;
   const closed = await closedAmong(
     visit.ctx,
     rows.flatMap((row) => (hasOwnTie(row) ? (row.actorId ?? []) : [])),
   );
   return rows.map((row) => {
-    const reason = row.email === null ? null : whyNotMailed(row);
+    // The mailing leaves out a refusal itself, and says which it is.
+    const reason = row.email === null || statuses.has(row.email) ? null : whyNotMailed(row);
     return {
       name: personLabel(row, visit),
       addresses: row.email === null ? [] : [row.email],
@@ -88,7 +117,7 @@ export async function personList(visit: Visit, registrants: Registrants): Promis
       { path: personPaths.removal, label: editWords.remove[lang], isRare: true },
     ],
     notMerged: ['prenom', 'relation', 'destinataire', 'accord', 'texte_accord', 'envois', 'langue'],
-    recipients: (rows) => recipientsOf(visit, rows),
+    recipients: (rows) => recipientsOf(visit, rows, people),
   };
   return list;
 }
@@ -100,13 +129,14 @@ export function personsPage(registrants: Registrants): ActScreens {
     const { lang, url } = visit;
     const w = inLang(personWords, lang);
     const importId = url.searchParams.get('import') ?? '';
-    const imported = url.searchParams.has('personnes') ? w.imported : statusWords.imported[lang];
+    const hasPeople = url.searchParams.has('personnes');
+    const undoForm = hasPeople ? undoPeopleForm : undoRefusalsForm;
     return page(visit, {
       title: w.title,
       heading: { lead: isOthersOnly(visit) ? w.others : w.lead },
       actions: [
+        { path: newsMailPath(personsPath), label: listWords.writeNews[lang], main: true },
         { path: personPaths.add, label: editWords.add[lang] },
-        { path: newsMailPath(personsPath), label: listWords.writeNews[lang] },
         { path: personPaths.import, label: w.import },
         { path: refusalsImportPath, label: contactWords.importRefusals[lang] },
         { path: subscribeSettingsPath, label: subscribeSettingsWords.title[lang] },
@@ -114,8 +144,8 @@ export function personsPage(registrants: Registrants): ActScreens {
       body: (
         <>
           {isId(importId) && (
-            <Notice kind="success" text={imported}>
-              <undoImportForm.Form visit={visit} thing={importId} />
+            <Notice kind="success" text={hasPeople ? w.imported : statusWords.imported[lang]}>
+              <undoForm.Form visit={visit} thing={importId} />
             </Notice>
           )}
           {await listView(visit, list)}
@@ -123,7 +153,11 @@ export function personsPage(registrants: Registrants): ActScreens {
       ),
     });
   };
-  return { upload: false, show, post: undoImportForm.postOn(show) };
+  return {
+    upload: false,
+    show,
+    post: byField('act', { people: undoPeopleForm.postOn(show), '': undoRefusalsForm.postOn(show) }),
+  };
 }
 
 /** GET /territoire/contacts. The others are below the list and not in it, so its mailings and its export leave them out. */

@@ -103,7 +103,8 @@ onPeople('a card changes an address everywhere, and joins the two halves of a pe
   assert.deepEqual((await team.send(form, { email: karim.email })).refusals(editRefusals), {
     email: 'ADDRESS_TAKEN',
   });
-  const saved = await team.send(form, { email, tags: 'Jury' });
+  const asked = await team.send(form, { email, tags: 'Jury' });
+  const saved = await team.send(asked.form(contactWords.save), { merges: true });
   assert.equal(saved.rows(personWords.events).length, 2);
   assert.deepEqual(await names(team), [karim.name, sara.name]);
   await storedRow(world, 'register.membership', { email });

@@ -46,6 +46,20 @@ export const peopleImportWords = {
     fr: 'étiquettes trop longues ou trop nombreuses écartées',
     en: 'tags that are too long or too many are left out',
   },
+  formerAddress: {
+    fr: (email: string) => `Ancienne adresse de ${email}, sous un autre nom`,
+    en: (email: string) => `Former address of ${email}, under another name`,
+  },
+  undoIntro: {
+    fr: 'Les accords et les étiquettes de ce fichier sont retirés, ainsi que les personnes qu’il a ajoutées, sauf celles qui ont été étiquetées ou modifiées depuis. Ses refus restent en vigueur.',
+    en: 'This file’s consents and tags are removed, and so are the people it added, unless they were tagged or edited since. Its refusals stay in force.',
+  },
+  liftRefusals: { fr: 'Retirer aussi ses refus', en: 'Also remove its refusals' },
+  liftHint: {
+    fr: 'Seulement s’ils ont été enregistrés par erreur : ces adresses pourront recevoir vos envois.',
+    en: 'Only if they were recorded by mistake: these addresses may then get your mailings.',
+  },
+  confirmUndo: { fr: 'Confirmer l’annulation', en: 'Undo the import' },
   earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
   earlierLine: {
     fr: (when: string, count: number) => `${when} : ${counted(count, 'fr', 'personne')}`,

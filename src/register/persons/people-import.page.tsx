@@ -12,7 +12,7 @@ import { isTeam } from '../contacts/forms.page.tsx';
 import { personsPath } from '../contacts/paths.rules.ts';
 import { type PeopleImport, readPeopleImports } from '../subscribers/queries.ts';
 import { importPeople, storePeopleImport } from './actions.ts';
-import { undoImportForm } from './list.page.tsx';
+import { undoPeopleForm } from './list.page.tsx';
 import { personWords } from './messages.ts';
 import { peopleImportWords as w } from './people-import.messages.ts';
 import { peopleTarget, statusOfList } from './people-import.rules.ts';
@@ -31,7 +31,12 @@ function EarlierImports({ visit, imports }: { visit: Visit; imports: readonly Pe
       <h2 id="earlier">{w.earlier[lang]}</h2>
       {imports.map(({ id, at, count }) => {
         const line = w.earlierLine[lang](formatInstant(at, lang), count);
-        return <undoImportForm.Form key={id} visit={visit} thing={id} intro={line} about={line} />;
+        return (
+          <div key={id}>
+            <p>{line}</p>
+            <undoPeopleForm.Form visit={visit} thing={id} about={line} />
+          </div>
+        );
       })}
     </section>
   );

@@ -2,8 +2,12 @@ import assert from 'node:assert/strict';
 import { registrationWords } from '#events/registrations/messages.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
+import { unsubscribeWords } from '#people/outbox/mailing.messages.ts';
 import { erasePerson } from '#people/privacy/actions.ts';
 import { searchSubjects } from '#people/privacy/subject.queries.ts';
+import { finishRestore } from '#site/restore/finish.actions.ts';
+import { readObligations } from '#site/restore/queries.ts';
+import { neverRestored } from '#site/restore/rules.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
@@ -13,12 +17,20 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { unsubscribeAddress } from '../../../test/harness/person-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { applyPreview, join, mailEverybody, uploadPeople } from '../../../test/harness/subscriber-steps.ts';
+import {
+  applyPreview,
+  confirmAddress,
+  join,
+  mailEverybody,
+  uploadPeople,
+} from '../../../test/harness/subscriber-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { personsPath } from '../contacts/paths.rules.ts';
-import { statusWords } from './messages.ts';
+import { subscribeWords } from '../subscribers/messages.ts';
+import { editRefusals, editWords } from './edit.messages.ts';
+import { leftOutWords } from './messages.ts';
 import { peopleImportWords as w } from './people-import.messages.ts';
 import { personPaths } from './rules.ts';
 
@@ -144,14 +156,14 @@ onPeople('an import is undone alone, and spares somebody who has confirmed since
   );
   await upload(`Email;Nom;Tags\n${at('a')};Anne Aubel;mentor\n${at('e')};Éric Eymar;Mentor\n`, 'unknown');
   await join(world, { email: at('b') });
-  await team.send(first.form(statusWords.undo));
+  await team.send(first.form(w.confirmUndo), { liftsRefusals: true });
   const left = async (): Promise<string[]> =>
     (await storedRows(world, table))
       .map((row) => `${row['email']} ${row['tags']} ${row['consent_source']}`)
       .sort();
   assert.deepEqual(await left(), [`${at('a')} mentor null`, `${at('b')}  form`, `${at('e')} mentor null`]);
   assert.deepEqual(await storedRows(world, 'people.mail_refusal'), []);
-  await team.send((await team.get(personPaths.import)).form(statusWords.undo));
+  await team.send((await team.get(personPaths.import)).form(w.confirmUndo));
   assert.deepEqual(await left(), [`${at('b')}  form`]);
 });
 
@@ -217,4 +229,94 @@ onPeople('an imported consent is kept for three years, even for somebody listed 
   world.at('2026-12-15T12:00:00Z');
   await runTask(world, 'retention.register.subscriber');
   await storedRow(world, table, { consent_source: 'import' });
+});
+
+async function importPeople(team: Visitor, file: string): Promise<SeenPage | null> {
+  return applyPreview(team, await uploadPeople(team, personPaths.import, file, { agreed: 'site' }));
+}
+
+onPeople(
+  'undoing an import keeps its refusals, and somebody tagged since without their consent',
+  async (world) => {
+    const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
+    const file = `Email;Nom;Statut\n${at('a')};Anne Aubel;subscribed\n${at('d')};David Roy;unsubscribed\n`;
+    const done = (await importPeople(team, file)) ?? assert.fail();
+    (await team.get(`${personsPath}/selection/courriel?selection=tout`))
+      .shows(unsubscribeWords.objected)
+      .lacks(leftOutWords.noConsent);
+    const company = await api.done('POST', '/actors', { name: 'Arvelle', kind: 'startup' });
+    await api.done('POST', '/contacts', { actorId: company.id, name: 'David Roy', email: at('d') });
+    await saveForm(team, `${personPaths.tags}?selection=tout&q=aubel`, { added: 'Jury' });
+    await team.send(done.form(w.confirmUndo));
+    assert.deepEqual(await mailEverybody(world, team, 'Un'), []);
+    assert.partialDeepStrictEqual(await storedRow(world, table, {}), {
+      name: 'Anne Aubel',
+      tags: ['Jury'],
+      consent_source: null,
+    });
+  },
+);
+
+onPeople(
+  'somebody who corrected her name and address is not imported again, even after leaving',
+  async (world) => {
+    const [team, person] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    const own = await join(world, { email: at('trembley'), firstName: 'Léa', lastName: 'Tremblay' });
+    await person.send(own.form(subscribeWords.sendLink), { email: at('tremblay') });
+    const moved = await confirmAddress(world, at('tremblay'));
+    const file = `Email;Nom\n${at('trembley')};Lea Trembley\n`;
+    await importPeople(team, file);
+    assert.deepEqual(await mailEverybody(world, team, 'Un'), [at('tremblay')]);
+    await person.send(moved.form(subscribeWords.confirmLeave));
+    await importPeople(team, file);
+    assert.deepEqual(await storedRows(world, table), []);
+  },
+);
+
+onPeople('merging a duplicate is confirmed, and keeps the person’s own details and link', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const own = await join(world, {
+    email: at('lea'),
+    firstName: 'Léa',
+    lastName: 'Tremblay',
+    organisation: 'McGill',
+  });
+  await importPeople(team, `Email;Nom;Entreprise\n${at('old')};Lea Trembley;Laval Robotique\n`);
+  const { id } = await storedRow(world, table, { email: at('old') });
+  const form = (await team.get(`${personsPath}/${id}/modifier`)).form('Enregistrer');
+  const asked = await team.send(form, { email: at('lea') });
+  assert.deepEqual(asked.refusals(editRefusals), { email: 'ADDRESS_LISTED' });
+  await team.send(asked.form('Enregistrer'), { merges: true });
+  assert.partialDeepStrictEqual(await storedRow(world, table, {}), {
+    name: 'Léa Tremblay',
+    organisation: 'McGill',
+  });
+  (await world.visitor().get(own.path)).shows(subscribeWords.subscribed);
+});
+
+onPeople('neither a file nor a backup brings back a removed consent, or somebody who left', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const file = `Email\n${['a', 'b', 'c'].map(at).join('\n')}\n`;
+  await importPeople(team, file);
+  const own = await join(world, { email: at('d') });
+  const backup = JSON.stringify(await sqlOn(world, `select * from ${table}`));
+  const { id } = await storedRow(world, table, { email: at('a') });
+  await saveForm(team, `${personsPath}/${id}/modifier`, { consentText: '' });
+  await team.send(
+    (await team.get(`${personPaths.removal}?selection=tout&q=${at('b')}`)).form(editWords.remove),
+  );
+  await world.visitor().send(own.form(subscribeWords.confirmLeave));
+  await importPeople(team, file);
+  assert.deepEqual(await mailEverybody(world, team, 'Un'), [at('c')]);
+
+  const found = [{ ...(await readObligations(world.ctx, neverRestored)), at: 0, seq: 1 }];
+  await sqlOn(world, `delete from ${table}`);
+  await sqlOn(
+    world,
+    `insert into ${table} select * from jsonb_populate_recordset(null::${table}, $1::text::jsonb)`,
+    [backup],
+  );
+  await finishRestore(world.ctx, { backupAt: world.ctx.now(), seq: 0, found, mode: 'live' });
+  const restored = (await storedRows(world, table)).map((row) => `${row['email']} ${row['consent_source']}`);
+  assert.deepEqual(restored.sort(), [`${at('a')} null`, `${at('c')} import`]);
 });

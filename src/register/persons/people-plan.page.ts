@@ -7,10 +7,10 @@ import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { addressesIn, type MailRefusal } from '#kit/imports/mail-refusals/rows.ts';
 import { personWords as rowWords } from '#kit/imports/messages.ts';
 import { personFault } from '#kit/imports/person-columns.ts';
-import { isAnotherPerson } from '#kit/imports/person-names.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import {
+  isMovedPerson,
   type LaterAddress,
   type MailStatus,
   mailStatusesOf,
@@ -20,7 +20,7 @@ import {
 } from '#people/public.ts';
 import { subscribedAmong } from '../contacts/subscribed.queries.ts';
 import { withImported } from '../subscribers/imported.rules.ts';
-import { readSubscribers, readTagSpelling } from '../subscribers/queries.ts';
+import { readRemovedConsents, readSubscribers, readTagSpelling } from '../subscribers/queries.ts';
 import { areTagsValid, type Consent, type Subscriber, type SubscriberValues } from '../subscribers/rules.ts';
 import { statusWords } from './messages.ts';
 import { consentPlaces, peopleImportWords as w } from './people-import.messages.ts';
@@ -79,6 +79,7 @@ interface Known {
   readonly refused: ReadonlyMap<string, MailRefusal>;
   readonly later: ReadonlyMap<string, LaterAddress>;
   isErased(email: string): boolean;
+  lostConsent(email: string): boolean;
 }
 
 type Outcome = Pick<PreviewRow, 'outcome' | 'detail'> & { readonly person?: SubscriberValues };
@@ -95,7 +96,7 @@ function leftOut(person: RowPerson, known: Known, { lang }: ImportFile): Outcome
   if (known.held.has(email)) return null;
   if (known.isErased(email)) return { outcome: 'skipped', detail: w.erased[lang] };
   const moved = known.later.get(email);
-  if (moved && !isAnotherPerson(moved.name, name)) return { outcome: 'unchanged', detail: w.moved[lang] };
+  if (moved && isMovedPerson(moved, name)) return { outcome: 'unchanged', detail: w.moved[lang] };
   const status = known.recorded.get(email)?.status;
   if (!status) return null;
   return { outcome: 'unchanged', detail: refusalWords[status === 'dead' ? 'dead' : 'objected'][lang] };
@@ -111,6 +112,7 @@ function consentOf(
   if (!mayHaveAgreed(row.texts, file.choices.columns)) return null;
   const held = known.held.get(email)?.consent;
   if (held) return { ...held, on: consentDay };
+  if (known.lostConsent(email)) return null;
   const answer = askAgreement(file);
   const place = places.find((one) => one === answer);
   return place ? { source: 'import', text: consentPlaces[place][file.lang], on: consentDay } : null;
@@ -126,9 +128,12 @@ function planRow(row: ImportRow, read: RowPerson, known: Known, file: ImportFile
   const status = known.refused.get(person.email)?.status ?? known.recorded.get(person.email)?.status;
   const agreement = (after ?? held)?.consent ? w.subscribes : w.noConsent;
   const standing = status ? refusalWords[status === 'dead' ? 'dead' : 'objected'] : agreement;
-  const detail = [standing[lang], ...(areTagsValid(person.tags) ? person.tags : [w.tagsLeftOut[lang]])].join(
-    ', ',
-  );
+  const moved = held ? undefined : known.later.get(person.email);
+  const detail = [
+    standing[lang],
+    ...(areTagsValid(person.tags) ? person.tags : [w.tagsLeftOut[lang]]),
+    ...(moved ? [w.formerAddress[lang](moved.email)] : []),
+  ].join(', ');
   if (!after) return { outcome: 'unchanged', detail };
   return { outcome: held ? 'updated' : 'added', detail, person };
 }
@@ -149,6 +154,7 @@ export async function planPeople(ctx: Ctx, file: ImportFile): Promise<ImportPlan
     refused: new Map(refusals.map((one) => [one.email, one])),
     later,
     isErased: await readErasedAddresses(ctx),
+    lostConsent: await readRemovedConsents(ctx),
   };
   const items: PeopleItem[] = [];
   const firstLines = new Map<string, number>();

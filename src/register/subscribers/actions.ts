@@ -6,6 +6,8 @@ import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { erasedDigest } from '#kit/context/declared-addresses.ts';
+import { changedRows, type Obligation } from '#kit/context/obligations.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
@@ -29,10 +31,12 @@ import {
   listedWhere,
   lockSubscribers,
   moveSubscriber,
+  noteRemoved,
   noteSubscriberActive,
   storeOwnSubscription,
   storeSubscribers,
   storeSubscriptionRequest,
+  withReplacedAddresses,
 } from './writes.ts';
 
 interface DailyLimit {
@@ -168,11 +172,30 @@ async function deleteWithMail(tx: Tx, which: RawBuilder<unknown>, at: Date): Pro
 export function leave(ctx: Ctx, { id, email, state }: LinkedSubscriber): Done {
   return change(ctx, 'subscription.stopped', null, async (tx) => {
     const which = state === 'requested' ? sql`id = ${id}` : sql`${owned(ctx)} and email = ${email}`;
+    const theirs = state === 'listed' ? [email] : [];
+    await noteRemoved(tx, ctx, 'subscriber', theirs);
+    for (const address of await withReplacedAddresses(tx, ctx, theirs))
+      await unsubscribeAddress(tx, address, ctx.now());
     await deleteWithMail(tx, which, ctx.now());
-    if (state === 'listed') await unsubscribeAddress(tx, email, ctx.now());
     return ok(null);
   });
 }
+
+/** Somebody who was added or has agreed again since their removal stays. The keys are those of `removalKey`. */
+export const removedSubscribers: Obligation = {
+  name: 'register.subscriber',
+  kind: 'erasures',
+  rows: () => sql`select digest, at from people.erased_address`,
+  async apply(tx, rows, ctx) {
+    const wasRemoved = (removed: 'subscriber' | 'consent'): RawBuilder<boolean> => sql`id in (
+      select id from register.subscriber join jsonb_to_recordset(${rows}) as removal (digest text, at timestamptz)
+        on digest = ${erasedDigest(sql`concat_ws(' ', ${removed}::text, territory_id, email)`)} and active_at <= at)`;
+    const deleted = await deleteWithMail(tx, wasRemoved('subscriber'), ctx.now());
+    const withdrawal = sql`update register.subscriber set consent_source = null, consent_text = null, consented_on = null
+      where consent_source in ('import', 'team') and ${wasRemoved('consent')}`;
+    return deleted + (await changedRows(tx, withdrawal));
+  },
+};
 
 export function saveSubscribeSettings(
   ctx: Ctx,

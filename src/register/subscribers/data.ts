@@ -1,5 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
-import { deleteExpiredRequests } from './actions.ts';
+import { deleteExpiredRequests, removedSubscribers } from './actions.ts';
 import { subscriberLinkKind } from './link-kind.rules.ts';
 import { subscriberLimits } from './rules.ts';
 import { moveSubscribers } from './writes.ts';
@@ -34,5 +34,6 @@ export const subscribersData: DataDeclaration = {
   },
   retention: [{ name: 'subscription-requests', run: (ctx) => deleteExpiredRequests(ctx) }],
   followAddresses: moveSubscribers,
+  obligations: [removedSubscribers],
   links: [subscriberLinkKind],
 };

@@ -43,19 +43,21 @@ export function withImported(
   };
 }
 
-/** Null if only this import gave the person. Otherwise they go with the next import that added to them. */
+/** Null if only this import gave the person, and nobody tagged them since. Otherwise they go with the next import that added to them. */
 export function withoutImported(row: Subscriber, importId: string): Subscriber | null {
   const { [importId]: part, ...others } = row.imported ?? {};
   if (!part) return row;
   const [heir] = Object.entries(others);
-  if (part.isNew && !heir) return null;
+  const tags = withoutTags(row.tags, part.tags);
+  // Somebody who stays for a tag keeps their name, so that the team knows who they are.
+  if (part.isNew && !heir) return tags.length === 0 ? null : { ...row, tags, consent: null, imported: null };
   const cleared = details.filter((key) => part.filled.includes(key));
   const isUndated = part.filled.includes('consentDay') && row.consent !== null;
   return {
     ...row,
     ...(isUndated && row.consent && { consent: { ...row.consent, on: null } }),
     ...Object.fromEntries(cleared.map((key) => [key, null])),
-    tags: withoutTags(row.tags, part.tags),
+    tags,
     imported: heir ? { ...others, [heir[0]]: { ...heir[1], isNew: heir[1].isNew || part.isNew } } : null,
   };
 }

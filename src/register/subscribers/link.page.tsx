@@ -10,6 +10,7 @@ import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fullName } from '#kit/imports/person-names.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { unsubscribedAmong } from '#people/public.ts';
@@ -39,11 +40,26 @@ async function loadConfirmed(visit: Visit): Promise<LinkPage> {
 
 const common = { refusals: subscribeRefusals, back: ({ path }: Visit): string => path };
 
+/** An event's form asks for the name in one piece. The first name is then proposed, for the person to correct. */
+function hasOnlyFullName({ name, firstName, consent }: LinkedSubscriber): boolean {
+  return name !== null && firstName === null && consent?.source !== 'form';
+}
+
 const confirmForm: DeclaredForm<LinkPage> = fieldForm({
   ...common,
   load,
-  form: ({ lang, path }) => ({ path, hidden: { act: 'confirm' }, button: subscribeWords.confirm[lang] }),
-  act: (_, { ctx, row }) => confirmRequest(ctx, row),
+  fields: (_: Visit, { row }: LinkPage) => ({
+    firstName: hasOnlyFullName(row)
+      ? detailsFields('person').firstName
+      : ask.fixed<string | null>(row.firstName),
+  }),
+  form: ({ lang, path }, { row }) => ({
+    path,
+    hidden: { act: 'confirm' },
+    values: { firstName: /^(\S+) \S+$/.exec(fullName('', row.name ?? ''))?.[1] ?? null },
+    button: subscribeWords.confirm[lang],
+  }),
+  act: (_, { ctx, row }, { values }) => confirmRequest(ctx, { ...row, firstName: values.firstName }),
 });
 
 const againForm: DeclaredForm<LinkPage> = fieldForm({

@@ -26,8 +26,8 @@ export const subscribeWords = {
   },
   left: { fr: 'Votre inscription est effacée.', en: 'Your sign-up has been deleted.' },
   linkGone: {
-    fr: 'Ce lien n’est plus valable. Inscrivez-vous à nouveau pour en recevoir un autre : vos coordonnées sont conservées.',
-    en: 'This link is no longer valid. Sign up again to get another: your details are kept.',
+    fr: 'Ce lien n’est plus valable. Pour en recevoir un autre, saisissez votre adresse dans le formulaire d’inscription.',
+    en: 'This link is no longer valid. To get another, enter your address in the sign-up form.',
   },
   confirmTitle: { fr: 'Confirmez votre inscription', en: 'Confirm your sign-up' },
   confirmMoveTitle: { fr: 'Confirmez votre nouvelle adresse', en: 'Confirm your new address' },

@@ -4,10 +4,11 @@ import { present } from '#kit/base/result.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { predates } from '#kit/context/releases.ts';
-import { hasSecret } from '#people/public.ts';
+import { found } from '#kit/http/stop.ts';
+import { hasSecret, readErasedAddresses } from '#people/public.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { subscriberLinkKind } from './link-kind.rules.ts';
-import { type Subscriber, type SubscribeSettings, subscriberLimits } from './rules.ts';
+import { removalKey, type Subscriber, type SubscribeSettings, subscriberLimits } from './rules.ts';
 import { subscriberColumns } from './tables.ts';
 
 type TimedReader = Pick<Ctx, 'db' | 'territory' | 'now'>;
@@ -59,6 +60,12 @@ export async function readTagSpelling(ctx: Reader): Promise<(tag: string) => str
     known.set(plainText(tag), spelt);
     return spelt;
   };
+}
+
+/** Tells whether the team removed an address's consent in the last year. No file gives it back. */
+export async function readRemovedConsents(ctx: Reader): Promise<(email: string) => boolean> {
+  const isNoted = await readErasedAddresses(ctx);
+  return (email) => isNoted(removalKey('consent', found(ctx.territory).id, email));
 }
 
 export interface PeopleImport {

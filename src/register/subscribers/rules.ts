@@ -93,6 +93,11 @@ export function isOwnConsent(consent: Consent | null): boolean {
   return consent !== null && consent.source !== 'import' && consent.source !== 'team';
 }
 
+/** Its hash is kept when a person or their consent is removed, for later imports and restores. Never change it. */
+export function removalKey(removed: 'subscriber' | 'consent', territoryId: string, email: string): string {
+  return `${removed} ${territoryId} ${email}`;
+}
+
 export function newSubscriber(id: string, email: string): Subscriber {
   const details = { name: null, firstName: null, organisation: null };
   return { ...details, id, email, tags: [], lang: null, consent: null, imported: null };

@@ -130,7 +130,14 @@ onPeople('an event’s box is confirmed from its mail, and left empty withdraws 
   assert.equal((await subscriberLinks(world, ines)).length, 1);
   await confirmAddress(world, ines);
   await register('Forum', false);
-  await storedRow(world, table, { state: 'listed', name: 'Inès Tarvel', consent_source: 'event' });
+  await register('Salon', true);
+  assert.equal((await subscriberLinks(world, ines)).length, 1);
+  await storedRow(world, table, {
+    state: 'listed',
+    name: 'Inès Tarvel',
+    first_name: 'Inès',
+    consent_source: 'event',
+  });
   assert.equal(await statusOf(world, ines), undefined);
 });
 

@@ -3,25 +3,31 @@ import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { AddressMove } from '#kit/context/declaration-shape.ts';
+import { listedPeople } from '#kit/context/declared-addresses.ts';
 import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import { found } from '#kit/http/stop.ts';
 import { isAnotherPerson } from '#kit/imports/person-names.ts';
+import { readLaterAddresses } from '#people/public.ts';
 import {
   aboutLink,
   liftRefusals,
   newLink,
+  noteErasedKeys,
+  passAddressChanges,
   recordAddresses,
   recordSamePerson,
   storeLinks,
 } from '#people/writes.ts';
 import { subscriberLinkKind } from './link-kind.rules.ts';
 import {
+  isOwnConsent,
   mergedSubscriber,
   newSubscriber,
   type OwnSubscription,
+  removalKey,
   type Subscriber,
   subscribePath,
   withTags,
@@ -79,6 +85,33 @@ export async function storeSubscribers(tx: Tx, ctx: Writer, rows: readonly Subsc
 
 export async function deleteSubscribers(tx: Tx, ids: readonly string[]): Promise<void> {
   await sql`delete from register.subscriber where ${among('id', ids)}`.execute(tx);
+}
+
+/** These addresses, and those that their owners replaced and that no other subscriber or contact has taken. */
+export async function withReplacedAddresses(
+  tx: Tx,
+  ctx: Writer,
+  emails: readonly string[],
+): Promise<string[]> {
+  const [territoryId, given] = [found(ctx.territory).id, new Set(emails)];
+  const later = await readLaterAddresses({ db: tx, territory: ctx.territory });
+  const replaced = [...later].flatMap(([former, { email }]) => (given.has(email) ? former : []));
+  const { rows } = await sql<{ email: string }>`select unnest(${replaced}::text[]) as email
+    except select email from ${listedPeople(ctx)}
+      where "territoryId" = ${territoryId} and kind in ('subscriber', 'contact')`.execute(tx);
+  return [...emails, ...rows.map((row) => row.email)];
+}
+
+/** Call it before deleting their rows, which takes their former addresses with them. */
+export async function noteRemoved(
+  tx: Tx,
+  ctx: Writer,
+  removed: 'subscriber' | 'consent',
+  emails: readonly string[],
+): Promise<void> {
+  const addresses = await withReplacedAddresses(tx, ctx, emails);
+  const keys = addresses.map((email) => removalKey(removed, found(ctx.territory).id, email));
+  await noteErasedKeys(tx, keys, ctx.now());
 }
 
 /** The person did something themselves, so the retention period starts again. */
@@ -167,18 +200,26 @@ export async function moveSubscribers(tx: Tx, moves: readonly AddressMove[], at:
   }
 }
 
-/** The link that was mailed to the former address stops working. */
+/**
+ * The link that was mailed to the former address stops working, and that of the new one goes on. What a person entered at the new
+ * address comes before what the team or a file gave for the former one.
+ */
 export async function moveSubscriber(tx: Tx, { id, email }: Subscriber, to: string, at: Date): Promise<void> {
   const [row] = await listedWhere(tx, sql`id = ${id} and email = ${email}`);
   if (!row || email === to) return;
   const [there] = await listedWhere(tx, sql`territory_id = ${row.territoryId} and email = ${to}`);
-  const { rows: gone } = await sql<{ activeAt: Date }>`
-    delete from register.subscriber where id = ${there?.id ?? null} returning active_at as "activeAt"`.execute(
-    tx,
-  );
-  await upsertSubscribers(tx, row.territoryId, [{ ...mergedSubscriber(row, there ?? row), email: to }], at);
+  if (there) await passAddressChanges(tx, there.id, id);
+  const {
+    rows: [gone],
+  } = await sql<{ activeAt: Date; hash: string | null; expiresAt: Date | null }>`
+    delete from register.subscriber where id = ${there?.id ?? null}
+    returning active_at as "activeAt", token_hash as hash, expires_at as "expiresAt"`.execute(tx);
+  const prefersThere = there && isOwnConsent(there.consent) && !isOwnConsent(row.consent);
+  const merged = prefersThere ? mergedSubscriber(there, row) : mergedSubscriber(row, there ?? row);
+  await upsertSubscribers(tx, row.territoryId, [{ ...merged, id, email: to }], at);
   await sql`update register.subscriber
-    set token_hash = null, expires_at = null, active_at = greatest(active_at, ${gone[0]?.activeAt ?? null}::timestamptz)
+    set token_hash = ${gone?.hash ?? null}, expires_at = ${gone?.expiresAt ?? null},
+      active_at = greatest(active_at, ${gone?.activeAt ?? null}::timestamptz)
     where id = ${id}`.execute(tx);
 }
 
