@@ -41,7 +41,7 @@ export interface MailingRequest {
   /** Whether the sender chose a dues reminder. Null if the post lacks the question. */
   readonly reminderChoice: boolean | null;
   /** The same subject was sent lately, and the sender's page did not say so. False if the post lacks that check. */
-  readonly repeatsUnseen: boolean;
+  readonly repeatsUnseen?: boolean;
 }
 
 /** Puts each message in the outbox, and answers how many. */

@@ -71,7 +71,7 @@ export const editRefusals = {
     en: 'This address already belongs to another person or contact.',
   },
   ADDRESS_LISTED: {
-    fr: 'Cette adresse est déjà dans la liste : {text}. Si c’est la même personne, cochez la case pour réunir les deux fiches.',
+    fr: 'Cette adresse est déjà dans la liste : {text}. Si c’est la même personne, cochez la case pour les réunir.',
     en: 'This address is already in the list: {text}. If this is the same person, tick the box to merge the two.',
   },
   CONSENT_UNSOURCED: { fr: 'Indiquez où cet accord a été donné.', en: 'Say where this consent was given.' },
