@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { sittingStates } from '#council/model/sitting-state.rules.ts';
+import { seatWords } from '#council/sittings/desk.messages.ts';
+import { resultWords } from '#council/votes/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { startScreenReader } from './screen-reader.ts';
 import { startApp } from './start-app.ts';
 
 // What scripts add to a sitting: pages that follow by themselves, clocks that go on, nothing taken out of one's hands.
@@ -35,12 +39,17 @@ test('a sitting followed on five screens at once', async () => {
   await secretariat.goto(`${base}/secretariat`);
   await president.goto(`${base}/bureau`);
   await hall.goto(`${base}/ecran`);
+  const member = await enter('council-member-7');
+  await member.goto(`${base}/ma-place`);
+  const reader = await startScreenReader(member);
 
   await secretariat.getByLabel('au siège').fill('64');
   await press(secretariat, 'Noter l’arrivée de ces membres');
   await hall.getByText('64 présents sur 124.').first().waitFor();
   await press(president, 'Ouvrir la séance');
+  await reader.says(`polite: ${seatWords.title.fr(7)}, ${sittingStates.states.opened.fr}`);
   await press(president, 'Ouvrir le point 2');
+  await reader.says(`polite: ${seatWords.itemDiscussed.fr(2)}`);
   await press(president, 'Donner la parole : Rapporteur 1 (fictif)');
 
   // The clock goes on without asking the server again.
@@ -50,19 +59,21 @@ test('a sitting followed on five screens at once', async () => {
   await hall.waitForFunction((text) => document.querySelector('.clock-digits')?.textContent !== text, before);
   assert.deepEqual(await axeViolations(hall), []);
   await press(president, 'Mettre aux voix le point 2');
+  await reader.says(`polite: ${seatWords.itemOpenBallot.fr(2)}. ${await member.locator('h1').textContent()}`);
 
   // Somebody else's ballot does not empty the one being filled in, and the hall sees one more ballot, no sense.
-  const member = await enter('council-member-7');
-  await member.goto(`${base}/ma-place`);
   await member.getByLabel('Contre').check({ force: true });
   const other = await enter('council-member-8');
   await other.goto(`${base}/ma-place`);
   await other.getByLabel('Pour').check({ force: true });
   await press(other, 'Voter');
   await other.getByText('Votre vote est enregistré').waitFor();
+  await other.locator('.ballot-receipt:focus').waitFor();
   await hall.getByText('1 bulletin reçu sur 64 attendus.').waitFor();
   await member.waitForTimeout(1000);
   assert.equal(await member.getByLabel('Contre').isChecked(), true);
+  const announcements = (await reader.spoken()).filter((phrase) => /^polite: ./.test(phrase));
+  assert.deepEqual(announcements, [], 'a step is said once');
   assert.deepEqual(await axeViolations(member), []);
 
   // When the ballot closes, the form that was kept goes away all the same.
@@ -74,7 +85,10 @@ test('a sitting followed on five screens at once', async () => {
   assert.equal(await president.locator('main :focus:not(button)').count(), 1);
   await member.getByText('Le président va proclamer le résultat.').waitFor();
   assert.equal(await member.getByRole('button', { name: 'Voter' }).count(), 0);
+  await reader.says(`polite: ${seatWords.itemClosedBallot.fr(2)}`, resultWords.awaiting.fr.slice(0, -1));
+  for (const seat of [member, other]) await seat.locator('h1:focus').waitFor();
   await press(president, 'Proclamer le résultat du point 2');
+  await reader.says(/^polite: .*soixante-trois/);
   await hall.getByText(/Adopté à l'unanimité, soixante-trois membres ne prenant pas part au vote/).waitFor();
   assert.deepEqual(await axeViolations(hall), []);
   const height = await hall.evaluate(() => document.documentElement.scrollHeight);

@@ -251,28 +251,39 @@ export function BallotActs({ visit, sitting, item }: ItemProps) {
 }
 
 interface ItemEndedProps {
+  /** A screen reader says the outcome when it appears. */
+  readonly isAnnounced?: boolean;
   readonly visit: Visit;
   readonly item: Pick<ItemNow, 'kind' | 'state' | 'withoutVote' | 'nomination'>;
 }
 
 /** How an item ended without a vote: by a deliberation that has nothing to count, or by none. */
-export function ItemEnded({ visit, item }: ItemEndedProps) {
+export function ItemEnded(props: ItemEndedProps) {
+  const { visit, item } = props;
+  const announced = props.isAnnounced ? '' : undefined;
   const w = inLang(resultWords, visit.lang);
   const { state, withoutVote } = item;
-  if (withoutVote !== null) return <WithoutVote visit={visit} item={item} made={withoutVote} />;
-  if (state === 'noted' && decidesNothing(item.kind)) return <p>{w.noDecision}</p>;
+  if (withoutVote !== null) return <WithoutVote {...props} made={withoutVote} />;
+  if (state === 'noted' && decidesNothing(item.kind)) return <p data-announce={announced}>{w.noDecision}</p>;
   if (state === 'noted' || state === 'withdrawn' || state === 'postponed')
-    return <p class="result-verdict">{w[state]}</p>;
+    return (
+      <p class="result-verdict" data-announce={announced}>
+        {w[state]}
+      </p>
+    );
   return null;
 }
 
 /** What the president said, that there was no vote, and where the deliberation is read. */
-function WithoutVote({ visit, item, made }: ItemEndedProps & { made: NonNullable<ItemNow['withoutVote']> }) {
+function WithoutVote(props: ItemEndedProps & { made: NonNullable<ItemNow['withoutVote']> }) {
+  const { visit, item, made, isAnnounced } = props;
   const w = inLang(resultWords, visit.lang);
   const why = item.nomination === null ? w.noVote : uncontestedNote(item, visit.lang);
   return (
     <section class="result" data-state="adopted">
-      <p class="result-verdict">{w.verdict(made.wording[visit.lang])}</p>
+      <p class="result-verdict" data-announce={isAnnounced ? '' : undefined}>
+        {w.verdict(made.wording[visit.lang])}
+      </p>
       <p>
         <small>{why}</small>
       </p>

@@ -65,8 +65,11 @@ export function OwnItem(props: OwnItemProps) {
     return (
       <>
         <header class="desk-item">
-          <p class="desk-number">{`${w.title(seat.number)}, ${sittingStates.states[sitting.state][visit.lang]}`}</p>
-          <h1>{sitting.title[visit.lang]}</h1>
+          <p
+            class="desk-number"
+            data-announce=""
+          >{`${w.title(seat.number)}, ${sittingStates.states[sitting.state][visit.lang]}`}</p>
+          <h1 data-announce="">{sitting.title[visit.lang]}</h1>
         </header>
         {notice}
         <p>{w.waiting}</p>
@@ -78,8 +81,10 @@ export function OwnItem(props: OwnItemProps) {
   return (
     <>
       <header class="desk-item">
-        <p class="desk-number">{numberLine(item, vote, visit)}</p>
-        <h1>{item.title[visit.lang]}</h1>
+        <p class="desk-number" data-announce="">
+          {numberLine(item, vote, visit)}
+        </p>
+        <h1 data-announce="">{item.title[visit.lang]}</h1>
       </header>
       {notice}
       <AmendmentText item={item} />
@@ -91,7 +96,7 @@ export function OwnItem(props: OwnItemProps) {
           )}
         </>
       )}
-      <ItemEnded visit={visit} item={item} />
+      <ItemEnded visit={visit} item={item} isAnnounced />
       {vote && vote.state !== 'annulled' ? (
         <OwnVote {...props} item={item} vote={vote} />
       ) : (
@@ -134,7 +139,7 @@ function OwnVote(props: OwnItemProps & { item: ItemNow; vote: VoteNow }) {
   return (
     <section class="result" data-state={resultState(vote)}>
       {props.item.nomination && <h2>{roundTitle(props.item, vote, visit.lang)}</h2>}
-      <p class="result-verdict">
+      <p class="result-verdict" data-announce="">
         {vote.proclamation ? r.verdict(vote.proclamation.prose[visit.lang]) : r.awaiting}
       </p>
       {vote.mode === 'public' && (

@@ -41,6 +41,16 @@ interface Shell extends BallotProps<string> {
   readonly lines: readonly BallotLine[];
 }
 
+function receiptId(seat: SeatNow): string {
+  return `receipt-${seat.number}`;
+}
+
+/** A receipt takes the focus once its ballot is sent, and its name says what was recorded. As a status, it would be read twice. */
+function receiptAttributes(seat: SeatNow): Readonly<Record<string, string>> {
+  const id = receiptId(seat);
+  return { id, class: 'ballot-receipt', 'aria-labelledby': `${id}-what ${id}-sense` };
+}
+
 /**
  * The form of a ballot, whatever is chosen in it, as a radio group. `data-keep` tells the island that a choice being made
  * is not to be reset when the page refreshes itself because somebody else voted.
@@ -56,6 +66,7 @@ export function BallotShell({ visit, sitting, vote, seat, own, chosen, legend, b
       method="post"
       action={visit.href(`/conseil/seances/${sitting.slug}/ma-place/bulletin`)}
       id={`ballot-${vote.id}-${seat.number}`}
+      data-outcome={receiptId(seat)}
       data-keep="choice"
     >
       <IdempotencyKey visit={visit} />
@@ -163,13 +174,15 @@ export function BallotReceipt({
   const before = own && seat.substitute !== null && seat.since !== null && ballot.castAt < seat.since;
   const receipt = before ? s.seatReceipt : w.receipt;
   return (
-    <section class="ballot-receipt" data-sense={senses[ballot.choice]} role="status">
-      <p>
+    <section {...receiptAttributes(seat)} data-sense={senses[ballot.choice]}>
+      <p id={`${receiptId(seat)}-what`}>
         {own
           ? receipt
           : `${voiceWords.onBehalf[visit.lang](seat)}, ${w.receipt.toLocaleLowerCase(visit.lang)}`}
       </p>
-      <p class="ballot-sense">{chosenName(visit.lang, vote, ballot)}</p>
+      <p class="ballot-sense" id={`${receiptId(seat)}-sense`}>
+        {chosenName(visit.lang, vote, ballot)}
+      </p>
       <p>
         <time datetime={ballot.castAt.toISOString()}>
           {w.recordedAt(preciseHour(ballot.castAt, visit.lang))}
@@ -303,9 +316,11 @@ function OneBallot(props: OwnBallotsProps & { voice: SeatNow }) {
 function InTheBox({ visit, voice, own }: { visit: Visit; voice: SeatNow; own: boolean }) {
   const v = inLang(voiceWords, visit.lang);
   return (
-    <section class="ballot-receipt" data-sense="none" role="status">
-      {!own && <p>{v.onBehalf(voice)}</p>}
-      <p class="ballot-sense">{v.inTheBox}</p>
+    <section {...receiptAttributes(voice)} data-sense="none">
+      {!own && <p id={`${receiptId(voice)}-what`}>{v.onBehalf(voice)}</p>}
+      <p class="ballot-sense" id={`${receiptId(voice)}-sense`}>
+        {v.inTheBox}
+      </p>
       <p>{v.inTheBoxHint}</p>
     </section>
   );

@@ -12,6 +12,7 @@ region.addEventListener('turbo:before-morph-element', (event) => event.preventDe
 document.addEventListener('turbo:before-cache', () => region.remove());
 
 let timer: ReturnType<typeof setTimeout> | undefined;
+let lastSaid = '';
 
 /** Has a screen reader say a text that is not on the page. A later text replaces one that is still waiting. */
 export function announce(text: string): void {
@@ -19,7 +20,9 @@ export function announce(text: string): void {
   region.textContent = '';
   if (!region.isConnected) document.body.append(region);
   timer = setTimeout(() => {
-    region.textContent = text;
+    // Orca drops a message that is the same as the one before.
+    lastSaid = text === lastSaid ? `${text}\u00a0` : text;
+    region.textContent = lastSaid;
     timer = setTimeout(() => region.replaceChildren(), keptMs);
   }, delayMs);
 }

@@ -1,6 +1,6 @@
 // Turbo draws a page without loading it, so the browser neither says its title nor resets the focus. This does both.
 import { announce } from './announce.island.ts';
-import { announceNewResult, focusNearestPart, startKeepingPlace } from './live-focus.island.ts';
+import { focusNearestPart, startKeepingPlace, takeNewResult } from './live-focus.island.ts';
 
 /** On a link, a form or an ancestor: the page that it draws at the same path leaves the focus where it was. */
 const keepsFocus = '[data-keep-focus]';
@@ -10,6 +10,8 @@ interface Cause {
   readonly keepsFocus: boolean;
   readonly isPost: boolean;
   readonly control: Element | null;
+  /** From a form's `data-outcome`: the id of what takes the form's place, and then the focus. */
+  readonly outcomeId: string | undefined;
 }
 
 let cause: Cause | null = null;
@@ -85,6 +87,7 @@ function causeOf(source: EventTarget | null, control: Element | null): Cause {
     keepsFocus: source instanceof Element && (control ?? source).closest(keepsFocus) !== null,
     isPost: source instanceof HTMLFormElement && source.getAttribute('method') === 'post',
     control,
+    outcomeId: source instanceof HTMLFormElement ? source.dataset['outcome'] : undefined,
   };
 }
 
@@ -108,24 +111,35 @@ function afterPage(): void {
   // On a live desk one act follows another, so the focus stays among its buttons.
   const isDeskAct = asked?.isPost === true && !isRedrawn && 'live' in document.body.dataset;
   const nextItem = document.querySelector<HTMLElement>('.notice [data-focus-on]');
+  const receipt = asked?.outcomeId ? document.getElementById(asked.outcomeId) : null;
+  const said: (string | undefined)[] = [];
   if (outcome && nextItem && outcome.role !== 'alert') moveToNextItem(nextItem);
-  else if (outcome && (outcome.role === 'alert' || !(staysInPlace || isDeskAct))) {
+  else if (receipt && outcome?.role !== 'alert') {
+    moveTo(receipt);
+    said.push(...partsSaidOnArrival());
+  } else if (outcome && (outcome.role === 'alert' || !(staysInPlace || isDeskAct))) {
     outcome.focus();
-    if (before.title !== shown.title) announce(shown.title);
+    if (before.title !== shown.title) said.push(shown.title);
+    if (outcome.role !== 'alert') said.push(...partsSaidOnArrival());
   } else if (staysInPlace || isDeskAct) {
     if (asked || isRedrawn) restoreFocus(asked?.control ?? focusedBefore, isRedrawn);
-    const said = outcome?.textContent ?? confirmation;
-    if (said) announce(said);
+    said.push(outcome?.textContent ?? confirmation);
   } else if (asked || isRedrawn) {
     moveTo(anchorTarget() ?? document.querySelector('h1') ?? document.querySelector('main'));
-    const results = document.querySelector('[data-announced]')?.textContent;
-    announce([shown.title, confirmation, results].filter(Boolean).join('. '));
+    said.push(shown.title, confirmation, ...partsSaidOnArrival());
   }
   if ('live' in document.body.dataset) {
     if (isDeskAct || (focusedBefore && focusedBefore !== document.body)) focusNearestPart();
-    announceNewResult();
+    said.push(takeNewResult());
   }
+  const text = said.filter(Boolean).join('. ').replaceAll('.. ', '. ');
+  if (text !== '') announce(text);
   forgetFocus();
+}
+
+/** What the focus would pass over, such as a count of results, or an instruction above the heading. */
+function partsSaidOnArrival(): string[] {
+  return [...document.querySelectorAll('[data-announced]')].map((one) => one.textContent);
 }
 
 /** A confirmation may name the item that opened next, with its heading's id. The focus goes there, and the whole paragraph is said. */
