@@ -365,6 +365,27 @@ test('a screen reader hears the row, the range, what is read-only and each outco
   await type(page, 2, 'commune', 'Nulle part');
   await reader.says(/^assertive: .*Cobalt, Commune/);
   await page.getByRole('button', { name: gridWords.discard.fr }).click();
+  await type(page, 1, 'commune', 'Brest');
+  await reader.says(/^polite: Bioxa "Lab", Commune.*Brest/, fill(gridWords.nowOn.fr, { name: 'Cobalt' }));
+  await press(page, 'ArrowUp');
+  await reader.says(/^polite: Bioxa "Lab"\s?$/);
+  await page.getByRole('rowheader', { name: 'Cobalt', exact: true }).waitFor();
+  const menu = fill(gridWords.columnMenu.fr, { name: '' });
+  assert.equal(await page.getByRole('columnheader', { name: menu }).count(), 0);
+});
+
+test('at 400 % the focus stays on a cell while arrows pass under the selection’s bar', async () => {
+  await page.setViewportSize({ width: 320, height: 256 });
+  await page.goto(`${app.url}/territoire/acteurs`);
+  await cell(page, 1, 'name').waitFor();
+  await cell(page, 1, 'name').focus();
+  await press(page, 'Space');
+  for (let row = 2; row < 12; row++) {
+    await press(page, 'ArrowDown');
+    await cell(page, row, 'name').and(page.locator(':focus')).waitFor();
+    await assertFocusInView(page);
+  }
+  await page.setViewportSize({ width: 1440, height: 900 });
 });
 
 const rowCount = (count: number) => page.locator(`[role=grid][aria-rowcount="${count}"]`).waitFor();

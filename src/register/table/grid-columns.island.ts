@@ -58,8 +58,9 @@ export function columnDefinition(column: GridColumn, context: CellContext): ColD
     cellRenderer: ({ data, eGridCell }: ICellRendererParams<SheetRow>) => {
       eGridCell.ariaReadOnly = canEdit(data, column) ? null : 'true';
       eGridCell.ariaSelected = context.isTicked(data) ? 'true' : null;
-      if (data?.heads) return groupContent(data.heads, column, context);
-      return data ? cellContent(data, latest(), context) : '';
+      const content = data && !data.heads ? cellContent(data, latest(), context) : null;
+      eGridCell.ariaLabel = content && nameWithoutLink(content);
+      return data?.heads ? groupContent(data.heads, column, context) : (content ?? '');
     },
     cellClassRules: {
       'grid-range': ({ rowIndex, data }) => !data?.heads && context.isInRange(rowIndex, id),
@@ -74,6 +75,13 @@ export function columnDefinition(column: GridColumn, context: CellContext): ColD
       return textAt(data, id).includes('\n') ? { params, popup: true, component: SeveralLines } : undefined;
     },
   };
+}
+
+/** A cell's link repeats its text, which would be read twice. Null without a link. */
+function nameWithoutLink(content: HTMLElement): string | null {
+  const parts = [...content.children].filter((one) => !one.matches('.grid-link'));
+  if (parts.length === content.children.length) return null;
+  return parts.map((one) => one.ariaLabel ?? one.textContent).join(', ');
 }
 
 function hiddenText(text: string): HTMLElement {

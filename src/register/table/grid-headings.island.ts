@@ -47,7 +47,7 @@ export class GridHeadings {
         initialWidth: this.#layout.widths[column.listId] ?? widths.get(column.listId) ?? usualWidth(column),
         sort: sortOf(column),
         headerComponent: Heading,
-        headerComponentParams: { content: () => this.#heading(column) },
+        headerComponentParams: { content: () => this.#heading(column), name: headText(column, words) },
         suppressHeaderKeyboardEvent: ({ event }) => {
           const isMenu = (event.altKey && event.key === 'ArrowDown') || event.key === 'ContextMenu';
           if (isMenu) this.#openMenu(column, event.target as HTMLElement);

@@ -4,9 +4,16 @@ import { visibilities } from '../core/visibility.rules.ts';
 export const gridWords = {
   label: { fr: 'Tableau des organisations', en: 'Table of organisations' },
   hint: {
-    fr: 'Double-cliquez sur une cellule pour la modifier, ou collez des lignes d’un tableur.',
-    en: 'Double-click a cell to edit it, or paste rows from a spreadsheet.',
+    fr: 'Entrée ou un double-clic modifie une cellule. Vous pouvez coller des lignes d’un tableur.',
+    en: 'Press Enter or double-click to edit a cell, or paste rows from a spreadsheet.',
   },
+  keys: {
+    fr: 'Les flèches changent de cellule, Entrée la modifie, Espace sélectionne la ligne, Maj+Espace ouvre sa fiche.',
+    en: 'Arrows move between cells, Enter edits one, Space selects the row, and Shift+Space opens its record.',
+  },
+  cellSaved: { fr: '{name}, {column} : {value}.', en: '{name}, {column}: {value}.' },
+  emptyCell: { fr: 'vide', en: 'empty' },
+  nowOn: { fr: 'Ligne actuelle : {name}.', en: 'Current row: {name}.' },
   addRow: { fr: 'Ajouter une ligne', en: 'Add a row' },
   newRow: { fr: 'Nouvelle organisation…', en: 'New organisation…' },
   open: { fr: 'Ouvrir {name}', en: 'Open {name}' },

@@ -25,6 +25,8 @@ import type { GridAnswer, GridPage } from './grid.rules.ts';
 import { GridHeadings } from './grid-headings.island.ts';
 import { fill, type GridWords } from './grid-words.rules.ts';
 import { Jumps } from './navigation/jumps.island.ts';
+import { keepFocusInMovedRow } from './navigation/moved-row.island.ts';
+import { RowSpeech } from './navigation/row-speech.island.ts';
 import {
   fetchPageAgain,
   foldedGroups,
@@ -118,6 +120,7 @@ class ActorGrid {
   readonly #range: CellRange | undefined;
   readonly #headings: GridHeadings;
   readonly #ticks: Ticks;
+  readonly #speech: RowSpeech;
   readonly #unsent: UnsentCells;
   readonly #undo: HTMLButtonElement;
   readonly #status = element('p', { role: 'status' });
@@ -166,6 +169,7 @@ class ActorGrid {
     this.#place();
     const api = createGrid(this.#box, { ...settings, ...this.#events(), columnDefs }, { modules });
     api.setGridAriaProperty('label', words.label);
+    api.setGridAriaProperty('description', words.keys);
     api.setGridAriaProperty('multiselectable', 'true');
     this.#box.dataset['keepsFocusVisible'] = '';
     this.#api = api;
@@ -180,6 +184,8 @@ class ActorGrid {
     this.#range = new CellRange(parts, this.#closing.signal);
     // After the range, which must see Shift first.
     new Jumps({ ...parts, focus: (row, column) => this.#focus(row, column) });
+    this.#speech = new RowSpeech({ api, sheet, isTicked: (row) => this.isTicked(row) });
+    keepFocusInMovedRow(this.#box);
     this.#watchPage();
     this.#watchList();
   }
@@ -441,7 +447,7 @@ class ActorGrid {
     this.#undo.hidden = !canUndo;
   }
 
-  /** It is about the mouse, and would take three lines of a phone. */
+  /** It would take three lines of a phone. */
   #sayHint(): void {
     this.say(innerWidth >= 768 ? this.words.hint : '');
   }
@@ -479,6 +485,10 @@ class ActorGrid {
       this.#root.querySelector('#member-totals')
     )
       this.#followServer();
+  }
+
+  cellSaved(row: SheetRow, column: string): void {
+    if (!this.#api.isDestroyed()) this.#speech.saved(row, column);
   }
 
   choicesAdded(): void {

@@ -11,8 +11,10 @@ export interface MenuItem {
 export class Heading implements IHeaderComp {
   #content: HTMLElement = element('span');
 
-  init({ content }: IHeaderParams & { content(): HTMLElement }): void {
+  /** `name` leaves the heading's button out of what is read with each cell. */
+  init({ content, name, eGridHeader }: IHeaderParams & { content(): HTMLElement; name?: string }): void {
     this.#content = content();
+    if (name) eGridHeader.ariaLabel = name;
   }
 
   getGui(): HTMLElement {

@@ -53,6 +53,8 @@ export interface SheetListener {
   changed(rows: readonly SheetRow[]): void;
   say(message: string, canUndo?: boolean): void;
   answered(answer: GridAnswer): void;
+  /** After `answered`, when one cell alone was sent. */
+  cellSaved(row: SheetRow, column: string): void;
   choicesAdded(): void;
 }
 
@@ -325,6 +327,11 @@ export class Sheet {
     if (answer.undo) this.undos.push(answer.undo);
     this.#listener.changed([...sent.keys()]);
     this.#listener.answered(answer);
+    const [only, ...others] = [...sent].flatMap(([row, cells]) =>
+      [...cells.keys()].map((id) => ({ row, id })),
+    );
+    if (only && others.length === 0 && !only.row.entries.has(only.id))
+      this.#listener.cellSaved(only.row, only.id);
   }
 
   /** Only the cells concerned come back, so another cell never changes under the person who is editing it. */
