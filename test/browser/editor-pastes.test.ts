@@ -20,6 +20,7 @@ import { paragraph, picture, run, wordFile } from '../harness/word-files.ts';
 import { png, type Writer, writer } from './editor-stage.ts';
 import { paste } from './editor-steps.ts';
 import { pasteInFirefox, withoutFirefox } from './firefox.ts';
+import { startScreenReader } from './screen-reader.ts';
 
 const shared = (path: string): URL => new URL(`../../../shared/${path}`, import.meta.url);
 const without = (path: string): string | false =>
@@ -235,8 +236,10 @@ test('a DOCX keeps the numbers of a resumed list, and its footnotes', async () =
     footnotes: { 1: { children: [new Paragraph('Insee')] } },
     sections: [{ children: [item('Un'), noted, item('Deux')] }],
   });
-  const { editor, source, choose } = await writer('');
+  const { page, editor, source, choose } = await writer('');
+  const reader = await startScreenReader(page);
   await choose(editorWords.docx.fr, 'plan.docx', await Packer.toBuffer(file));
+  await reader.says(`polite: ${editorWords.imported.fr}`);
   await editor.getByText('Insee').waitFor();
   assert.equal(await source(), '1. Un\n\n450 (note 1)\n\n2. Deux\n\n(note 1) Insee');
 });

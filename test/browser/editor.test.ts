@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inLang } from '#kit/base/i18n.ts';
-import { editorWords } from '#kit/editor/messages.ts';
+import { editorWords, spokenWords } from '#kit/editor/messages.ts';
 import { pictureRowWords } from '#kit/formats/picture-rows.messages.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { lengthWords } from '#kit/forms/length.messages.ts';
@@ -39,6 +39,40 @@ test('headings, lists, links and a table are written with the keyboard alone', a
   ]);
   const limit = Number(await page.locator('[data-rich-text]').getAttribute('data-limit'));
   await page.getByText(lengthWords.count.fr(32, limit)).waitFor();
+});
+
+test('a screen reader is told of formats, cells and blocks, and a letter deletes no block', async () => {
+  const { page, editor, source, press } = await writer('');
+  const said = inLang(spokenWords, 'fr');
+  // The virtual screen reader throws when a menu that had the focus is removed.
+  const says = (text: string): Promise<void> =>
+    page.locator('body > [aria-live]', { hasText: text }).waitFor({ state: 'attached' });
+  await editor.pressSequentially('* ');
+  assert.match((await editor.getAttribute('aria-describedby')) ?? '', /f-text-keys/);
+  await says(said.level(w.bullets, 1));
+  await page.emulateMedia({ forcedColors: 'active' });
+  const colourOf = (name: string): Promise<string> =>
+    page.getByRole('button', { name, exact: true }).evaluate((one) => getComputedStyle(one).color);
+  assert.notEqual(await colourOf(w.bullets), await colourOf(w.numbers));
+  await page.keyboard.press('ControlOrMeta+b');
+  await says(said.on(w.bold));
+  await page.keyboard.press('Enter');
+  await press(w.data);
+  const block = `${said.data}, ${await page.getByRole('menuitem').first().textContent()}`;
+  await page.keyboard.press('Enter');
+  await says(said.inserted(block));
+  await page.keyboard.press('ArrowUp');
+  await says(said.selected(block));
+  await page.keyboard.type('x');
+  assert.match(await source(), /\(block:.+\)\n\nx$/);
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('Delete');
+  await says(said.removed(block));
+  await press(w.table, w.insertTable);
+  await says(said.inserted(said.table(3, 3)));
+  await page.keyboard.type('Nom');
+  for (let cell = 0; cell < 3; cell++) await page.keyboard.press('Tab');
+  await says(`${said.column(1)}, Nom, ${said.row(2)}, ${said.empty}`);
 });
 
 test('each table command changes the table, and undoing them all gives the typed text back', async () => {

@@ -4,15 +4,19 @@ import { AllSelection, EditorState, Selection, type Transaction } from 'prosemir
 import { EditorView } from 'prosemirror-view';
 import { element } from '../base/element.island.ts';
 import { visibleLength } from '../formats/rich-text.ts';
+import { pageLang } from '../forms/background.island.ts';
 import { showLength } from '../forms/length.island.ts';
+import { announce } from '../ui/announce.island.ts';
 import { contextOf, type EditorContext } from './context.ts';
 import { EmbedView } from './embed-view.island.ts';
 import { askLink } from './link-box.ts';
+import { spokenWords } from './messages.ts';
 import { pastePlugin } from './paste.ts';
 import { pictureRowsPlugin } from './picture-rows.ts';
 import { editingPlugins } from './plugins.ts';
 import { readText } from './read-text.ts';
 import { replaceText } from './replace-text.ts';
+import { describeChange } from './speech.ts';
 import { createToolbar, type Toolbar } from './toolbar.ts';
 import { toolGroups } from './tools.ts';
 import { writeText } from './write-text.ts';
@@ -56,6 +60,7 @@ export class Editor {
     this.#toolbar = createToolbar(this.#view, toolGroups(context));
     const bar = element('div', { class: 'editor-bar' }, this.#toolbar.dom, context.linkBox, context.notice);
     host.style.setProperty('--lines', String(field.rows));
+    bar.append(element('p', { id: `${field.id}-keys`, hidden: '' }, spokenWords.keys[pageLang()]));
     host.replaceChildren(bar, this.#view.dom);
     this.refresh();
     this.#listen(host);
@@ -82,7 +87,7 @@ export class Editor {
       tabindex: '0',
       'aria-multiline': 'true',
       'aria-label': label?.textContent.trim() ?? '',
-      'aria-describedby': field.getAttribute('aria-describedby') ?? '',
+      'aria-describedby': `${field.getAttribute('aria-describedby') ?? ''} ${field.id}-keys`.trim(),
       'aria-invalid': field.getAttribute('aria-invalid') ?? 'false',
     };
     this.#view.setProps({ attributes });
@@ -142,7 +147,10 @@ export class Editor {
   }
 
   #apply(tr: Transaction): void {
+    const before = this.#view.state;
     const doc = this.#show(tr);
+    const change = describeChange(before, this.#view.state);
+    if (change !== '') announce(change);
     if (!tr.docChanged) return;
     const text = doc.eq(this.#given.doc) ? this.#given.text : writeText(doc, this.#context.syntax);
     if (text === this.#text) return;

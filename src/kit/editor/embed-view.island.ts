@@ -11,9 +11,10 @@ import { button, chooseFile, textBox, words } from './dom.ts';
 import { pictureControls } from './picture-controls.island.ts';
 import { followsPicture, previousPictureEnd } from './picture-rows.ts';
 import { fits, isUploading, startUpload } from './pictures.ts';
+import { blockName } from './speech.ts';
 
 export class EmbedView implements NodeView {
-  readonly dom = element('div', { class: 'editor-embed' });
+  readonly dom = element('div', { class: 'editor-embed', role: 'group' });
   readonly #shown = element('div', { class: 'editor-embed-content' });
   readonly #label = textBox(() => this.#leave());
   readonly #choose = button('', () => chooseFile(pictureAccept, (file) => this.#upload(file)));
@@ -56,6 +57,7 @@ export class EmbedView implements NodeView {
     const before = this.#node.attrs;
     if (node.attrs['kind'] !== before['kind']) return false;
     this.#node = node;
+    this.dom.ariaLabel = blockName(node);
     if (['id', 'upload'].some((name) => node.attrs[name] !== before[name])) this.#draw();
     if (this.#label.value !== node.attrs['label']) this.#label.value = node.attrs['label'];
     this.#layout.show(node.attrs, followsPicture(decorations));

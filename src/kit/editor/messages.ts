@@ -47,12 +47,46 @@ export const editorWords = {
   loading: { fr: 'Chargement…', en: 'Loading…' },
   noPreview: { fr: 'L’aperçu de ces données n’est pas disponible.', en: 'This data cannot be previewed.' },
   docx: { fr: 'Importer un .docx', en: 'Import a .docx' },
+  imported: { fr: 'Le document est importé.', en: 'The document was imported.' },
   reading: { fr: 'Lecture du document…', en: 'Reading the document…' },
   fileTooLarge: {
     fr: (size: string, most: string) =>
       `Ce fichier pèse ${size}, pour ${most} au plus. Réduisez-le, puis réessayez.`,
     en: (size: string, most: string) =>
       `This file is ${size}, and the limit is ${most}. Reduce it and try again.`,
+  },
+} as const;
+
+/** Only screen readers say these. */
+export const spokenWords = {
+  keys: {
+    fr: 'Alt+F10 mène à la barre d’outils.',
+    en: 'Alt+F10 goes to the toolbar.',
+  },
+  data: { fr: 'Bloc de données', en: 'Data block' },
+  table: {
+    fr: (rows: number, columns: number) =>
+      `Tableau de ${rows} ligne${rows > 1 ? 's' : ''} et ${columns} colonne${columns > 1 ? 's' : ''}`,
+    en: (rows: number, columns: number) =>
+      `Table of ${rows} row${rows > 1 ? 's' : ''} and ${columns} column${columns > 1 ? 's' : ''}`,
+  },
+  blocks: {
+    fr: (count: number) => `${count} tableaux, images ou blocs de données`,
+    en: (count: number) => `${count} tables, pictures or data blocks`,
+  },
+  inserted: { fr: (names: string) => `Insertion : ${names}.`, en: (names: string) => `Inserted: ${names}.` },
+  removed: { fr: (names: string) => `Suppression : ${names}.`, en: (names: string) => `Deleted: ${names}.` },
+  selected: { fr: (name: string) => `Sélection : ${name}.`, en: (name: string) => `Selected: ${name}.` },
+  column: { fr: (rank: number) => `Colonne ${rank}`, en: (rank: number) => `Column ${rank}` },
+  row: { fr: (rank: number) => `ligne ${rank}`, en: (rank: number) => `row ${rank}` },
+  empty: { fr: 'vide', en: 'empty' },
+  lastCell: { fr: 'dernière cellule', en: 'last cell' },
+  on: { fr: (mark: string) => `${mark} activé.`, en: (mark: string) => `${mark} on.` },
+  off: { fr: (mark: string) => `${mark} désactivé.`, en: (mark: string) => `${mark} off.` },
+  paragraph: { fr: 'Paragraphe', en: 'Paragraph' },
+  level: {
+    fr: (list: string, level: number) => `${list}, niveau ${level}`,
+    en: (list: string, level: number) => `${list}, level ${level}`,
   },
 } as const;
 

@@ -9,6 +9,7 @@ import { isWebAddress, listDepthMax, markdownTokens } from '../formats/markdown.
 import { literalStarts } from '../formats/plain-text.ts';
 import type { Syntax } from '../formats/rich-text.ts';
 import { pageLang } from '../forms/background.island.ts';
+import { announce } from '../ui/announce.island.ts';
 import { alsoTell, type EditorContext, tell } from './context.ts';
 import { convertDocx } from './docx.ts';
 import { words } from './dom.ts';
@@ -28,6 +29,7 @@ import { fits, startUpload } from './pictures.ts';
 import { type Pasted, readHtml } from './read-html.ts';
 import { readBlocks } from './read-text.ts';
 import { listDepth, marks, nodes, paragraphOf, schema } from './schema.ts';
+import { describeChange } from './speech.ts';
 
 /** It takes the events themselves: ProseMirror would parse a paste of any size before asking. */
 export function pastePlugin(context: EditorContext): Plugin {
@@ -174,7 +176,9 @@ export async function importDocx(view: EditorView, context: EditorContext, file:
       files.set(slot, picture);
       return slot;
     });
+    const before = view.state;
     insert(view, context, { blocks, notes: new Set(), files });
+    announce(`${words().imported} ${describeChange(before, view.state)}`);
     for (const notice of converted.notices) alsoTell(context, notice[pageLang()], 'lasting');
   });
 }

@@ -6,7 +6,14 @@ import { inputRules, textblockTypeInputRule, undoInputRule, wrappingInputRule } 
 import { keymap } from 'prosemirror-keymap';
 import type { Node } from 'prosemirror-model';
 import { liftListItem, sinkListItem, splitListItem } from 'prosemirror-schema-list';
-import { type Command, type EditorState, Plugin, type Transaction } from 'prosemirror-state';
+import {
+  type Command,
+  type EditorState,
+  NodeSelection,
+  Plugin,
+  TextSelection,
+  type Transaction,
+} from 'prosemirror-state';
 import { goToNextCell, isInTable, TableMap, tableEditing } from 'prosemirror-tables';
 import { listDepthMax } from '../formats/markdown.ts';
 import { columnsMax } from '../formats/rich-table.ts';
@@ -80,8 +87,24 @@ const storable = new Plugin({
   },
 });
 
+/** An arrow selects a picture or a data block on its way. A letter typed then goes after it, and does not replace it. */
+const typingAfterBlock = new Plugin({
+  props: {
+    handleTextInput: (view, _from, _to, text) => {
+      const { selection, tr, doc } = view.state;
+      if (!(selection instanceof NodeSelection) || selection.node.type !== nodes.embed) return false;
+      const { to } = selection;
+      if (!doc.nodeAt(to)?.eq(paragraphOf())) tr.insert(to, paragraphOf());
+      tr.setSelection(TextSelection.create(tr.doc, to + 1));
+      view.dispatch(tr.insertText(text).scrollIntoView());
+      return true;
+    },
+  },
+});
+
 export function editingPlugins(): Plugin[] {
   return [
+    typingAfterBlock,
     inputRules({ rules: shortcuts }),
     keymap(keys),
     gapCursor(),
