@@ -24,15 +24,17 @@ interface BarProps {
   readonly progress: Progress;
   /** Replaces "In progress:". */
   readonly label?: string;
+  /** Whether `progress.island.ts` keeps it up to date. */
+  readonly isFollowed?: boolean;
 }
 
-export function ProgressBar({ lang, progress, label }: BarProps): VNode {
+export function ProgressBar({ lang, progress, label, isFollowed }: BarProps): VNode {
   const w = inLang(jobWords, lang);
   const { phase } = progress;
   const step = [phaseWords[phase][lang], amountOf(progress, lang)].filter(Boolean).join(', ');
   const note = phase === 'writing' || phase === 'undoing' ? ` ${w.visibleAtEnd}` : '';
   return (
-    <div class="progress">
+    <div class="progress" data-followed={isFollowed ? '' : undefined}>
       <p id="progress" class="progress-text" role="status">
         {`${label ?? w.inProgress} ${step}.${note}`}
       </p>
@@ -41,7 +43,7 @@ export function ProgressBar({ lang, progress, label }: BarProps): VNode {
   );
 }
 
-/** Shown at the visit's own address. It loads itself again, without scripts too, unless its reader stops that. */
+/** Shown at the visit's own address. It follows the work, without scripts by loading again, unless its reader stops that. */
 export function progressPage(
   visit: Visit,
   progress: Progress,
@@ -53,20 +55,25 @@ export function progressPage(
   const toggled = new URL(visit.url);
   if (isManual) toggled.searchParams.delete('manuel');
   else toggled.searchParams.set('manuel', '1');
+  const toggle = {
+    href: toggled.pathname + toggled.search,
+    label: isManual ? w.resumeRefreshing : w.stopRefreshing,
+  };
   return page(visit, {
     ...options,
     heading: { lead: w.goesOn, ...options.heading },
     reloadSeconds: isManual ? undefined : 1,
+    firstLink: isManual ? undefined : toggle,
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     body: (
       <>
-        <ProgressBar lang={visit.lang} progress={progress} />
+        <ProgressBar lang={visit.lang} progress={progress} isFollowed={!isManual} />
         <p class="row">
           <a href={pathname + search} data-turbo="false">
             {w.refresh}
           </a>
-          <a href={toggled.pathname + toggled.search} data-turbo="false">
-            {isManual ? w.resumeRefreshing : w.stopRefreshing}
+          <a href={toggle.href} data-turbo="false">
+            {toggle.label}
           </a>
         </p>
       </>

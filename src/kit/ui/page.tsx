@@ -87,6 +87,8 @@ export interface PageOptions {
   readonly feed?: string;
   /** The browser loads the page again after so many seconds, without scripts too. The page must offer a way to stop that. */
   readonly reloadSeconds?: number | undefined;
+  /** Where scripts do not run, a link before all others: each reload sends the focus back to the top. */
+  readonly firstLink?: { readonly href: string; readonly label: string } | undefined;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -168,9 +170,18 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
   // On the body, which Turbo replaces: a style in the head would follow the reader to another territory.
   const brand = palette && { 'data-brand': '', style: palette };
   const skipLink = (
-    <a class="skip" href="#main">
-      {w.skip}
-    </a>
+    <>
+      {options.firstLink && (
+        <noscript>
+          <a class="skip" href={options.firstLink.href}>
+            {options.firstLink.label}
+          </a>
+        </noscript>
+      )}
+      <a class="skip" href="#main">
+        {w.skip}
+      </a>
+    </>
   );
   return (
     <html lang={lang} data-light={options.frame === 'lent' || undefined}>
