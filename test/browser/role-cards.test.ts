@@ -251,6 +251,10 @@ test('the story is played from the home page on a phone: in order, out of order 
     const later = actions[index + 1];
     if (later) assert.equal((await post(later.key)).status(), 409, `${later.key} before ${key}`);
     await openNextAction(who, key);
+    if (key === 'dossier') {
+      const instruction = await page.locator('[data-story-form] strong').textContent();
+      await page.locator('body > [aria-live]', { hasText: instruction ?? '' }).waitFor({ state: 'attached' });
+    }
     if (key === 'vote') {
       assert.deepEqual(await axeViolations(page), []);
       // The visitor leaves, and comes back to the same open vote.

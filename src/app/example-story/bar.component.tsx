@@ -88,7 +88,7 @@ function Instruction({ visit, action }: { readonly visit: Visit; readonly action
   const { role, instruction, prepares } = actionWords[action.key];
   return (
     <div data-story-form={action.key}>
-      <p>
+      <p data-announced>
         <a href={visit.href(storyPath)}>{storyWords.step[lang](action.step)}</a> · {role[lang]}{' '}
         <strong>{instruction[lang]}</strong>
       </p>

@@ -1,6 +1,7 @@
 // What the story's page and its bar both show.
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
@@ -34,10 +35,18 @@ export function ActionButton({ visit, action, isDone }: Props & { readonly isDon
 export function OutcomeLine({ visit, action, outcome }: Props & { readonly outcome: Outcome }): VNode {
   const { reader, path, numbers } = outcome;
   const text = actionWords[action].outcome(numbers)[visit.lang];
+  // The story's own page lists every outcome.
+  const announced = visit.path !== storyPath && confirmationOf(visit) !== null ? '' : undefined;
   const needsRole = reader !== undefined && visit.viewer.acting?.id !== mandateOf(reader);
   return (
     <div class="story-outcome" data-story-done={action}>
-      {needsRole || visit.path === path ? <p>{text}</p> : <a href={visit.href(path)}>{text}</a>}
+      {needsRole || visit.path === path ? (
+        <p data-announced={announced}>{text}</p>
+      ) : (
+        <a href={visit.href(path)} data-announced={announced}>
+          {text}
+        </a>
+      )}
       {needsRole && <ActionButton visit={visit} action={action} isDone />}
     </div>
   );
