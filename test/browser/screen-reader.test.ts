@@ -4,6 +4,9 @@ import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { pickerWords } from '#kit/forms/messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
+import { jobsOf } from '#kit/jobs/job-list.ts';
+import { jobCookieName, jobsPath } from '#kit/jobs/job-request.ts';
+import { jobWords } from '#kit/jobs/messages.ts';
 import { listWords, selectedCount } from '#kit/lists/messages.ts';
 import { editWords } from '#register/editing/messages.ts';
 import { inboxPath } from '#register/inbox/decision.rules.ts';
@@ -25,7 +28,7 @@ const send = (page: Page): Promise<void> =>
   page.locator('main form[method=post] button').last().press('Enter');
 const hasFocus = (page: Page, selector: string): Promise<void> => page.locator(`${selector}:focus`).waitFor();
 
-/** A blank name passes the browser's own checks, and is refused by the server. */
+/** A blank name is refused by the server. */
 async function fillIn(page: Page, name: string): Promise<void> {
   await page.locator('#f-name').fill(name);
   await page.locator('#f-author').fill('Inès Morel');
@@ -103,6 +106,59 @@ test('without scripts, the errors and the confirmation take the focus', async ()
   await fillIn(page, 'Thau Aqua');
   await send(page);
   await hasFocus(page, '.notice[data-kind=success]');
+});
+
+test('a job’s progress changes in place; without scripts, the link that stops it comes first', async () => {
+  const cookie = { name: jobCookieName, value: crypto.randomUUID(), url: app.url };
+  const route = { method: 'POST', job: true };
+  const job = jobsOf(app.parts.live).start({ route, browser: cookie.value, session: null });
+  const plain = await browser.newPage({ javaScriptEnabled: false });
+  const page = await browser.newPage();
+  for (const one of [plain, page]) await one.context().addCookies([cookie]);
+  const address = `${app.url}${jobsPath}/${job.id}`;
+  const markup = await plain.goto(address).then((answer) => answer?.text());
+  assert.match(markup ?? '', /<body[^>]*><noscript><a class="skip" href="[^"]*manuel=1">/);
+  await plain.close();
+
+  await page.goto(address);
+  const stop = page.getByRole('link', { name: jobWords.stopRefreshing.fr });
+  await stop.focus();
+  job.reported = { phase: 'writing', done: 1, total: 4 };
+  await page.locator('progress[value="25"]').waitFor();
+  await page.getByRole('status').getByText(jobWords.percent.fr(25)).waitFor();
+  await stop.and(page.locator(':focus')).waitFor();
+  job.end('failed');
+  await page.getByRole('heading', { name: jobWords.goneTitle.fr }).waitFor();
+  jobsOf(app.parts.live).remove(job.id);
+  await page.close();
+});
+
+test('the browser’s refusal of a half-typed date is said', async () => {
+  const page = await browser.newPage();
+  await page.goto(app.url + formPath);
+  const reader = await startScreenReader(page);
+  await page.locator('#f-name').evaluate((field) => field.setAttribute('type', 'date'));
+  await page.locator('#f-name').pressSequentially('12');
+  await send(page);
+  const message = await page
+    .locator('#f-name')
+    .evaluate((field: HTMLInputElement) => field.validationMessage);
+  assert.notEqual(message, '');
+  await reader.says(`polite: ${message}`);
+  await page.close();
+});
+
+test('at 400 % the directory’s introduction is whole, and forced colours mark one tab', async () => {
+  const page = await browser.newPage({ viewport: { width: 320, height: 256 }, forcedColors: 'active' });
+  await page.goto(`${app.url}/acteurs`);
+  assert.ok(await page.locator('.lead').evaluate((lead) => lead.scrollHeight <= lead.clientHeight + 1));
+  const lineOf = (tab: string): Promise<string> =>
+    page
+      .locator(`.view-tabs ${tab}`)
+      .first()
+      .evaluate((one) => getComputedStyle(one).borderBlockEndColor);
+  assert.notEqual(await lineOf('[aria-current]'), await lineOf('a:not([aria-current])'));
+  await page.close();
 });
 
 async function asLead(path: string): Promise<Page> {

@@ -1,5 +1,6 @@
-// Adds a search box to each long list of names, announces conditional questions, and fetches the Markdown editor where a page needs it.
+// Adds a search box to each long list of names, announces conditional questions and the browser's refusals, and fetches the Markdown editor where a page needs it.
 import { foldedText } from '../base/text.ts';
+import { announce } from '../ui/announce.island.ts';
 import { announceQuestions } from './conditions.island.ts';
 import { countPlainText } from './length.island.ts';
 import { pickerWords } from './messages.ts';
@@ -32,7 +33,18 @@ export function startFields(): void {
       met.flatMap((number) => [...(form?.querySelectorAll(`[data-when="${number}"]`) ?? [])]),
     );
   });
+  document.addEventListener('invalid', announceRefusal, true);
   enhance();
+}
+
+/**
+ * Orca does not read the browser's own message. The check stays, since the server cannot make it:
+ * a date that is half typed would be sent as an empty one.
+ */
+function announceRefusal({ target }: Event): void {
+  const field = target as HTMLInputElement;
+  const first = [...(field.form?.elements ?? [])].find((one) => one.matches(':invalid:not(fieldset)'));
+  if (field === first) announce(field.validationMessage);
 }
 
 function words(): (typeof pickerWords)['fr'] {

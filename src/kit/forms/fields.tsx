@@ -128,6 +128,9 @@ const emailAttributes = {
   spellcheck: false,
 } as const;
 
+/** With `type="url"`, the browser would stop the form before its summary of errors. */
+const urlAttributes = { ...emailAttributes, inputmode: 'url' } as const;
+
 export function TextField(props: InputProps) {
   // An input would drop the line breaks of a text that was pasted or imported.
   if ((props.state.values[props.name] ?? props.value)?.includes('\n'))
@@ -140,7 +143,7 @@ export function TextField(props: InputProps) {
           id={one.id}
           name={props.name}
           inputmode={props.inputmode}
-          {...(props.type === 'email' ? emailAttributes : typeOf(props.type))}
+          {...typeOf(props.type)}
           {...props.data}
           value={one.value}
           autocomplete={props.autocomplete ?? 'off'}
@@ -155,6 +158,8 @@ export function TextField(props: InputProps) {
 
 /** preact describes each type of input apart; the ones used here take the same attributes. */
 function typeOf(type: InputProps['type']): { type: 'text' } {
+  if (type === 'email') return emailAttributes;
+  if (type === 'url') return urlAttributes;
   return { type: (type ?? 'text') as 'text' };
 }
 

@@ -177,9 +177,9 @@ export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string
   const call = file.jury.content;
   const scale = scaleOf(call);
   const isWhole = criterion === wholeKey;
+  const title = call.criteria.find((one) => one.key === criterion)?.name[lang];
   const score = {
     label: w.score(formatNumber(scale.min, lang), formatNumber(scale.max, lang)),
-    hint: call.criteria.find((one) => one.key === criterion)?.name[lang],
     abstention: w.noOpinion,
   };
   const questions = isWhole
@@ -194,7 +194,7 @@ export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string
     const theirs = isStale && everyLine(file.review).find((one) => one.criterion === criterion);
     return (
       <fieldset class="review-line">
-        <legend>{isWhole ? w.whole : w.onCriterion(criterion)}</legend>
+        <legend>{isWhole ? w.whole : [w.onCriterion(criterion), title].filter(Boolean).join(', ')}</legend>
         {questions.map(ask)}
         {theirs && (
           <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
