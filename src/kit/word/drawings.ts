@@ -38,7 +38,7 @@ interface Shown {
 }
 
 const mmPerEmu = 1 / 36_000;
-/** Totem would print a smaller picture several times as large. */
+/** Totem would print a smaller picture several times as large. Its own exports keep their size, and are spared. */
 const pictureMmMin = 2;
 const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true';
 /** Without its unit. */
@@ -193,7 +193,7 @@ function addPicture({ pictures, signs, isFloating, place, reading }: Search, sho
     reading.notices.add('hidden');
     return;
   }
-  if (shown.size.every((side) => side > 0 && side < pictureMmMin)) {
+  if (shown.size.every((side) => side > 0 && side < pictureMmMin) && !shown.name.startsWith('Totem ')) {
     reading.notices.add('tinyPictures');
     return;
   }

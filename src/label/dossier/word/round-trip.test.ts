@@ -192,6 +192,14 @@ test('a dossier that is exported and imported again is unchanged, and one edit s
   assert.ok(edited >= numRuns);
 });
 
+test('doubled spaces, and a picture that its row makes tiny, come back unchanged', async () => {
+  const row = ['170mm', '170mm--beside', '170mm--beside', '5mm--beside'].map(
+    (size) => `![a](image:a1--${size})`,
+  );
+  const texts = ['[Voir\u00a0](https://b.example/)\u00a0!', row.join('\n\n'), '', ''];
+  assert.deepEqual(imported(await exported(texts, 'fr'), texts), {});
+});
+
 test('the bookmarks that LibreOffice starts twice, or does not end, still place everything', async () => {
   const texts = ['Un.\n\n![](block:figures)\n\nDeux.', '', '![](block:chart)', '## Titre\n\nTrois.'];
   const docx = withBody(await exported(texts, 'fr'), (xml) =>

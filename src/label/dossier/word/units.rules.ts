@@ -58,7 +58,7 @@ export function inlineKey(inline: string, emphasis: Emphasis = 'kept'): string {
   });
   const lines = pieces.join('').split('\n');
   return lines
-    .map((line) => line.trim().replace(/\s{2,}/g, ' '))
+    .map((line) => line.trim().replace(/\s+/g, ' '))
     .filter(Boolean)
     .join('\n');
 }
