@@ -32,6 +32,7 @@ export {
   storeImportedRefusals,
   storeMailRefusals,
   undoImportedRefusals,
+  undoRefusalsOfList,
   unsubscribeAddress,
 } from './mail-status/writes.ts';
 export { type CompanyGrant, endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';

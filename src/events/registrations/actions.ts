@@ -21,7 +21,7 @@ import {
   countMailboxRequest,
   recordAddresses,
   revokeLinksWhere,
-  undoImportedRefusals,
+  undoRefusalsOfList,
 } from '#people/writes.ts';
 import { consentWording, subscribedAmong } from '#register/public.ts';
 import { noteSubscriberActive, storeSubscriptionRequest, undoImportedSubscribers } from '#register/writes.ts';
@@ -331,10 +331,11 @@ export function undoChange(sender: Sender, eventId: string, changeId: string, on
       const changed = held.filter((row) => row.changeId === changeId);
       if (changed.length > 0) await forgetChoices(locked.tx, changeId);
       const { territory } = sender.ctx;
-      if (changed.length > 0 && territory) await undoImportedRefusals(locked.tx, territory.id, changeId);
       if (changed.length > 0 && territory) await undoImportedSubscribers(locked.tx, sender.ctx, changeId);
       const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
+      if (changed.length > 0 && territory)
+        await undoRefusalsOfList(locked.tx, sender.ctx, territory.id, changeId);
       await store(
         locked,
         changed.flatMap((row) => (row.earlier ? [{ ...row, ...row.earlier }] : [])),

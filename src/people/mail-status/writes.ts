@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { listedPeople } from '#kit/context/declared-addresses.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
@@ -112,6 +113,25 @@ export async function undoImportedRefusals(
   const { numAffectedRows } = await sql`delete from people.mail_refusal
     where organisation_id = ${organisationId} and import_id::text = ${importId}`.execute(tx);
   return Number(numAffectedRows);
+}
+
+/**
+ * For an import of organisations, members or attendees, once its own records are gone. The refusal of somebody who was listed
+ * since stays: nothing else would keep them out of mailings.
+ */
+export async function undoRefusalsOfList(
+  tx: Tx,
+  ctx: Pick<Ctx, 'data'>,
+  organisationId: string,
+  importId: string,
+): Promise<void> {
+  // An id starts with its time.
+  await sql`update people.mail_refusal set import_id = null
+    where organisation_id = ${organisationId} and import_id::text = ${importId} and address_hash in (
+      select encode(sha256(convert_to(lower(email), 'UTF8')), 'hex') from ${listedPeople(ctx)}
+      where "territoryId" = ${organisationId} and substr(id::text, 15, 1) = '7'
+        and left(id::text, 13) collate "C" > left(${importId}::text, 13))`.execute(tx);
+  await undoImportedRefusals(tx, organisationId, importId);
 }
 
 /** Only for a team's own mail to its contacts and registrants: a sign-in link or an expert's mail must tell it nothing about an address. */

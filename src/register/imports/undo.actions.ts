@@ -9,7 +9,7 @@ import { among, idsReadFirst } from '#kit/db/parameters.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { inBatches, reportProgress } from '#kit/jobs/progress.ts';
-import { undoImportedRefusals } from '#people/writes.ts';
+import { undoRefusalsOfList } from '#people/writes.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { removeDiscardedUploads } from '../core/uploads.writes.ts';
@@ -109,7 +109,7 @@ export async function takeBack(
   await step(shares.decisions, await linksOfImport(tx, held.id), (ids) => endDecisions(tx, ids, held.id, by));
   await revertChange(writer, held.id);
   await undoImportedContacts(tx, held.id, writer);
-  await undoImportedRefusals(tx, held.territoryId, held.id);
+  await undoRefusalsOfList(tx, ctx, held.territoryId, held.id);
   percent += shares.edits;
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);

@@ -19,7 +19,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { recordAddresses, undoImportedRefusals } from '#people/writes.ts';
+import { recordAddresses, undoRefusalsOfList } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
@@ -271,7 +271,7 @@ const announcedAfterUndo = sql`case when paid = (earlier ->> 'paid')::boolean th
 /** Answers the rows put back: those that were changed again since are left as they are. The caller must undo a refusal's writes. */
 export async function revertMemberships(
   tx: Tx,
-  ctx: Pick<Ctx, 'territory'>,
+  ctx: Pick<Ctx, 'territory' | 'data'>,
   changeId: string,
 ): Promise<Result<ReadonlySet<string>, 'ALREADY_MEMBER'>> {
   const changed = sql`${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`;
@@ -279,8 +279,8 @@ export async function revertMemberships(
   if (known.rows.length === 0) return ok(new Set());
   const all = await readMemberships({ db: tx, territory: ctx.territory });
   await forgetChoices(tx, changeId);
-  if (ctx.territory) await undoImportedRefusals(tx, ctx.territory.id, changeId);
   await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
+  if (ctx.territory) await undoRefusalsOfList(tx, ctx, ctx.territory.id, changeId);
   const { rows } = await sql<{
     id: string;
   }>`update register.membership as m set category = earlier ->> 'category',

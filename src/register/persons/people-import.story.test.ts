@@ -15,6 +15,7 @@ import { listFixture } from '../../../test/harness/import-file.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { unsubscribeAddress } from '../../../test/harness/person-steps.ts';
+import { waitAMinute } from '../../../test/harness/publishing-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import {
@@ -320,3 +321,18 @@ onPeople('neither a file nor a backup brings back a removed consent, or somebody
   const restored = (await storedRows(world, table)).map((row) => `${row['email']} ${row['consent_source']}`);
   assert.deepEqual(restored.sort(), [`${at('a')} null`, `${at('c')} import`]);
 });
+
+onPeople(
+  'undoing an import of attendees keeps the refusal of somebody who was listed since',
+  async (world) => {
+    const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
+    const path = `/territoire/evenements/${await publishEvent(team, {})}/import`;
+    const file = `Nom;Email;Newsletter\nAnne Aubel;${at('a')};non\nDavid Roy;${at('d')};non\n`;
+    const done = (await applyPreview(team, await uploadPeople(team, path, file))) ?? assert.fail();
+    waitAMinute(world);
+    await api.done('POST', '/memberships', { year: 2026, name: 'David Roy', email: at('d') });
+    await team.send(done.form(registrationWords.undo));
+    await storedRow(world, 'people.mail_refusal', {});
+    assert.deepEqual(await mailEverybody(world, team, 'Un'), []);
+  },
+);
