@@ -9,6 +9,7 @@ import { decide, openItem, undo as undoDecision } from '../../harness/inbox-step
 import { undo as undoImport } from '../../harness/list-versions.ts';
 import { mergeProfiles, separateProfile } from '../../harness/merge-steps.ts';
 import { acceptAnswer, proposeFigure, sendAnswer } from '../../harness/publishing-steps.ts';
+import { storedRow } from '../../harness/stored.ts';
 import { rowsOf, save, undo as undoCells } from '../../harness/table-steps.ts';
 import { correctValue } from './figures-decisions.ts';
 import { importAsFact, importList, type Life, type Move, teamValues, year } from './figures-life.ts';
@@ -181,7 +182,9 @@ export const writers: Record<string, Move<Undo>> = {
     play: async (life) => {
       const name = `Doublon ${life.next().slice(-2)}`;
       const slug = name.toLowerCase().replace(' ', '-');
-      await save(life.team, [null, { name, kind: 'sme' }]);
+      // Profiles merge only if the same people see them.
+      const { visibility } = await storedRow(life.world, 'register.actor', { slug: 'orvalys' });
+      await save(life.team, [null, { name, kind: 'sme', ...(visibility === 'team' && { visibility }) }]);
       await importAsFact(life, name);
       await mergeProfiles(life.team, ['orvalys', slug], 'Orvalys');
       return () => separateProfile(life.team, slug);
