@@ -40,8 +40,8 @@ export const statementWords = {
     en: (day: string, end: string) => `The audit of ${day} expired on ${end}.`,
   },
   softwareTests: {
-    fr: 'Le logiciel Totem est contrôlé par des tests automatiques, sur des données d’exemple : axe-core et quelques parcours au clavier, dans Chromium. Ces tests ne sont pas un audit, ne portent pas sur les contenus de ce site et n’utilisent aucun lecteur d’écran réel.',
-    en: 'The Totem software has automated tests, on sample data: axe-core and a few keyboard journeys, in Chromium. They are not an audit, do not cover this site’s content and use no real screen reader.',
+    fr: 'Le logiciel Totem est contrôlé par des tests automatiques, sur des données d’exemple : axe-core et quelques parcours au clavier, dans Chromium. Quelques tâches, dont un vote et la rédaction d’une réponse, ont été essayées avec le lecteur d’écran Orca, mais avec aucun autre, ni par une personne aveugle. Ces essais ne sont pas un audit et ne portent pas sur les contenus de ce site.',
+    en: 'The Totem software has automated tests, on sample data: axe-core and a few keyboard journeys, in Chromium. A few tasks, including a vote and writing an answer, were tried with the Orca screen reader, but with no other, and not by a blind person. These tests are not an audit and do not cover this site’s content.',
   },
   audited: {
     fr: (auditor: string, day: string, rate: string, version: string) =>
