@@ -69,6 +69,10 @@ test('a sitting followed on five screens at once', async () => {
   await press(other, 'Voter');
   await other.getByText('Votre vote est enregistré').waitFor();
   await other.locator('.ballot-receipt:focus').waitFor();
+  await press(other, seatWords.change.fr);
+  const receipt = other.locator('body > [aria-live]', { hasText: seatWords.receipt.fr });
+  await Promise.all([receipt.waitFor({ state: 'attached' }), press(other, seatWords.voteAgain.fr)]);
+  await other.locator('.ballot-receipt:focus').waitFor();
   await hall.getByText('1 bulletin reçu sur 64 attendus.').waitFor();
   await member.waitForTimeout(1000);
   assert.equal(await member.getByLabel('Contre').isChecked(), true);

@@ -45,7 +45,7 @@ function receiptId(seat: SeatNow): string {
   return `receipt-${seat.number}`;
 }
 
-/** A receipt takes the focus once its ballot is sent, and its name says what was recorded. As a status, it would be read twice. */
+/** A receipt takes the focus once its ballot is sent, and its name says what was recorded. It is no status, whose lines Orca reads out of order. */
 function receiptAttributes(seat: SeatNow): Readonly<Record<string, string>> {
   const id = receiptId(seat);
   return { id, class: 'ballot-receipt', 'aria-labelledby': `${id}-what ${id}-sense` };

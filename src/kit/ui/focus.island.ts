@@ -116,6 +116,8 @@ function afterPage(): void {
   if (outcome && nextItem && outcome.role !== 'alert') moveToNextItem(nextItem);
   else if (receipt && outcome?.role !== 'alert') {
     moveTo(receipt);
+    // Orca often gives a part that has just appeared its role, without its name.
+    said.push(...[...receipt.querySelectorAll('p')].map((one) => one.textContent.trim()));
     said.push(...partsSaidOnArrival());
   } else if (outcome && (outcome.role === 'alert' || !(staysInPlace || isDeskAct))) {
     outcome.focus();
