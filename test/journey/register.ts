@@ -42,6 +42,8 @@ export async function importActors(journey: Journey): Promise<void> {
     'Type d’organisation par défaut': /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Bretagne',
+    // The file gives regions only, so these rows would be left out.
+    'Ces organisations sont-elles de votre territoire': 'Probablement',
   });
   await untilDone(anna);
   await anna.submit('Importer');

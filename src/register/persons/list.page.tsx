@@ -131,11 +131,12 @@ export function personsPage(registrants: Registrants): ActScreens {
     const importId = url.searchParams.get('import') ?? '';
     const hasPeople = url.searchParams.has('personnes');
     const undoForm = hasPeople ? undoPeopleForm : undoRefusalsForm;
+    const writeNews = { path: newsMailPath(personsPath), label: listWords.writeNews[lang], main: true };
     return page(visit, {
       title: w.title,
       heading: { lead: isOthersOnly(visit) ? w.others : w.lead },
       actions: [
-        { path: newsMailPath(personsPath), label: listWords.writeNews[lang], main: true },
+        ...(visit.site.mail === 'none' ? [] : [writeNews]),
         { path: personPaths.add, label: editWords.add[lang] },
         { path: personPaths.import, label: w.import },
         { path: refusalsImportPath, label: contactWords.importRefusals[lang] },
