@@ -43,7 +43,7 @@ export async function importActors(journey: Journey): Promise<void> {
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Bretagne',
     // The file gives regions only, so these rows would be left out.
-    'Ces organisations sont-elles de votre territoire': 'Probablement',
+    Probablement: true,
   });
   await untilDone(anna);
   await anna.submit('Importer');
