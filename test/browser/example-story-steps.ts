@@ -28,8 +28,8 @@ export async function doneInStory({ page }: Walker, key: ActionKey): Promise<voi
 export const fillStoryForm: Readonly<Record<ActionKey, (who: Walker) => Promise<void>>> = {
   champions: (who) => submit(who, 'result'),
   async dossier(who) {
-    await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.' });
-    await press(who, 'button[value=save]');
+    await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.', ready: true });
+    await press(who, 'button[value=next]');
   },
   async support(who) {
     await who.fills({ name: 'Alex Martin', capacity: 'Direction' });

@@ -265,6 +265,11 @@ test('the story is played from the home page on a phone: in order, out of order 
       await openNextAction(who, key);
       assert.equal(page.url(), seat);
     }
+    await page.locator('[data-story-jump]').click();
+    await page.waitForFunction(() => {
+      const box = document.querySelector(':target')?.getBoundingClientRect();
+      return box && box.height > 0 && box.bottom > 0 && box.top < innerHeight;
+    });
     await fillStoryForm[key](who);
     await doneInStory(who, key);
     const last = await lastEntry(world);

@@ -4,12 +4,14 @@ import { inLang } from '#kit/base/i18n.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
-import { ActionButton, EndLinks, OutcomeLine } from './controls.component.tsx';
+import { ActionButton, DeclinedLine, EndLinks, OutcomeLine } from './controls.component.tsx';
 import { actionWords, storyWords } from './messages.ts';
 import { readProgress } from './progress.queries.ts';
 import {
   actions,
   applicationPath,
+  applicationSlug,
+  formAnchors,
   mandateOf,
   nextAction,
   type Progress,
@@ -30,15 +32,15 @@ export async function storyFrame({ path }: Route, visit: Visit): Promise<SiteFra
   // Without the database the screen fails too, and logs it.
   const progress = await readProgress(visit.ctx).catch(() => null);
   if (!progress) return undefined;
-  return {
-    path: storyPath,
-    bar: isBarShown(visit, progress) ? <Bar visit={visit} progress={progress} /> : null,
-  };
+  if (!isBarShown(visit, progress)) return { path: storyPath, bar: null };
+  const Shown = progress.isStopped ? StoppedBar : Bar;
+  return { path: storyPath, bar: <Shown visit={visit} progress={progress} /> };
 }
 
-/** Once the story is complete, only its last pages have it. */
+/** Once the story is complete, only its last pages have it. Once it is stopped, only the application's do. */
 function isBarShown({ path }: Visit, progress: Progress): boolean {
-  if (!progress.isBegun || progress.isStopped || path === storyPath) return false;
+  if (!progress.isBegun || path === storyPath) return false;
+  if (progress.isStopped) return path.includes(applicationSlug);
   if (nextAction(progress)) return true;
   const { outcome } = progress.states.abroad;
   const last = typeof outcome === 'object' ? outcome?.path : null;
@@ -46,10 +48,23 @@ function isBarShown({ path }: Visit, progress: Progress): boolean {
 }
 
 function isAtForm({ path, viewer }: Visit, { states }: Progress, { key, player }: StoryAction): boolean {
-  const { formPath } = states[key];
-  if (formPath === null || (player && viewer.acting?.id !== mandateOf(player))) return false;
+  const { formPath, isDeclined } = states[key];
+  if (formPath === null || isDeclined || (player && viewer.acting?.id !== mandateOf(player))) return false;
   // The ballot links to the item's texts.
   return path.startsWith(formPath) || path.startsWith(formPath.replace(/\/ma-place$/, '/points/'));
+}
+
+function StoppedBar({ visit }: Props): VNode {
+  const w = inLang(storyWords, visit.lang);
+  return (
+    <aside class="story-bar" aria-label={w.bar}>
+      <p>{w.stopped}</p>
+      <p class="row" data-story-stopped>
+        <a href={visit.href(storyPath)}>{w.startAgain}</a>
+        <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
+      </p>
+    </aside>
+  );
 }
 
 function Bar({ visit, progress }: Props): VNode {
@@ -60,7 +75,8 @@ function Bar({ visit, progress }: Props): VNode {
   const outcome = last && progress.states[last.key].outcome;
   const isAfterForm = !isInstructing && confirmationOf(visit) !== null;
   const isLongForm = isInstructing && (next.key === 'champions' || next.key === 'dossier');
-  const showsOutcome = !isInstructing || next.key === 'filing';
+  const isDeclined = next !== null && progress.states[next.key].isDeclined;
+  const showsOutcome = !isDeclined && (!isInstructing || next.key === 'filing');
   return (
     <aside
       class="story-bar"
@@ -71,8 +87,9 @@ function Bar({ visit, progress }: Props): VNode {
       {showsOutcome && last && outcome && outcome !== 'skipped' && (
         <OutcomeLine visit={visit} action={last.key} outcome={outcome} />
       )}
+      {isDeclined && <DeclinedLine visit={visit} action={next.key} />}
       {!next && <EndLinks visit={visit} />}
-      {next && isInstructing && <Instruction visit={visit} action={next} />}
+      {next && isInstructing && <Instruction visit={visit} progress={progress} action={next} />}
       {next && !isInstructing && (
         <div class="row" data-story-next={next.key}>
           <a href={visit.href(storyPath)}>{w.step(next.step)}</a>
@@ -83,14 +100,29 @@ function Bar({ visit, progress }: Props): VNode {
   );
 }
 
-function Instruction({ visit, action }: { readonly visit: Visit; readonly action: StoryAction }): VNode {
+function Instruction({ visit, progress, action }: Props & { readonly action: StoryAction }): VNode {
   const { lang } = visit;
   const { role, instruction, prepares } = actionWords[action.key];
+  const { formPath, anchor = formAnchors[action.key] } = progress.states[action.key];
+  const page = formPath === null || visit.path.startsWith(formPath) ? '' : visit.href(formPath);
   return (
     <div data-story-form={action.key}>
       <p data-announced>
         <a href={visit.href(storyPath)}>{storyWords.step[lang](action.step)}</a> · {role[lang]}{' '}
-        <strong>{instruction[lang]}</strong>
+        <span class="story-instruction">
+          <strong>{instruction[lang]}</strong>{' '}
+          <a href={`${page}#${anchor}`} data-turbo="false" data-story-jump>
+            {storyWords.toForm[lang]}
+          </a>
+        </span>
+        {action.key === 'support' && (
+          <span class="story-preview">
+            <strong>{storyWords.signPreview[lang]}</strong>{' '}
+            <a href="#preview-title" data-turbo="false">
+              {storyWords.toLetter[lang]}
+            </a>
+          </span>
+        )}
       </p>
       {prepares && (
         <p class="story-prepares">

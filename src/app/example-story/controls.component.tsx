@@ -34,9 +34,10 @@ export function ActionButton({ visit, action, isDone }: Props & { readonly isDon
 /** What an action changed, and the way to it. */
 export function OutcomeLine({ visit, action, outcome }: Props & { readonly outcome: Outcome }): VNode {
   const { reader, path, numbers } = outcome;
-  const text = actionWords[action].outcome(numbers)[visit.lang];
   // The story's own page lists every outcome.
   const announced = visit.path !== storyPath && confirmationOf(visit) !== null ? '' : undefined;
+  const words = actionWords[action];
+  const text = ((outcome.isDeclined && words.declined) || words.outcome(numbers))[visit.lang];
   const needsRole = reader !== undefined && visit.viewer.acting?.id !== mandateOf(reader);
   return (
     <div class="story-outcome" data-story-done={action}>
@@ -52,12 +53,22 @@ export function OutcomeLine({ visit, action, outcome }: Props & { readonly outco
   );
 }
 
+/** What the visitor's refusal did, and what the action's button does next. */
+export function DeclinedLine({ visit, action }: Props): VNode {
+  return <p data-story-declined={action}>{actionWords[action].declined?.[visit.lang]}</p>;
+}
+
 export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {
   const w = inLang(storyWords, visit.lang);
+  const thread = `${applicationPath}/fil`;
   return (
     <p class="row" data-story-end>
       <strong>{w.finished}</strong>
-      <a href={visit.href(`${applicationPath}/fil`)}>{dossierNavWords.thread[visit.lang]}</a>
+      {visit.path !== thread && (
+        <a class="button" href={visit.href(thread)}>
+          {dossierNavWords.thread[visit.lang]}
+        </a>
+      )}
       <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
       <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
     </p>

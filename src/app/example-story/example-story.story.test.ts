@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { createApp } from '#app/app.ts';
 import { closeVote } from '#council/votes/close.actions.ts';
 import { resultWords } from '#council/votes/messages.ts';
@@ -7,8 +8,10 @@ import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { dossierWords } from '#label/core/dossier.messages.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
 import { readDossierContent } from '#label/example/dossier.example.ts';
+import { filingWords } from '#label/filing/messages.ts';
 import { publicCommitments } from '#label/public.ts';
 import { measureNames } from '#network/model/messages.ts';
 import { storySubject } from '#people/public.ts';
@@ -22,6 +25,7 @@ import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from '../example-year/example.ts';
 import { signedBy, viewerOf } from '../example-year/year.ts';
 import { opinionWords, storyWords } from './messages.ts';
+import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { adoptedResolution } from './progress.queries.ts';
 import { type ActionKey, applicationId, applicationPath, applicationSlug, storyPath } from './rules.ts';
 
@@ -44,6 +48,11 @@ async function play(who: Visitor, step: ActionKey, field: string, answers: Answe
   const page = (await who.post(storyPath, { step })).withStatus(200);
   assert.ok(page.root.querySelector(`[data-story-form=${step}]`), page.text);
   return (await submit(who, page, field, answers)).withStatus(200);
+}
+
+function assertWayOn({ root, text }: SeenPage, step: ActionKey): void {
+  assert.ok(root.querySelector(`.story-bar [data-story-declined=${step}]`), text);
+  assert.ok(root.querySelector(`.story-bar [data-story-next=${step}] button`), text);
 }
 
 async function nextOffered(who: Visitor): Promise<string | undefined> {
@@ -115,12 +124,14 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   });
   assert.equal(await nextOffered(who), 'support', 'an answer given outside the story counts');
   await assertOneCount(lead);
+  const letter = await who.post(storyPath, { step: 'support' });
+  assertWayOn(await who.post(`${letter.path}/refus`, { declines: 'yes' }), 'support');
   await who.post(storyPath, { step: 'support' });
   const preview = await play(who, 'support', 'capacity', { name: 'Alex', capacity: 'PDG', step: 'preview' });
   await submit(who, preview, 'step', { step: 'sign' });
   assert.equal(
     (await storedRows(world, 'label.letter_invitation', { candidature_id: applicationId })).length,
-    7,
+    8,
   );
   await rejectElsewhere(world, who);
   assert.equal(await nextOffered(who), 'vote');
@@ -129,7 +140,11 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-form=vote]'));
   await play(who, 'vote', 'choice', { choice: 'for' });
   await play(who, 'filing', 'attests', { attests: 'yes' });
+  const check = await who.get(`${applicationPath}/dossier/verification`);
+  check.shows(filingWords.unchanged.fr(1)).lacks(dossierWords.goFile, dossierWords.checkLead);
   await play(who, 'score', 'score-C1', { 'score-C1': '5', act: 'give' });
+  const sentBack = { answer: 'requires_modification', comment: 'À revoir.' };
+  assertWayOn(await play(who, 'decision', 'answer', sentBack), 'decision');
   (await play(who, 'decision', 'answer', { answer: 'approved' })).shows(opinionWords.synthesis.fr('4,2'));
 }
 
@@ -149,7 +164,11 @@ async function assertEnding(world: World, who: Visitor): Promise<void> {
   const published = await publicCommitments(world.ctx, civilDay(world.ctx.now()));
   assert.equal(published.get(applicationSlug)?.length, 2);
   const resolution = await adoptedResolution(world.ctx);
-  (await who.get(`/conseil/deliberations/${resolution?.slug}`)).shows(resultWords.names.fr);
+  const act = await who.get(`/conseil/deliberations/${resolution?.slug}`);
+  act.shows(resultWords.names.fr);
+  const texts = (selector: string): string[] => act.root.querySelectorAll(selector).map((one) => one.text);
+  assert.deepEqual(texts('.commitment-head .badge'), [threadWords.voted.fr, threadWords.voted.fr]);
+  assert.equal(texts('.commitment-amount small').length, 1);
 }
 
 story('the story is played through the ordinary actions, and changes no real record', async (world) => {
@@ -159,6 +178,9 @@ story('the story is played through the ordinary actions, and changes no real rec
     (await sqlOn<{ seq: bigint }>(world, 'select max(seq) as seq from journal.entry', []))[0] ?? {};
   const who = world.visitor();
   await playToTheLabel(world, who);
+  const order = await who.post(storyPath, { step: 'payment' });
+  const cancelling = await who.get(order.path.replace('/confirmation', '/annulation'));
+  assertWayOn(await submit(who, cancelling, 'act', { act: 'Erreur.' }), 'payment');
   await who.post(storyPath, { step: 'payment' });
   const prepared = await lastEntry(world);
   await who.post(storyPath, { step: 'payment' });
@@ -179,7 +201,7 @@ story('the story is played through the ordinary actions, and changes no real rec
   );
   assert.deepEqual(
     unsigned.map(({ event }) => event),
-    [],
+    ['letter_refusal.recorded'],
   );
   const { territories } = programmeFileShape.parse(await (await who.raw('/programme.json')).json());
   const own = territories.find(({ key }) => key === applicationSlug);
@@ -193,6 +215,37 @@ story('the story is played through the ordinary actions, and changes no real rec
   const outside = new Visitor(createApp({ ...world.parts, demo: false }));
   for (const path of ['/', `${applicationPath}/fil`])
     assert.doesNotMatch((await outside.get(path)).body, /data-story|\/parcours/);
+});
+
+story('the story goes on after the expert stands aside', async (world) => {
+  await loadExampleYear(world.ctx);
+  const who = world.visitor();
+  await play(who, 'champions', 'result');
+  await play(who, 'dossier', 'text', { text: 'Camille Roux' });
+  const preview = await play(who, 'support', 'capacity', { name: 'Alex', capacity: 'PDG', step: 'preview' });
+  await submit(who, preview, 'step', { step: 'sign' });
+  await play(who, 'vote', 'choice', { choice: 'for' });
+  await play(who, 'filing', 'attests', { attests: 'yes' });
+  const review = await who.post(storyPath, { step: 'score' });
+  const assignment = `[name=assignment][value="${review.path.split('/').at(-1)}"]`;
+  const form = (await who.get('/expertise')).root.querySelector(assignment)?.closest('form');
+  const named = form?.querySelector('[name=named]')?.getAttribute('value') ?? assert.fail();
+  (await who.post('/expertise/conflits', { named, reason: 'Un client.' })).withStatus(200);
+  assert.equal(await nextOffered(who), 'decision');
+  (await play(who, 'decision', 'answer', { answer: 'approved' })).shows(opinionWords.unscored.fr);
+  assert.equal(await nextOffered(who), 'payment');
+});
+
+test('the opinion and the decision are true to low scores', () => {
+  const praise = [{ criterion: 'C1', weighs: 'for', text: 'Bien.' }] as const;
+  const weights = (average: number | null, score: number | null): string[] =>
+    decisionReasons({ average, criteria: [{ criterion: 'C1', score }] }, praise, 'fr').map(
+      ({ criterion, weighs }) => `${criterion === 'C1' ? criterion : 'overall'} ${weighs}`,
+    );
+  assert.equal(opinionText(0.8, 'fr'), opinionWords.departs.fr('0,8'));
+  assert.deepEqual(weights(0.8, 0), ['overall for', 'C1 against']);
+  assert.deepEqual(weights(4, 4), ['C1 for']);
+  assert.deepEqual(weights(null, null), ['overall for']);
 });
 
 onPeople('outside demo mode, neither route exists', async (world) => {

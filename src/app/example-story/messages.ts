@@ -16,6 +16,10 @@ export const storyWords = {
   },
   preparing: { fr: 'Préparation…', en: 'Preparing…' },
   see: { fr: 'Voir', en: 'View' },
+  toForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
+  toLetter: { fr: 'Aller à la lettre', en: 'Go to the letter' },
+  signPreview: { fr: 'Relisez la lettre, puis signez.', en: 'Read the letter over, then sign.' },
+  startAgain: { fr: 'Recommencer', en: 'Start again' },
   doneForYou: { fr: 'Fait pour vous :', en: 'Done for you:' },
   willPrepare: { fr: 'Totem se charge du reste :', en: 'Totem does the rest:' },
   afterStep: {
@@ -69,6 +73,8 @@ interface ActionWords {
   readonly prepares: Said | null;
   readonly instruction: Said;
   readonly outcome: (numbers: readonly number[]) => Said;
+  /** What happened when the visitor said no, and how the story goes on. */
+  readonly declined?: Said;
 }
 
 const lead: Said = { fr: 'Vous menez l’équipe de Grenoble.', en: 'You lead Grenoble’s team.' };
@@ -95,12 +101,12 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       en: 'the other answers, in English and then in French.',
     },
     instruction: {
-      fr: `Répondez, puis choisissez « Enregistrer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
-      en: `Answer, then press “Save”. For example: “${suggestedLeader}, who founded two companies.”`,
+      fr: `Répondez, cochez « Cette réponse est prête », puis choisissez « Enregistrer et continuer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
+      en: `Answer, tick “This answer is ready”, then press “Save and continue”. For example: “${suggestedLeader}, who founded two companies.”`,
     },
     outcome: () => ({
-      fr: 'Votre réponse complète le dossier, avant le vote du conseil.',
-      en: 'Your answer completes the application, ahead of the council’s vote.',
+      fr: 'Votre réponse complète le dossier. Les autres questions ont déjà la leur.',
+      en: 'Your answer completes the application. The other questions are already answered.',
     }),
   },
   support: {
@@ -108,13 +114,17 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     role: { fr: 'Vous dirigez Nivosphère, sans compte.', en: 'You run Nivosphère, and have no account.' },
     prepares: { fr: 'l’équipe vous envoie un lien personnel.', en: 'the team sends you a personal link.' },
     instruction: {
-      fr: 'Inventez un nom et une fonction, relisez, puis signez.',
-      en: 'Make up a name and a job title, preview, then sign.',
+      fr: 'Inventez un nom et une fonction, puis relisez la lettre.',
+      en: 'Make up a name and a job title, then preview the letter.',
     },
     outcome: ([count]) => ({
       fr: `Lettres de soutien : ${count}, dont la vôtre.`,
       en: `Letters of support: ${count}, including yours.`,
     }),
+    declined: {
+      fr: 'Vous avez refusé de signer. Pour continuer, l’équipe vous envoie une nouvelle demande.',
+      en: 'You declined to sign. To go on, the team sends you a new request.',
+    },
   },
   vote: {
     button: { fr: 'Voter au conseil', en: 'Vote in the council' },
@@ -163,6 +173,10 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: `Le dossier obtient ${formatNumber(average, 'fr')} sur 5 en moyenne.`,
       en: `The application scores ${formatNumber(average, 'en')} out of 5 on average.`,
     }),
+    declined: {
+      fr: 'Vous ne notez pas le dossier : le comité se prononce sans note.',
+      en: 'You are not scoring the application, so the committee goes on without a score.',
+    },
   },
   decision: {
     button: { fr: 'Attribuer le label', en: 'Grant the label' },
@@ -173,6 +187,10 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     instruction: { fr: 'Signez la décision.', en: 'Sign the decision.' },
     outcome: () => ({ fr: 'Grenoble a le label.', en: 'Grenoble has the label.' }),
+    declined: {
+      fr: 'Vous avez demandé une modification. Pour continuer, la direction du programme vous présente de nouveau la décision.',
+      en: 'You asked for a change. To go on, the office sends you the decision again.',
+    },
   },
   payment: {
     button: { fr: 'Payer la subvention', en: 'Pay the grant' },
@@ -189,14 +207,18 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: `${formatAmount(BigInt(cents), 'fr')} sont payés. Une page publique montre le vote, le label et l’argent.`,
       en: `${formatAmount(BigInt(cents), 'en')} is paid. One public page shows the vote, the label and the money.`,
     }),
+    declined: {
+      fr: 'L’ordre de paiement est annulé. Pour continuer, le fonds en prépare un autre.',
+      en: 'The payment order is cancelled. To go on, the fund prepares another.',
+    },
   },
   abroad: {
     button: { fr: 'Emmener les champions à Tokyo', en: 'Take the champions to Tokyo' },
     role: lead,
     prepares: null,
     instruction: {
-      fr: 'Cochez les champions qui manquent à la délégation, puis ajoutez-les.',
-      en: 'Tick the champions who are not yet in the delegation, then add them.',
+      fr: 'Cochez chaque champion qui manque, puis ajoutez-le à la délégation.',
+      en: 'Tick any champion who is missing, then add them to the delegation.',
     },
     outcome: ([count]) => ({
       fr: `${count} entreprises vont à Tokyo, dont tous vos champions.`,
@@ -212,6 +234,20 @@ export const opinionWords = {
     fr: (score: string) => `Le dossier est noté ${score} sur 5 en moyenne. Le comité propose le label.`,
     en: (score: string) =>
       `The application scores ${score} out of 5 on average. The committee recommends the label.`,
+  },
+  departs: {
+    fr: (score: string) =>
+      `Le dossier n’est noté que ${score} sur 5 en moyenne. Le comité s’écarte de l’avis de l’expert et propose le label, pour que le parcours continue.`,
+    en: (score: string) =>
+      `The application scores only ${score} out of 5 on average. The committee departs from the expert’s view and recommends the label, so that the story can go on.`,
+  },
+  unscored: {
+    fr: 'Aucun expert n’a noté le dossier. Le comité propose le label, pour que le parcours continue.',
+    en: 'No expert scored the application. The committee recommends the label, so that the story can go on.',
+  },
+  lowScore: {
+    fr: (score: string) => `L’expert ne donne que ${score} sur 5.`,
+    en: (score: string) => `The expert gives only ${score} out of 5.`,
   },
   minutes: { fr: 'Procès-verbal fictif', en: 'Fictitious minutes' },
 } as const;

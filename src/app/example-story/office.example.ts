@@ -3,7 +3,6 @@ import { recordMeeting } from '#jury/meetings/actions.ts';
 import { meetingOf } from '#jury/public.ts';
 import { keptScore } from '#jury/reviews/scale.rules.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import { formOf } from '#kit/http/form.ts';
@@ -24,8 +23,9 @@ import { placeDossier } from '#label/jury/sessions.actions.ts';
 import { saveReview } from '#label/scoring/review.actions.ts';
 import type { Review } from '#label/scoring/reviews.queries.ts';
 import { opinionWords } from './messages.ts';
+import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
-import { averageScore, storyReviews } from './progress.queries.ts';
+import { averageScore, isExpertRecused, storyReviews } from './progress.queries.ts';
 import { applicationId, juryMeeting, scoreScale, applicationSlug as slug } from './rules.ts';
 
 const expertId = exampleId('person/expert');
@@ -81,24 +81,25 @@ async function addToMeeting(visit: Visit, heldOn: string, reasons: string): Prom
   const jury = required(await labelSessions.read(ctx, subject, 'fr'), 'NOT_FOUND');
   const before = await meetingOf(ctx, subject);
   const others = before?.items.filter((one) => one.applicationId !== applicationId) ?? [];
+  const withdrawn = (await isExpertRecused(ctx)) ? [expertId] : [];
   const meeting = {
     heldOn,
     present: before?.present ?? [expertId],
     guests: before?.guests ?? '',
     notes: before?.notes ?? '',
-    items: [...others, { applicationId, withdrawn: [], advice: 'favourable', reasons }],
+    items: [...others, { applicationId, withdrawn, advice: 'favourable', reasons }],
   };
   await accepted(recordMeeting(ctx, jury, before?.version ?? 0, submitted(meeting, freshKey(visit))));
 }
 
 async function recordOpinion(visit: Visit): Promise<void> {
   const { ctx, viewer } = await actingAs(visit, 'programme-office');
-  const score = required(averageScore(await storyReviews(ctx)), 'SCORE_MISSING');
+  const score = averageScore(await storyReviews(ctx));
   const { lang } = visit;
   const opinion = {
     heldOn: civilDay(ctx.now()),
     outcome: 'favourable',
-    synthesis: opinionWords.synthesis[lang](formatNumber(score, lang)),
+    synthesis: opinionText(score, lang),
     minutes: opinionWords.minutes[lang],
     attest: 'yes',
   };
@@ -113,7 +114,10 @@ export async function draftDecision(visit: Visit): Promise<null> {
   const { ctx, viewer } = await actingAs(visit, 'programme-office');
   const { draft } = required(await findDecisionFile(ctx, slug), 'NOT_FOUND');
   if (draft?.state === 'in_approval') return null;
-  const { reasons } = await readStoryContent(visit.lang);
+  const { review, reasons: praise } = await readStoryContent(visit.lang);
+  const reviews = await storyReviews(ctx);
+  const criteria = review.map(({ criterion }) => ({ criterion, score: averageScore(reviews, criterion) }));
+  const reasons = decisionReasons({ average: averageScore(reviews), criteria }, praise, visit.lang);
   const text = {
     outcome: 'labelled',
     considerations: '',

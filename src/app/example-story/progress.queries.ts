@@ -13,6 +13,7 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listDeposits } from '#label/candidatures/deposits.queries.ts';
 import { findCandidature } from '#label/candidatures/queries.ts';
+import { readDecisions } from '#label/decisions/queries.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
 import { teamLetters } from '#label/letters/requests/queries.ts';
 import type { CandidatureState } from '#label/model/candidature-states.rules.ts';
@@ -32,6 +33,7 @@ import {
   type Progress,
   rankingId,
   scoreScale,
+  supporterName,
   tradeShowSlug,
 } from './rules.ts';
 
@@ -89,10 +91,7 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
       formPath: `${applicationPath}/depot`,
     },
     score: await scoreState(ctx, examined.includes(state)),
-    decision: {
-      outcome: labelled.includes(state) ? { numbers: [], path: applicationPath } : null,
-      formPath: `/decisions/${applicationSlug}`,
-    },
+    decision: await decisionState(ctx, labelled.includes(state)),
     payment: await paymentState(ctx),
     abroad: await abroadState(ctx, cohort),
   };
@@ -129,10 +128,12 @@ async function dossierState(ctx: Ctx): Promise<ActionState> {
 async function supportState(ctx: Ctx): Promise<ActionState> {
   const letters = await teamLetters(ctx, applicationId);
   const signed = letters.filter(({ state }) => state === 'signed').length;
+  const own = letters.filter(({ structureName }) => structureName === supporterName);
   const everSigned = letters.filter(({ version }) => version > 0).length;
   return {
     outcome: everSigned > firstSupporters ? { numbers: [signed], path: applicationPath } : null,
     formPath: '/lettres/',
+    isDeclined: own.length > 0 && own.every(({ state }) => state === 'declined' || state === 'revoked'),
   };
 }
 
@@ -183,13 +184,24 @@ export async function storyReviews(ctx: Ctx): Promise<Review[]> {
   return all.filter((one) => one.candidatureId === applicationId && one.withdrawnWhy === null);
 }
 
-/** Null until a review with a score is given. */
-export function averageScore(reviews: readonly Review[]): number | null {
+/** Of one criterion, or of all. Null until a review with such a score is given. */
+export function averageScore(reviews: readonly Review[], criterion?: string): number | null {
   const given = reviews.filter(({ state }) => state === 'given');
-  const scores = given.flatMap(({ lines }) => lines.flatMap(({ score }) => score ?? []));
+  const scores = given
+    .flatMap(({ lines }) => lines)
+    .filter((line) => criterion === undefined || line.criterion === criterion)
+    .flatMap(({ score }) => score ?? []);
   if (scores.length === 0) return null;
   const sum = scores.reduce((total, kept) => total + pointsOf(kept, scoreScale), 0);
   return Math.round((10 * sum) / scores.length) / 10;
+}
+
+export async function isExpertRecused(ctx: Ctx): Promise<boolean> {
+  const all = await sessionReviews(ctx, exampleId(`session/${juryMeeting}`));
+  const own = all.filter(
+    (one) => one.candidatureId === applicationId && one.expertId === exampleId('person/expert'),
+  );
+  return own.at(-1)?.withdrawnWhy === 'conflict';
 }
 
 async function scoreState(ctx: Ctx, isExamined: boolean): Promise<ActionState> {
@@ -197,11 +209,22 @@ async function scoreState(ctx: Ctx, isExamined: boolean): Promise<ActionState> {
   const own = reviews.find(({ expertId }) => expertId === exampleId('person/expert'));
   const formPath = own ? `/expertise/${own.assignmentId}` : null;
   const average = averageScore(reviews);
+  if (average === null && (own?.state === 'given' || (await isExpertRecused(ctx))))
+    return { outcome: { numbers: [], path: '/expertise', reader: 'expert', isDeclined: true }, formPath };
   if (average === null) return { outcome: isExamined ? 'skipped' : null, formPath };
   const page = isExamined
     ? ({ path: `/decisions/${applicationSlug}`, reader: 'deciding-authority' } as const)
     : ({ path: formPath ?? '/expertise', reader: 'expert' } as const);
   return { outcome: { numbers: [average], ...page }, formPath };
+}
+
+async function decisionState(ctx: Ctx, isLabelled: boolean): Promise<ActionState> {
+  const draft = (await readDecisions(ctx, [applicationId])).at(-1);
+  return {
+    outcome: isLabelled ? { numbers: [], path: applicationPath } : null,
+    formPath: draft?.state === 'in_approval' ? `/decisions/${applicationSlug}` : null,
+    isDeclined: draft?.state === 'writing' && draft.signatures.at(-1)?.answer === 'requires_modification',
+  };
 }
 
 async function paymentState(ctx: Ctx): Promise<ActionState> {
@@ -211,6 +234,7 @@ async function paymentState(ctx: Ctx): Promise<ActionState> {
   return {
     outcome: paid ? { numbers: [Number(paid.cents)], path: `${applicationPath}/fil` } : null,
     formPath: order ? `/financements/paiements/ordres/${order.id}/confirmation` : null,
+    isDeclined: orders.length > 0 && !order,
   };
 }
 
@@ -220,10 +244,10 @@ async function abroadState(ctx: Ctx, cohort: Cohort): Promise<ActionState> {
   if (!mission) return { outcome: 'skipped', formPath: null };
   const going = delegationOf(mission).map(({ slug }) => slug);
   const path = missionPath(mission);
+  const missing = cohort.members.find(({ slug }) => !going.includes(slug));
   return {
-    outcome: cohort.members.every(({ slug }) => going.includes(slug))
-      ? { numbers: [going.length], path }
-      : null,
+    outcome: missing ? null : { numbers: [going.length], path },
+    ...(missing && { anchor: `f-actor-${missing.slug}` }),
     formPath: `${path}/cohortes/${cohort.slug}`,
   };
 }

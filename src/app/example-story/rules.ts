@@ -45,6 +45,18 @@ export type StoryAction = (typeof actions)[number];
 export type ActionKey = StoryAction['key'];
 export const stepCount = 6;
 
+/** The id of each form's first field or heading. That of `abroad` depends on the champions. */
+export const formAnchors: Readonly<Partial<Record<ActionKey, string>>> = {
+  champions: 'f-titleFr',
+  dossier: 'f-text-frame',
+  support: 'f-name',
+  vote: 'choice-for',
+  filing: 'f-attests',
+  score: 'notes',
+  decision: 'sign',
+  payment: 'f-bankReference',
+};
+
 /** What an action changed. */
 export interface Outcome {
   /** The numbers that its sentence gives. */
@@ -52,6 +64,8 @@ export interface Outcome {
   readonly path: string;
   /** Who may open that page, unless it is public. */
   readonly reader?: Player;
+  /** The visitor chose not to take part, and the story goes on without them. */
+  readonly isDeclined?: boolean;
 }
 
 export interface ActionState {
@@ -59,6 +73,9 @@ export interface ActionState {
   readonly outcome: Outcome | 'skipped' | null;
   /** The page where it is done, or how its address starts. Null until it is prepared. */
   readonly formPath: string | null;
+  readonly anchor?: string;
+  /** The visitor said no, which closed the form. The action's button prepares it again. */
+  readonly isDeclined?: boolean;
 }
 
 export interface Progress {

@@ -4,7 +4,7 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { ActionButton, EndLinks, OutcomeLine } from './controls.component.tsx';
+import { ActionButton, DeclinedLine, EndLinks, OutcomeLine } from './controls.component.tsx';
 import { actionWords, stepTitles, storyWords } from './messages.ts';
 import { readProgress } from './progress.queries.ts';
 import { actions, nextAction, type Progress, type StoryAction } from './rules.ts';
@@ -80,6 +80,7 @@ function ActionLine({ visit, progress, action }: Props & { readonly action: Stor
   }
   return (
     <div class="stack" data-gap="small" data-story-next={action.key}>
+      {progress.states[action.key].isDeclined && <DeclinedLine visit={visit} action={action.key} />}
       <p>{role[lang]}</p>
       {prepares && (
         <p class="story-prepares">

@@ -30,7 +30,7 @@ export function VoteCounts({ visit, counts }: Props): VNode {
             {resultWords[letter][visit.lang]}
           </span>{' '}
           <span class="count-label">
-            {labels[name]} <Mark visit={visit} mark={counts[name].mark} />
+            {labels[name]} <Mark visit={visit} mark={counts[name].mark} of={w.markedCount} />
           </span>
         </li>
       ))}

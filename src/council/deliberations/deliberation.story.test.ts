@@ -38,7 +38,11 @@ story(
     assert.match(text, /Unanimité moins deux abstentions/);
     assert.match(text, /jour non connu, entre le 25 avril 2014 et le 12 novembre 2014/);
     const counts = root.querySelectorAll('.count').map((one) => one.text.replace(/\s+/g, ' ').trim());
-    assert.deepEqual(counts, ['non connu P Pour non établi', '0 C Contre déduit', '2 A Abstentions sourcé']);
+    assert.deepEqual(counts, [
+      'non connu P Pour chiffre non établi',
+      '0 C Contre chiffre déduit',
+      '2 A Abstentions chiffre sourcé',
+    ]);
     assert.match(text, /Fabrice Hugelé, troisième vice-président/);
     // GRE-12: durations are « environ ».
     assert.match(text, /Présentation environ 20 minutes/);

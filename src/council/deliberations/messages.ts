@@ -38,6 +38,8 @@ export const deliberationWords = {
     en: (count: number) => (count === 1 ? `${count} minute` : `${count} minutes`),
   },
   result: { fr: 'Le résultat', en: 'The result' },
+  votedPledge: { fr: 'Voté', en: 'Voted' },
+  markedCount: { fr: 'chiffre', en: 'count' },
   countFor: { fr: 'Pour', en: 'For' },
   countAgainst: { fr: 'Contre', en: 'Against' },
   countAbstain: { fr: 'Abstentions', en: 'Abstentions' },

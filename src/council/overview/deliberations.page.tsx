@@ -111,12 +111,25 @@ function Pledges({
   promises,
 }: Props & { promises: readonly Commitment[] }): VNode | null {
   if (promises.length === 0) return null;
+  const isVoted = ({ resolutionId, now }: Commitment): boolean =>
+    deliberation.outcome === 'adopted' && resolutionId === deliberation.id && now.state === 'pledged';
+  const voted = (
+    <span class="badge" data-tone="info">
+      {deliberationWords.votedPledge[visit.lang]}
+    </span>
+  );
   return (
     <section aria-labelledby="promises">
       <h2 id="promises">{deliberationWords.commitments[visit.lang]}</h2>
       <div class="columns">
         {promises.map((one) => (
-          <CommitmentCard key={one.id} visit={visit} commitment={one} brief />
+          <CommitmentCard
+            key={one.id}
+            visit={visit}
+            commitment={one}
+            badge={isVoted(one) ? voted : undefined}
+            brief
+          />
         ))}
       </div>
       {deliberation.subject?.startsWith('label/candidature/') && (

@@ -146,7 +146,12 @@ function Amount({ visit, commitment, brief }: Props) {
     return <p class="muted">{amountReason ? amountReason[visit.lang] : w.noAmount}</p>;
   }
   if (cents !== null) {
-    return <p class="commitment-amount">{formatAmount(cents, visit.lang)}</p>;
+    return (
+      <p class="commitment-amount">
+        {formatAmount(cents, visit.lang)}
+        {brief && commitment.kind === 'in_kind' && <small> {w.in_kind}</small>}
+      </p>
+    );
   }
   return (
     <>

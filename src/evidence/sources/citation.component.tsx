@@ -7,10 +7,11 @@ import { type Mark as MarkLetter, marks, type Source } from '../core/figure.rule
 import { evidenceWords } from '../core/messages.ts';
 
 /** How well a statement is established, in a word. Its full meaning is shown on hover. */
-export function Mark({ visit, mark }: { visit: Pick<Visit, 'lang'>; mark: MarkLetter }) {
+export function Mark({ visit, mark, of }: { visit: Pick<Visit, 'lang'>; mark: MarkLetter; of?: string }) {
   const meaning = inLang(evidenceWords, visit.lang)[mark];
   return (
     <abbr class="mark" data-mark={mark} title={meaning}>
+      {of && `${of} `}
       {evidenceWords.badges[visit.lang][mark]}
     </abbr>
   );

@@ -65,7 +65,10 @@ export const paymentWords = {
   account: { fr: 'Compte à créditer', en: 'Account to credit' },
   preparedBy: { fr: 'Préparé par', en: 'Prepared by' },
   approvedBy: { fr: 'Approuvé par', en: 'Approved by' },
-  endToEnd: { fr: 'Référence de bout en bout', en: 'Reference sent to the bank (end-to-end ID)' },
+  endToEnd: {
+    fr: 'Référence transmise à la banque (de bout en bout)',
+    en: 'Reference sent to the bank (end-to-end ID)',
+  },
   prepare: { fr: 'Préparer l’ordre', en: 'Prepare the order' },
   prepareLead: {
     fr: 'Les crédits de paiement sont réservés. Une autre personne doit approuver l’ordre avant son envoi.',

@@ -165,7 +165,7 @@ onEmpty(
       url: 'https://armor.example',
       seen_on: '2026-11-20',
     };
-    assert.match((await send(lead, progress, followUpWords.add.fr, kept)).text, /1 Tenu/);
+    assert.match((await send(lead, progress, followUpWords.add.fr, kept)).text, /Tenu 1/);
     assert.doesNotMatch((await lead.get('/mon-espace')).text, /Engagement à tenir/);
     const organisationId = (await findCandidature(world.ctx, file.split('/')[2] ?? ''))?.organisationId ?? '';
     const standings = async (day: string) =>

@@ -11,12 +11,14 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
+import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { oldFigureWords } from './old-figures.messages.ts';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
 import { printWarningWords } from './print-warnings.messages.ts';
+import { unchangedVersion } from './queries.ts';
 import { voteWarnings } from './vote-warnings.component.tsx';
 import { voteWarningWords } from './vote-warnings.messages.ts';
 
@@ -45,17 +47,19 @@ export const showCompleteness: Screen = async (visit) => {
         ? warned[lang]
         : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
+  const unchanged = await unchangedVersion(ctx, candidature);
   return page(visit, {
     title: w.checkTitle,
     ...dossierFrame(lang, candidature),
-    heading: { lead: w.checkLead },
+    heading: { lead: missing.length > 0 ? w.checkLead : null },
     body: (
       <>
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
         <Notice kind={isReady ? 'success' : 'warning'} text={status}>
-          {missing.length === 0 && visit.viewer.acting?.role !== 'territory_writer' && (
+          {unchanged !== null && <p>{filingWords.unchanged[lang](unchanged)}</p>}
+          {missing.length === 0 && unchanged === null && visit.viewer.acting?.role !== 'territory_writer' && (
             <p>
               <a
                 class="button"

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -9,7 +8,7 @@ import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
+import { listDeposits } from '../candidatures/deposits.queries.ts';
 import { toTeamAndOffice } from '../candidatures/mailed.component.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -22,7 +21,7 @@ import { FrozenGovernance } from '../dossier/governance/governance.component.tsx
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
-import { draftFingerprint, frozenFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
+import { draftFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { fileCandidature } from './actions.ts';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
@@ -32,7 +31,7 @@ import { MissingList } from './missing-items.component.tsx';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
-import { filingDoor, readFiling } from './queries.ts';
+import { filingDoor, readFiling, unchangedVersion } from './queries.ts';
 import { SummaryFact } from './territory-and-votes.component.tsx';
 import { voteWarnings } from './vote-warnings.component.tsx';
 
@@ -88,11 +87,7 @@ export const showFiling: Screen = async (visit) => {
   const content = frozenPart(toFreeze);
   const next = mayStillChange(candidature.state) && missing[0];
   const last = deposits.at(-1);
-  const lastContent = last && (await findDeposit(ctx, candidature.id, last.number))?.content;
-  const same =
-    lastContent !== undefined &&
-    frozenFingerprint(lastContent) === draftFingerprint(toFreeze) &&
-    isDeepStrictEqual(lastContent.summary ?? null, toFreeze.summary ?? null);
+  const unchanged = await unchangedVersion(ctx, candidature, toFreeze);
   return page(visit, {
     title: last ? w.again : w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
@@ -100,7 +95,7 @@ export const showFiling: Screen = async (visit) => {
     actions: [
       next && { path: `/candidatures/${slug}${next.path}`, label: dossierWords.resume[lang], main: true },
     ],
-    notice: last && same && { kind: 'info', text: w.unchanged(last.number) },
+    notice: unchanged !== null && { kind: 'info', text: w.unchanged(unchanged) },
     body: (
       <>
         <MissingList visit={visit} slug={slug} missing={missing} />

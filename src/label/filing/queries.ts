@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type CitedFigure,
   type Commitment,
@@ -13,6 +14,7 @@ import { withLateFiling } from '../calls/late-filing.queries.ts';
 import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { territoryNames } from '../candidatures/corrections.queries.ts';
+import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { countedPledges, proposedPledges } from '../commitments/proposed.queries.ts';
@@ -32,6 +34,7 @@ import type {
   DepositVote,
   DraftToFreeze,
 } from '../model/deposit-content.rules.ts';
+import { draftFingerprint, frozenFingerprint } from '../model/deposit-content.rules.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
 import { isDeclared } from '../model/governance.rules.ts';
 import { chosenLabel } from '../model/label-request.rules.ts';
@@ -207,4 +210,20 @@ export async function filingDoor(
       : await renewalDeadline(ctx, candidature.renews);
   if (until !== null && civilDay(at) <= until) return { kind: 'open', until };
   return withLateFiling(ctx, door, { slug, organisationId: candidature.organisationId, at });
+}
+
+/** The number of the last filed version, if filing again would give the same. */
+export async function unchangedVersion(
+  ctx: Ctx,
+  candidature: Candidature,
+  read?: Filing['toFreeze'],
+): Promise<number | null> {
+  const number = await lastDeposit(ctx, candidature.id);
+  const last = number === null ? null : await findDeposit(ctx, candidature.id, number);
+  if (!last) return null;
+  const toFreeze = read ?? (await readFiling(ctx, candidature)).toFreeze;
+  const isSame =
+    frozenFingerprint(last.content) === draftFingerprint(toFreeze) &&
+    isDeepStrictEqual(last.content.summary ?? null, toFreeze.summary ?? null);
+  return isSame ? number : null;
 }

@@ -265,7 +265,7 @@ function Commitments({
       <ul class="row">
         {counts.map(({ standing, count }) => (
           <li key={standing}>
-            {count} <StandingOf visit={visit} standing={standing} />
+            <StandingOf visit={visit} standing={standing} /> {count}
           </li>
         ))}
       </ul>

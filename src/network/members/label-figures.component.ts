@@ -38,7 +38,7 @@ export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Pr
       name: measureNames[total.measure],
       text: inBoth((one) => valueText(total.measure, total.value, one)),
       definition: definitionTexts[total.definition],
-      coverage: inBoth((one) => totalDetail(total, one)),
+      coverage: inBoth((one) => totalDetail(isPartial ? { ...total, of: null } : total, one)),
       asOf: String(total.year ?? total.date ?? readOn),
       readOn,
       source: {

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { sumShort, territoryWords } from '#register/public.ts';
@@ -20,6 +21,10 @@ export const networkWords = {
   coverage: {
     fr: (known: string, of: string) => `connu pour ${known} sur ${of} organisations`,
     en: (known: string, of: string) => `known for ${known} of ${of} organisations`,
+  },
+  knownFor: {
+    fr: (known: number) => `connu pour ${counted(known, 'fr', 'organisation')}`,
+    en: (known: number) => `known for ${counted(known, 'en', 'organisation')}`,
   },
   years: {
     fr: (first: number, last: number) =>
@@ -92,8 +97,9 @@ export function totalDetail({ figureYears, known, of, source }: Total, lang: Lan
   return [
     figureYears && networkWords.years[lang](figureYears.first, figureYears.last),
     known !== null &&
-      of !== null &&
-      networkWords.coverage[lang](formatNumber(known, lang), formatNumber(of, lang)),
+      (of === null
+        ? networkWords.knownFor[lang](known)
+        : networkWords.coverage[lang](formatNumber(known, lang), formatNumber(of, lang))),
     source,
   ]
     .filter(Boolean)

@@ -234,6 +234,7 @@ function creationValues({ numbers: { spans } }: Board, columns: readonly Column[
     (sum, { from, count }) => (from !== null && from < first ? sum + count : sum),
     0,
   );
+  const { unknown } = createdIn(spans, first);
   const line = (label: string, value: number): ChartValue => ({
     label,
     text: formatNumber(value, lang),
@@ -243,6 +244,7 @@ function creationValues({ numbers: { spans } }: Board, columns: readonly Column[
   return [
     ...(earlier > 0 ? [{ ...line(dashboardWords.beforeYear[lang](first), earlier), value: null }] : []),
     ...years.map((year) => line(String(year), createdIn(spans, year).created)),
+    ...(unknown > 0 ? [{ ...line(dashboardWords.undated[lang], unknown), value: null }] : []),
   ];
 }
 

@@ -127,6 +127,7 @@ export const dashboardWords = {
   count: { fr: 'Organisations', en: 'Organisations' },
   share: { fr: 'Part', en: 'Share' },
   creations: { fr: 'Créations par année', en: 'New organisations by year' },
+  undated: { fr: 'Année non connue', en: 'Year not known' },
   beforeYear: { fr: (year: number) => `Avant ${year}`, en: (year: number) => `Before ${year}` },
   incompleteYear: { fr: 'année incomplète', en: 'incomplete year' },
   columnNote: {

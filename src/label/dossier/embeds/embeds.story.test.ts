@@ -93,17 +93,18 @@ story('a block follows public figures in the draft, and is frozen at filing', as
 });
 
 story(
-  'the chart of creations counts every organisation of the candidature’s places that has a founding date',
+  'the chart of creations counts every organisation of the candidature’s places, and those without a founding date apart',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const { root } = await lead.get(`${file}/dossier/blocs/chart-creations`);
-    const total = root
-      .querySelectorAll('.answer-bars strong')
-      .reduce((sum, one) => sum + Number(one.text), 0);
+    const counts = root.querySelectorAll('.answer-bars strong').map((one) => Number(one.text));
+    const undated = counts.pop();
+    const total = counts.reduce((sum, one) => sum + one, 0);
     const actors = await storedRows(world, 'register.actor', { state: 'listed', visibility: 'public' });
     const { communes } = perimeterOf([metropolis]);
     const inside = actors.filter((one) => one.commune_code === null || communes.has(one.commune_code));
     assert.equal(total, inside.filter((one) => one.active_from !== null).length);
+    assert.equal(undated, inside.length - total);
   },
 );
 
