@@ -55,7 +55,11 @@ export function OutcomeLine({ visit, action, outcome }: Props & { readonly outco
 
 /** What the visitor's refusal did, and what the action's button does next. */
 export function DeclinedLine({ visit, action }: Props): VNode {
-  return <p data-story-declined={action}>{actionWords[action].declined?.[visit.lang]}</p>;
+  return (
+    <p data-story-declined={action} data-announced={visit.path === storyPath ? undefined : ''}>
+      {actionWords[action].declined?.[visit.lang]}
+    </p>
+  );
 }
 
 export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {

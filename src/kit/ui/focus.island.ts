@@ -141,7 +141,8 @@ function afterPage(): void {
 
 /** What the focus would pass over, such as a count of results, or an instruction above the heading. */
 function partsSaidOnArrival(): string[] {
-  return [...document.querySelectorAll('[data-announced]')].map((one) => one.textContent);
+  // biome-ignore lint/performance/useDomNodeTextContent: what a style hides is not said.
+  return [...document.querySelectorAll<HTMLElement>('[data-announced]')].map((one) => one.innerText);
 }
 
 /** A confirmation may name the item that opened next, with its heading's id. The focus goes there, and the whole paragraph is said. */
