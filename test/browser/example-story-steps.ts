@@ -34,6 +34,7 @@ export const fillStoryForm: Readonly<Record<ActionKey, (who: Walker) => Promise<
   async support(who) {
     await who.fills({ name: 'Alex Martin', capacity: 'Direction' });
     await press(who, 'button[value=preview]');
+    await who.page.locator('.story-preview').waitFor();
     await press(who, 'button[value=sign]');
   },
   async vote(who) {
