@@ -30,17 +30,20 @@ export interface DraftValues extends TypedMessage {
   readonly closed: string;
   readonly reminder: boolean;
   readonly paymentLink: boolean;
+  /** Also writes to those who got the same subject lately. */
+  readonly repeats: boolean;
   readonly templateTitle: string | null;
   /** The version of the open template that the form showed. */
   readonly templateSeen: string;
 }
 
-interface DraftOptions {
+export interface DraftOptions {
   readonly fields: readonly MergeField[];
   /** A personal link, which a subject must not hold: subjects are shown to the team. */
   readonly link: MergeField | null;
   readonly hasFirstNames: boolean;
   readonly offersReminder: boolean;
+  readonly offersRepeat?: boolean;
   readonly payment?: MergeField | null;
   readonly gaps: readonly Gap[];
   readonly closedNames: readonly string[];
@@ -103,6 +106,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
         .tick(reminderWords.question, { hint: reminderWords.hint })
         .or(false)
         .askedIf(options.offersReminder),
+      repeats: ask.tick(w.repeat, { hint: w.repeatHint }).or(false).askedIf(Boolean(options.offersRepeat)),
       subject: subject(w.subject),
       text: body(w.text, options.hasFirstNames ? `${w.firstNameHint} ${w.textHint}` : w.textHint),
       paymentLink: ask

@@ -4,7 +4,6 @@ import type { MailText } from '#kit/base/mail-text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hiddenField } from '#kit/fields/field-form.ts';
-import type { FormField } from '#kit/fields/form-field.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { loneAddresses, type MailCard, withCardMarks } from '#kit/formats/mail-cards.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
@@ -20,7 +19,7 @@ import {
 import type { Audience, MailedList } from '#kit/lists/routes.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import { addressesOf } from '../core/persons.queries.ts';
-import { type DraftValues, draftFields } from './draft.component.tsx';
+import { type DraftOptions, type DraftValues, draftFields } from './draft.component.tsx';
 import { findPause, type Pause } from './failures.queries.ts';
 import {
   againParameter,
@@ -75,7 +74,7 @@ interface Selected extends Chosen, Pick<MailingRequest, 'reminderChoice'> {
 }
 
 export interface MailingState extends Selected {
-  readonly form: FormField<DraftValues>;
+  readonly options: DraftOptions;
   readonly templates: Templates;
   /** The month's news, if there is any. Its second version is for those who read the other language. */
   readonly news: Omit<Draft, 'missing'> | null;
@@ -246,7 +245,7 @@ export async function readMailing(
   const state = {
     ...chosen,
     obstacle,
-    form: draftFields(options, lang),
+    options,
     templates: await readTemplates(selection, sources.templates),
     news: isBulk && !invitation ? await readNews(visit, sources.news, others) : null,
     invitation,
@@ -254,7 +253,8 @@ export async function readMailing(
     pause: await findPause(ctx),
   };
   const form = await postedForm(visit);
-  const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
+  const read =
+    form && (await readValues(draftFields(options, lang), { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
   const ending =
     link ?? (read.value.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
@@ -267,7 +267,7 @@ export async function readMailing(
   );
   return {
     ...state,
-    form: draftFields({ ...options, gaps: merged.gaps }, lang),
+    options: { ...options, gaps: merged.gaps },
     typed: { values: read.value, merged, cards, ownAddress: await ownAddressOf(visit) },
   };
 }

@@ -42,6 +42,8 @@ export interface MailingRequest {
   readonly reminderChoice: boolean | null;
   /** The same subject was sent lately, and the sender's page did not say so. False if the post lacks that check. */
   readonly repeatsUnseen?: boolean;
+  /** Those who got the same subject lately were left out of `merged`. */
+  readonly skipsRepeats?: boolean;
 }
 
 /** Puts each message in the outbox, and answers how many. */
@@ -64,6 +66,8 @@ export async function sendMailing(
       if (obstacle) return refuse({ field: null, code: obstacle });
       if (values.seen !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
       if (request.repeatsUnseen) return refuse({ field: null, code: 'SENT_LATELY' });
+      if (request.skipsRepeats && mailing.addresses.length === 0)
+        return refuse({ field: 'repeats', code: 'ALL_GOT_IT' });
       if (merged.gaps.length > 0 && merged.missing === null)
         return refuse({
           field: 'missing',

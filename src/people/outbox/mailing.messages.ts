@@ -103,6 +103,15 @@ export const mailingWords = {
     en: (subject: string, when: string, sender: string, count: number) =>
       `“${subject}” was already sent on ${when} by ${sender}, to ${count} of these recipients.`,
   },
+  repeat: {
+    fr: 'Écrire aussi à ceux qui ont déjà reçu un courriel de même objet',
+    en: 'Also write to those who already got an email with this subject',
+  },
+  repeatHint: {
+    fr: 'Sinon, ils sont écartés tant que l’objet reste le même.',
+    en: 'Otherwise they are left out as long as the subject stays the same.',
+  },
+  alreadyGot: { fr: 'a déjà reçu ce courriel', en: 'already got this email' },
   formerColleague: { fr: 'un ancien membre de l’équipe', en: 'a former team member' },
   send: { fr: 'Envoyer', en: 'Send' },
   replyTo: {
@@ -130,8 +139,12 @@ export const mailingRefusals = {
     en: 'The recipients have changed since you opened this page. Nothing was sent: check them, then send again.',
   },
   SENT_LATELY: {
-    fr: 'Un courriel de même objet est déjà parti. Rien n’a été envoyé cette fois\u00a0: envoyez de nouveau si c’est voulu.',
-    en: 'An email with this subject has already gone out. Nothing was sent this time: send again if you mean to.',
+    fr: 'Un courriel de même objet est déjà parti. Rien n’a été envoyé cette fois\u00a0: vérifiez les destinataires, puis envoyez de nouveau.',
+    en: 'An email with this subject has already gone out. Nothing was sent this time: check the recipients, then send again.',
+  },
+  ALL_GOT_IT: {
+    fr: 'Tous les destinataires ont déjà reçu un courriel de même objet. Rien n’est parti\u00a0: cochez cette case pour le leur renvoyer.',
+    en: 'All the recipients already got an email with this subject. Nothing was sent: tick this box to send it to them again.',
   },
   UNKNOWN_FIELD: {
     fr: 'Champ inconnu dans cette liste\u00a0: {text}. Utilisez un des champs de fusion proposés, comme {nom_du_destinataire}, ou retirez les accolades.',

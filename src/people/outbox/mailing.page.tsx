@@ -17,12 +17,13 @@ import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { findRecentMailing, type RecentMailing } from '../waiting-mail/mailings.queries.ts';
-import type { DraftValues } from './draft.component.tsx';
+import { type DraftValues, draftFields } from './draft.component.tsx';
 import { ChosenEvent, EventChoice } from './invitation.component.tsx';
 import { AddressesToCopy } from './mail-notice.component.tsx';
 import { sendMailing, sendTest } from './mailing.actions.ts';
 import { Preview, Recipients } from './mailing.component.tsx';
 import { mailingRefusals, mailingWords, templateWords } from './mailing.messages.ts';
+import { mailingTo, withoutAddresses } from './mailing.rules.ts';
 import { isBulkList, type MailingSources, type MailingState, readMailing } from './mailing-state.page.ts';
 import { typedMessage } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
@@ -39,6 +40,27 @@ import { templateParameter, templateVersion } from './templates.rules.ts';
 interface PageState extends MailingState {
   /** A mailing that some of these recipients got lately under the same subject. */
   readonly recent: RecentMailing | null;
+  readonly skipsRepeats?: boolean;
+}
+
+/** The month's news leaves out those who got it, unless the sender ticks a box. A post without `recentSeen` writes to all. */
+async function withoutRepeats(visit: Visit, state: PageState): Promise<PageState> {
+  const { recent, mailing, typed } = state;
+  if (!recent || !startsFromNews(state)) return state;
+  const offered = { ...state, options: { ...state.options, offersRepeat: true } };
+  const isFromPage = visit.request.method !== 'POST' || (await hiddenField(visit, 'recentSeen')) !== '';
+  if (!isFromPage || (await hiddenField(visit, 'repeats')) !== '') return offered;
+  const got = new Set(recent.addresses);
+  const rows = [...mailing.reached, ...mailing.missed];
+  const { reached, missed, addresses } = mailingTo(
+    withoutAddresses(rows, got, mailingWords.alreadyGot[visit.lang]),
+    new Set(),
+  );
+  const left = { ...offered, skipsRepeats: true, mailing: { ...mailing, reached, missed, addresses } };
+  // A test goes to its author, even if nobody else is left.
+  if (!typed || typed.values.act === 'test') return left;
+  const messages = typed.merged.messages.filter((one) => !got.has(one.recipient.toLowerCase()));
+  return { ...left, typed: { ...typed, merged: { ...typed.merged, messages } } };
 }
 
 async function withRecent(visit: Visit, list: MailedList, state: MailingState): Promise<PageState> {
@@ -47,7 +69,8 @@ async function withRecent(visit: Visit, list: MailedList, state: MailingState): 
   const subjects =
     state.typed?.merged.messages.map((one) => one.subject) ??
     [subject, otherSubject].flatMap((one) => (one ? tidyValue(one) : []));
-  return { ...state, recent: await findRecentMailing(visit.ctx, subjects, state.mailing.addresses) };
+  const recent = await findRecentMailing(visit.ctx, subjects, state.mailing.addresses);
+  return withoutRepeats(visit, { ...state, recent });
 }
 
 function RecentNotice({ lang, recent }: { lang: Lang; recent: RecentMailing }): VNode {
@@ -68,7 +91,7 @@ export function mailingForm(list: MailedList, sources: MailingSources): ActScree
     refusals: mailingRefusals,
     faultFields: { TITLE_TAKEN: 'templateTitle' },
     load: async (visit) => withRecent(visit, list, await readMailing(visit, list, sources)),
-    fields: (_visit: Visit, state: PageState) => state.form,
+    fields: ({ lang }: Visit, state: PageState) => draftFields(state.options, lang),
     page: (visit, state) => mailingPage(visit, state, deletion),
     act: (visit, state, sent) => submit(visit, { list, sources, state }, sent),
     next: (path: string | null, visit) => path ?? Promise.resolve(screens.show(visit)),
@@ -108,6 +131,7 @@ async function submit(
     event,
     reminderChoice: state.reminderChoice,
     repeatsUnseen: recentSeen !== '' && state.recent !== null && recentSeen !== state.recent.key,
+    skipsRepeats: state.skipsRepeats === true,
   };
   if (act === 'test') {
     const tested = await sendTest(visit.ctx, request, ownAddress);

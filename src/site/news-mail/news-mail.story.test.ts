@@ -69,6 +69,17 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   assert.deepEqual(warned.refusals(mailingRefusals), { _form: 'SENT_LATELY' });
   assert.deepEqual(await deliveredMail(world), []);
   (await team.get(newsMailPath('/territoire/personnes'))).shows(mail?.subject ?? '?');
-  await team.send(warned.form(mailingWords.send));
+  const refused = await team.send(warned.form(mailingWords.send));
+  assert.deepEqual(refused.refusals(mailingRefusals), { repeats: 'ALL_GOT_IT' });
+  await team.send(refused.form(mailingWords.send), { repeats: true });
   assert.equal((await deliveredMail(world)).length, 1);
+
+  const again = () => team.get(newsMailPath('/territoire/personnes'));
+  await saveForm(team, '/acteurs/aito/contacts/nouveau', { email: 'bob@exemple.invalid' });
+  await team.send((await again()).form(mailingWords.send));
+  assert.equal((await deliveredMail(world)).length, 1);
+  const { action, fields } = (await again()).form(mailingWords.send);
+  const { recentSeen: _seen, ...older } = fields;
+  await team.post(action, older);
+  assert.equal((await deliveredMail(world)).length, 2);
 });
