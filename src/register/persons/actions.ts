@@ -91,14 +91,19 @@ export async function storePeopleImport(
   await storeImportedSubscribers(tx, ctx, id, people);
 }
 
+export interface UndoneImport {
+  readonly people: number;
+  readonly refusals: number;
+}
+
 /** For an import of people, or of refusals alone. */
 export function undoPeopleImport(
   ctx: Ctx,
   importId: string,
   liftsRefusals: boolean,
-): Promise<Result<unknown, Repeated>> {
+): Promise<Result<UndoneImport, Repeated>> {
   const undone = { event: 'subscribers.import_undone', subject: subscribersSubject };
-  return runAction<{ people: number; refusals: number }, never>(ctx, {
+  return runAction<UndoneImport, never>(ctx, {
     allowed,
     once: null,
     events: ({ people, refusals }) => [...(people > 0 ? [undone] : []), ...(refusals > 0 ? [removed] : [])],

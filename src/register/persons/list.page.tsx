@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -19,7 +20,7 @@ import { closedAmong } from '../core/closure.queries.ts';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { subscribeSettingsWords } from '../subscribers/messages.ts';
 import { subscribeSettingsPath } from '../subscribers/rules.ts';
-import { undoPeopleImport } from './actions.ts';
+import { type UndoneImport, undoPeopleImport } from './actions.ts';
 import { personColumns, personLabel } from './columns.component.tsx';
 import { editWords } from './edit.messages.ts';
 import { personExportNames } from './export-names.rules.ts';
@@ -36,6 +37,18 @@ async function postedImport(visit: Visit): Promise<string> {
   return found(isTeam(visit) ? await hiddenField(visit, 'import') : null);
 }
 
+function undonePath({ people, refusals }: UndoneImport): string {
+  return `${personsPath}?annulation=${people}-${refusals}`;
+}
+
+function UndoneNotice({ visit: { url, lang } }: { visit: Visit }): VNode | null {
+  const counts = /^(\d{1,7})-(\d{1,7})$/.exec(url.searchParams.get('annulation') ?? '');
+  if (!counts) return null;
+  return (
+    <Notice kind="success" text={peopleImportWords.undone[lang](Number(counts[1]), Number(counts[2]))} />
+  );
+}
+
 /** A refusal is the person's own word, so it outlives the import unless the team says that it was misread. */
 export const undoPeopleForm: DeclaredForm<string> = fieldForm({
   load: postedImport,
@@ -50,6 +63,7 @@ export const undoPeopleForm: DeclaredForm<string> = fieldForm({
     button: { label: peopleImportWords.confirmUndo[lang], kind: 'danger' },
   }),
   act: ({ ctx }, id, { values }) => undoPeopleImport(ctx, id, values.liftsRefusals),
+  next: undonePath,
   refusals: {},
   back: () => personsPath,
 });
@@ -149,6 +163,7 @@ export function personsPage(registrants: Registrants): ActScreens {
               <undoForm.Form visit={visit} thing={importId} />
             </Notice>
           )}
+          <UndoneNotice visit={visit} />
           {await listView(visit, list)}
         </>
       ),

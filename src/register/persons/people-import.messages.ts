@@ -60,6 +60,12 @@ export const peopleImportWords = {
     en: 'Only if they were recorded by mistake: these addresses may then get your mailings.',
   },
   confirmUndo: { fr: 'Confirmer l’annulation', en: 'Undo the import' },
+  undone: {
+    fr: (people: number, refusals: number) =>
+      `L’import est annulé. Personnes concernées\u00a0: ${people}. Refus retirés\u00a0: ${refusals}.`,
+    en: (people: number, refusals: number) =>
+      `The import is undone. People affected: ${people}. Refusals removed: ${refusals}.`,
+  },
   earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
   earlierLine: {
     fr: (when: string, count: number) => `${when} : ${counted(count, 'fr', 'personne')}`,
