@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { formatSiren } from '#sirene/public.ts';
+import type { Actor } from '../core/actor.rules.ts';
 import { sourceName } from '../core/source-name.rules.ts';
 import { kinds, layers, nameOf } from '../core/vocabulary.rules.ts';
 import { type ActorField, isDenial, type ValueContent } from '../model/actor-fields.rules.ts';
@@ -13,11 +14,21 @@ import { inclusionText } from '../model/inclusion.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { actorFieldNames } from './fields.messages.ts';
-import { unknownSizeKind } from './unknown-size.rules.ts';
+import { isSizeUnknown, unknownSizeKind } from './unknown-size.rules.ts';
 import { valueWords } from './values.messages.ts';
 import { differentContents, type FieldTold, isDeniedNow, type ToldValue } from './values.queries.ts';
 
 type ValueTableProps = { visit: Visit; told: FieldTold };
+
+/** The `sme` that is stored for a company of unknown size is not what its sources say. */
+export function withoutAssumedSme(actor: Pick<Actor, 'ownKind'>, told: FieldTold): FieldTold {
+  if (told.field !== 'kind' || !isSizeUnknown(actor)) return told;
+  const { code, parent } = unknownSizeKind;
+  return {
+    ...told,
+    values: told.values.map((one) => (one.content === parent ? { ...one, content: code } : one)),
+  };
+}
 
 /** Why the shown value is shown, in a sentence. */
 export function becauseText(told: FieldTold, visit: Visit): string {

@@ -54,6 +54,13 @@ export function totalRaised(facts: FactsWithWords, day?: string): FactTotal {
   return { ...later, euroCents, count: rounds.length, isComplete: later.count === 0 || later.isComplete };
 }
 
+/** Whether `totalRaised` counts the rounds in place of a lower stated total. */
+export function roundsExceedStated(facts: FactsWithWords): boolean {
+  const stated = facts[raisedToDate]?.content;
+  const ofRounds = totalOf(facts.round).euroCents ?? 0n;
+  return stated?.is === 'money' && stated.cents < ofRounds && totalRaised(facts).euroCents === ofRounds;
+}
+
 export interface LatestFigures {
   /** Of the latest year known, however old: `number` people, or a `bracket`, in the year `date`. */
   readonly headcount: CompanyFact | null;

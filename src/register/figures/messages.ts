@@ -2,6 +2,10 @@ import { valueWords } from '../actors/values.messages.ts';
 
 /** What is said of the figures of an actor, and of what the territory counts. */
 export const figureWords = {
+  roundsExceed: {
+    fr: 'Les levées connues dépassent ce montant\u00a0: c’est leur somme qui est comptée.',
+    en: 'The known rounds add up to more, so their sum is what is counted.',
+  },
   short: { fr: 'Chiffres', en: 'Figures' },
   title: { fr: (name: string) => `Chiffres : ${name}`, en: (name: string) => `Figures: ${name}` },
   lead: {

@@ -306,7 +306,7 @@ function FigureDetails({
             <a href={visit.href(`/acteurs/${actor.slug}/faits`)}>{overviewWords.allFacts[lang]}</a>
           </p>
         )}
-        <ProfileFigures visit={visit} slug={actor.slug} told={figures} />
+        <ProfileFigures visit={visit} slug={actor.slug} told={figures} facts={facts} />
       </div>
     </details>
   );

@@ -10,7 +10,7 @@ import { Activity } from '#sirene/parts.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { fieldsInOrder, kindText } from '../actors/display.rules.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
-import { FieldValues } from '../actors/values.component.tsx';
+import { FieldValues, withoutAssumedSme } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
 import type { FieldTold } from '../actors/values.queries.ts';
 import type { Actor, ActorName, ActorRelation } from '../core/actor.rules.ts';
@@ -20,6 +20,8 @@ import { sourceName } from '../core/source-name.rules.ts';
 import { layers } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import { countDifferent } from '../figure-data/agreement.rules.ts';
+import { type FactsWithWords, raisedToDateCode } from '../figure-data/figures.rules.ts';
+import { roundsExceedStated } from '../figure-data/summary.rules.ts';
 import type { FiguresOfIndicator, FiguresOfYear } from '../figures/figures.queries.ts';
 import { figureWords } from '../figures/messages.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
@@ -55,8 +57,9 @@ interface FactsProps {
 export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, unitState }: FactsProps) {
   const { lang } = visit;
   const w = inLang(profileWords, lang);
+  const said = told.map((one) => withoutAssumedSme(actor, one));
   const values = (field: ActorField) => (
-    <FieldValues visit={visit} slug={actor.slug} told={told} field={field} />
+    <FieldValues visit={visit} slug={actor.slug} told={said} field={field} />
   );
   const isDisputed = (field: ActorField): boolean =>
     told.some((one) => one.field === field && one.values.length > (field === 'name' ? 1 : 0));
@@ -244,7 +247,7 @@ type Props = { visit: Visit; slug: string; told: readonly FiguresOfIndicator[] }
 const yearsMax = 5;
 
 /** The figures of an actor on its profile: the last years of each, those that rivals contest said; the rest is one page further. */
-export function ProfileFigures({ visit, slug, told }: Props) {
+export function ProfileFigures({ visit, slug, told, facts }: Props & { facts: FactsWithWords }) {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
   // What was entered only as company facts has its own section.
@@ -267,6 +270,7 @@ export function ProfileFigures({ visit, slug, told }: Props) {
                 </li>
               ))}
             </ul>
+            {indicator.code === raisedToDateCode && roundsExceedStated(facts) && <p>{w.roundsExceed}</p>}
             <small class="muted" lang={untranslated(indicator.definition, lang)}>
               {definitionText(indicator, visit)}
             </small>

@@ -11,7 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
-import { becauseText, contentText, ValueTable } from '../actors/values.component.tsx';
+import { becauseText, contentText, ValueTable, withoutAssumedSme } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
 import { actorValues, differentContents, type FieldTold, holdsDenial } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
@@ -78,7 +78,7 @@ export const showValues: Screen = async (visit) => {
             data-gap="small"
             aria-label={actorFieldNames[one.field][lang]}
           >
-            <ValueTable visit={visit} told={one} />
+            <ValueTable visit={visit} told={withoutAssumedSme(actor, one)} />
             {chooses && one.because !== 'adds_up' && differentContents(one) > 1 && (
               <p>
                 <a href={visit.href(`/acteurs/${slug}/valeurs/${one.field}`)}>
@@ -112,7 +112,8 @@ export const choiceForm: ActScreens = fieldScreens({
   load: async ({ ctx, params: { slug = '', field = '' } }: Visit) => {
     const { actor } = found(await findActor(ctx, slug));
     const all = await actorValues(ctx, slug);
-    return { actor, told: found(all.find((one) => one.field === field && one.because !== 'adds_up')) };
+    const told = found(all.find((one) => one.field === field && one.because !== 'adds_up'));
+    return { actor, told: withoutAssumedSme(actor, told) };
   },
   fields: ({ lang }, { told }) => {
     const labels = told.values.map((one) => [

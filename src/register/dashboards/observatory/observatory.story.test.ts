@@ -19,6 +19,7 @@ import { rowsOf, save, undo } from '../../../../test/harness/table-steps.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { directoryBlock } from '../../data-blocks/blocks.component.ts';
+import { figureWords } from '../../figures/messages.ts';
 import { selectedFigureWords } from '../../table/visibility/figures.messages.ts';
 import { figureNames, observatoryWords } from './messages.ts';
 import { readObservatory } from './queries.ts';
@@ -233,6 +234,9 @@ onPeople('a laboratory and the network add the public totals that companies’ p
   const { action, fields } = selection.form(selectedFigureWords.save);
   (await lead.post(action, { ...fields, visibility: 'confidential', figures: 'funding' })).withStatus(200);
   await expect(90_000_000_00n, 1, [null, 90e8]);
+  assert.ok(!(await visitor.get('/acteurs/orbaline')).body.includes(figureWords.roundsExceed.fr));
+  await api.done('POST', '/facts', { actorId: 'orbaline', type: 'round', date: '2024', amountCents: 80e8 });
+  (await visitor.get('/acteurs/orbaline')).shows(figureWords.roundsExceed);
 });
 
 story('the example’s dossier leads to its companies from public research', async (world) => {

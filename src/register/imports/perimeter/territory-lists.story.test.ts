@@ -122,7 +122,9 @@ onPeople('a size stays unknown until a file gives it, and is not lost afterwards
   await imported(lead, 'kind-company.csv');
   const first = ['academic', company, company, company, company];
   assert.deepEqual(await column(world, 'kind'), first);
-  assert.doesNotMatch((await world.visitor().get('/acteurs/isolvane')).text, /PME/);
+  await imported(lead, 'Nom;Type;Ville\nIsolvane;Entreprise;Grenoble');
+  for (const path of ['/acteurs/isolvane', '/acteurs/isolvane/valeurs'])
+    assert.doesNotMatch((await world.visitor().get(path)).text, /PME/);
   (await world.visitor().get('/acteurs')).shows(smeOrUnknownLabel);
   assert.doesNotMatch((await lead.get('/acteurs/tableau')).text, /PME(?! ou)/);
   const sizes = 'Nom;Qui;Ville\nIsolvane;PME;Grenoble\nJaspirel;Start-up;Meylan';
