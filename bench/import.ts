@@ -80,7 +80,7 @@ async function longImport(say: Say, program: Program, cookie: string, count: num
   for (let round = 0; round < 3; round += 1) exports.push(await exportCompanies(program, cookie, count));
   const steps = `columns ${seconds(columns)}, preview ${seconds(preview)}, writing ${seconds(done)}`;
   say(
-    `import of ${count} ÷ their export: ${(total / median(exports)).toFixed(1)} (target: 10); ${seconds(total)} (${steps}) and ${seconds(median(exports))}`,
+    `import of ${count} ÷ their export: ${(total / median(exports)).toFixed(1)}; ${seconds(total)} (${steps}) and ${seconds(median(exports))}`,
   );
   if (hasVisitor)
     say(

@@ -87,8 +87,8 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
         }
       return times.map(median);
     };
-    for (const [name, first] of startWorks.filter(([one]) => isWanted(one)))
-      say(row(name, await timeStarts(first, slowRounds), 'ms', 1));
+    for (const [name, first, target] of startWorks.filter(([one]) => isWanted(one)))
+      say(row(name, await timeStarts(first, slowRounds), 'ms', target));
     for (const start of sides) running.push({ side: await start(), companies: structuredClone(companies) });
     for (const { side } of running) await untilIdle(side.program);
     // The peak is that of all the work.
@@ -231,9 +231,9 @@ async function readWholeJson({ side, companies }: Checked): Promise<void> {
 }
 
 /** Each is timed from the launch. */
-const startWorks: readonly (readonly [name: string, first: Work])[] = [
-  ['Start, until the first page of data', firstPage],
-  ['First dashboard after a start, launch included', dashboard],
+const startWorks: readonly (readonly [name: string, first: Work, target: number])[] = [
+  ['Start, until the first page of data', firstPage, 1],
+  ['First dashboard after a start, launch included', dashboard, 0.7],
 ];
 
 const works: readonly (readonly [name: string, work: Work, target: number])[] = [
