@@ -12,6 +12,7 @@ import { jobsOf, keptMinutes } from './job-list.ts';
 import { cookiesOf, jobCookieName, jobsPath } from './job-request.ts';
 import { isFile, type KeptAnswer } from './kept-answer.ts';
 import { jobWords } from './messages.ts';
+import { progressHeader } from './progress-header.ts';
 import { progressPage } from './progress-page.tsx';
 
 const cookieSeconds = 4 * 3600;
@@ -52,6 +53,7 @@ export const showJob: Screen = (visit) => {
   const job = jobs.find(id);
   if (!job?.belongsTo(cookiesOf(visit))) return lostPage(visit, 'gone');
   if (job.state === 'running') return jobProgressPage(visit, job);
+  if (visit.request.headers.has(progressHeader)) return new Response(null, { status: 204, headers });
   const { answer } = job;
   // The session may have been closed since. A redirect shows nothing, and may be that of a sign-out.
   const isSamePerson = job.personId === null || job.personId === visit.viewer.personId;

@@ -17,6 +17,7 @@ import { recentSheets } from '../tables/recent-files.ts';
 import { jobsOf } from './job-list.ts';
 import { jobWords, phaseWords } from './messages.ts';
 import { reportProgress } from './progress.ts';
+import { progressHeader } from './progress-header.ts';
 
 const list = 'Nom;Type\nCorolle;PME\nSépale;PME';
 
@@ -149,6 +150,8 @@ onPeople('a long form shows its progress to the team, and its answer to its brow
   await site.ended();
   for (const other of [editor, site.visitor(), await site.enter('territory-lead')])
     (await look(other, path)).withStatus(404).shows(jobWords.goneTitle);
+  assert.equal((await lead.raw(path, { headers: { [progressHeader]: '1' } })).status, 204);
+  assert.equal(site.jobs.all()[0]?.isCollected, false);
   const preview = await lead.get(path);
   assert.equal(preview.path, record);
   await confirmImport(lead, preview);

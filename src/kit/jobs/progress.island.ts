@@ -1,9 +1,12 @@
 // Shows a job's progress in place. Loading the page again each second would take the focus from its reader.
+import { progressHeader } from './progress-header.ts';
 
 const followed = '.progress[data-followed]';
 const pauseMs = 1_000;
 /** The bar moves at each answer, and the sentence less often, so that a screen reader can say something else. */
 const answersPerSentence = 5;
+/** Not 503, which is also how Totem refuses a job. */
+const proxyFailures = [502, 504];
 
 /** A progress page always comes by a full load. */
 export function startProgress(): void {
@@ -24,8 +27,12 @@ async function follow(shown: Element, signal: AbortSignal): Promise<void> {
   for (let count = 1; !signal.aborted; count++) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     // A redirect is left to the reload: the page that it leads to may be given only once.
-    const html = await fetch(location.href, { redirect: 'manual', signal })
-      .then((answer) => (answer.status >= 502 ? null : answer.text()))
+    const html = await fetch(location.href, {
+      redirect: 'manual',
+      signal,
+      headers: { [progressHeader]: '1' },
+    })
+      .then((answer) => (proxyFailures.includes(answer.status) ? null : answer.text()))
       .catch(() => null);
     if (html === null) continue;
     const page = new DOMParser().parseFromString(html, 'text/html');
