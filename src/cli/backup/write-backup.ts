@@ -76,13 +76,13 @@ async function writeOnce(
   const seen = new Set<string>();
   let read: ExpectedFiles | undefined;
   async function* entries(): AsyncGenerator<Entry> {
+    // The store is not asked while the connection is held: on a small host, it is the site's only one.
+    const listed = files.mayBeShared ? new Set<string>(await Readable.from(files.list()).toArray()) : null;
     const foreign = new Set<string>();
-    let listed: string[] | null = null;
     const connection = await source.acquire();
     try {
       await connection.exec(`begin isolation level repeatable read read only; ${portableSettings}`);
       read = await expectedFiles(connection, source.kind, data);
-      if (files.mayBeShared) listed = await Readable.from(files.list()).toArray();
       for (const hash of listed ?? []) if (!read.all.has(hash)) foreign.add(hash);
       for await (const entry of databaseEntries(connection, now(), report)) {
         dropNamed(foreign, entry);
@@ -91,7 +91,10 @@ async function writeOnce(
     } finally {
       await connection.exec('rollback').finally(() => source.release(connection));
     }
-    yield* fileEntries(files, listed?.filter((hash) => !foreign.has(hash)) ?? files.list(), report, seen);
+    const { all } = read;
+    const isOwn = (hash: string): boolean =>
+      !listed || all.has(hash) || (listed.has(hash) && !foreign.has(hash));
+    yield* fileEntries(files, Readable.from(files.list()).filter(isOwn), report, seen);
     if (signingKeys) yield { name: signingKeysName, bytes: Buffer.from(signingKeys) };
   }
   await writeArchive(target, entries());
