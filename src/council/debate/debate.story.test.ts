@@ -265,6 +265,8 @@ story(
     const proclaimed = await play.press('Proclamer le résultat de l’amendement 1');
     assert.match(proclaimed.text, /Amendement 1 au point 2, siège 12 Adopté/);
     assert.match(proclaimed.text, /En pause/, 'the debate on the text waited');
+    const seat = await (await play.member(5)).get(`${play.base}/ma-place`);
+    assert.ok(seat.root.querySelector('[data-announce][data-last-amendment=adopted]'));
     assert.doesNotMatch((await world.visitor().get('/conseil/deliberations')).body, /point-2001/);
     await play.press('Retirer l’amendement 2');
     const follow = await world.visitor().get(play.base);

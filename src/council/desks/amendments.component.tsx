@@ -1,11 +1,11 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { capitalised } from '../core/wording.rules.ts';
 import { categoryOf } from '../law/item-kind.rules.ts';
 import { amendmentStates } from '../model/amendment-state.rules.ts';
-import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import { type ItemNow, lastVote, type SittingNow } from '../model/sitting.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { CallVote } from '../votes/call.component.tsx';
 import { resultWords } from '../votes/messages.ts';
@@ -59,6 +59,21 @@ export function AmendmentText({ item }: Pick<Given, 'item'>) {
     <blockquote class="amendment-text" lang="fr">
       {item.amends.text}
     </blockquote>
+  );
+}
+
+/** Once an amendment's result is proclaimed, the meeting is back on its item, whose page must then give that result. */
+export function LastAmendment({ visit: { lang }, item }: Given): VNode | null {
+  const last = item.amendments
+    .filter((one) => one.state === 'voted')
+    .toSorted((a, b) => Number(a.changedAt) - Number(b.changedAt))
+    .at(-1);
+  const proclamation = last && lastVote(last)?.proclamation;
+  if (item.state !== 'under_discussion' || !last || !proclamation) return null;
+  return (
+    <p data-announce="" data-last-amendment={proclamation.outcome}>
+      {`${last.title[lang]}. ${resultWords.verdict[lang](proclamation.prose[lang])}`}
+    </p>
   );
 }
 

@@ -40,7 +40,7 @@ import { requestBallot } from '../votes/call.actions.ts';
 import { resultWords } from '../votes/messages.ts';
 import { OwnVoices } from '../votes/own-voices.component.tsx';
 import { ItemEnded } from './agenda.component.tsx';
-import { AmendmentText } from './amendments.component.tsx';
+import { AmendmentText, LastAmendment } from './amendments.component.tsx';
 import { numberIn } from './form-reading.page.ts';
 import { hallScene } from './hall-scene.rules.ts';
 import { DeskLinks } from './head.component.tsx';
@@ -88,6 +88,7 @@ export function OwnItem(props: OwnItemProps) {
       </header>
       {notice}
       <AmendmentText item={item} />
+      <LastAmendment visit={visit} item={item} />
       {item.nomination && item.state === 'under_discussion' && (
         <>
           <NominationCandidates visit={visit} sitting={sitting} item={item} />

@@ -87,17 +87,28 @@ const storable = new Plugin({
   },
 });
 
+function afterSelectedBlock({ selection, tr, doc }: EditorState): Transaction | null {
+  if (!(selection instanceof NodeSelection) || selection.node.type !== nodes.embed) return null;
+  const { to } = selection;
+  if (!doc.nodeAt(to)?.eq(paragraphOf())) tr.insert(to, paragraphOf());
+  return tr.setSelection(TextSelection.create(tr.doc, to + 1));
+}
+
 /** An arrow selects a picture or a data block on its way. A letter typed then goes after it, and does not replace it. */
 const typingAfterBlock = new Plugin({
   props: {
     handleTextInput: (view, _from, _to, text) => {
-      const { selection, tr, doc } = view.state;
-      if (!(selection instanceof NodeSelection) || selection.node.type !== nodes.embed) return false;
-      const { to } = selection;
-      if (!doc.nodeAt(to)?.eq(paragraphOf())) tr.insert(to, paragraphOf());
-      tr.setSelection(TextSelection.create(tr.doc, to + 1));
-      view.dispatch(tr.insertText(text).scrollIntoView());
-      return true;
+      const moved = afterSelectedBlock(view.state);
+      if (moved) view.dispatch(moved.insertText(text).scrollIntoView());
+      return moved !== null;
+    },
+    handleDOMEvents: {
+      // A dead key or an input method replaces the selection before any text arrives.
+      compositionstart: (view) => {
+        const moved = afterSelectedBlock(view.state);
+        if (moved) view.dispatch(moved);
+        return false;
+      },
     },
   },
 });
