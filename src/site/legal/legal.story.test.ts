@@ -92,7 +92,10 @@ onPeople(
     await save(administrator, legalPaths.contacts, publisher);
     (await administrator.get('/mentions-legales'))
       .shows(publisher.processorsFr, missingWords.host)
-      .lacks(missingWords.phone, missingWords.director);
+      .lacks(missingWords.phone, missingWords.director, legalWords.editedNotice);
+    await save(administrator, '/site/pages/mentions-legales/en-tete', { titleFr: 'Nos mentions' });
+    (await administrator.get('/mentions-legales')).shows(legalWords.editedNotice);
+    (await world.visitor().get('/mentions-legales')).lacks(legalWords.editedNotice);
 
     await save(administrator, legalPaths.contacts, {
       dpoEmail: 'dpo@armor.example',

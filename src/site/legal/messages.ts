@@ -5,6 +5,10 @@ export const legalWords = {
   save: { fr: 'Enregistrer', en: 'Save' },
   view: { fr: 'Voir la page publique', en: 'View the public page' },
   edit: { fr: 'Modifier cette page', en: 'Edit this page' },
+  editedNotice: {
+    fr: 'Cette page a été modifiée : elle ne reprend plus les coordonnées du site. Vérifiez qu’elle donne le téléphone de l’éditeur, la direction de la publication, l’hébergeur et le stockage (loi 2004-575, article 1-1). Seuls les administrateurs voient ce message.',
+    en: 'This page was edited, so it no longer follows the site’s details. Check that it gives the publisher’s telephone, the publication director, the host and the storage provider (French law 2004-575, article 1-1). Only administrators see this message.',
+  },
   missing: {
     fr: 'Reste à renseigner (visible des administrateurs seulement)',
     en: 'Still to enter (shown to administrators only)',
