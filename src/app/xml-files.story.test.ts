@@ -51,7 +51,14 @@ onPeople('an award’s SEPA and IATI files stay well-formed', async (world) => {
   const stage = new Stage({ ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
   await rehearseCalls(stage);
   const loan = { key: 'loan', by: 1, call: 'premiers-tickets-repetition', instrument: 'loan' } as const;
-  await rehearseProject(stage, { ...loan, title: typed, tranches: [9000], days: -40, until: 'payable' });
+  await rehearseProject(stage, {
+    ...loan,
+    title: typed,
+    tranches: [9000],
+    days: -40,
+    until: 'payable',
+    papers: true,
+  });
   const manager = await world.enter('mandate/fund-manager');
   await press(manager, 'Préparer l’ordre');
   await press(await world.enter('mandate/operator'), 'Approuver l’ordre');
