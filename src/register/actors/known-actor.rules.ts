@@ -94,11 +94,14 @@ export function isListed({ state }: KnownActor): boolean {
   return state === 'listed';
 }
 
-/** Whether this name is one word, and only another name of an organisation that is no company. */
+const acronymLengthMax = 10;
+
+/** Whether this name is one short word, and only another name of an organisation that is no company. */
 export function isAcronymOf(name: string, actor: KnownActor): boolean {
   if (!actor.isNotCompany || name.includes(' ')) return false;
   const key = nameKey(name);
   return (
+    key.length <= acronymLengthMax &&
     actor.names.some((one) => nameKey(one) === key) &&
     !plainWords(actor.name).split(' ').includes(key) &&
     nameKey(actor.name) !== key
