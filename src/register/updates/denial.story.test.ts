@@ -131,8 +131,8 @@ story('of several other names one goes and one comes, each answered apart', asyn
   const values = await lead.get('/acteurs/linksium/valeurs');
   assert.match(values.text, /valeurs sont affichées, sauf celles qui ont été démenties/);
   assert.match(values.text, /GIFT n’est plus affichée/);
-  // Lists go on writing it: they still mean this actor.
-  const checked = await judgeList(lead, 'Nom;Commune\nGIFT;Grenoble\n');
+  // Lists go on writing it: they still mean this actor, unless their row is a company.
+  const checked = await judgeList(lead, 'Nom;Commune;Type\nGIFT;Grenoble;Incubateur\n');
   assert.doesNotMatch(checked.text, /Organisations créées \([1-9]/);
   await undo(lead, done);
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
