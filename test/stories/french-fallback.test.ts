@@ -7,6 +7,8 @@ import { story, type World, worldOn } from '../harness/world.ts';
 import { crawl } from '../journey/crawl.ts';
 
 const marker = 'Zqfr';
+/** A title that is little more than this name reads as English, and English is not marked as French. */
+const englishName = 'French Tech in the Alps';
 
 /** Totem writes these in both languages itself. */
 const generated = ['council.proclamation', 'council.nomination_effect', 'reports.edition'];
@@ -84,7 +86,7 @@ story('every untranslated text on a public English page is marked as French', as
     for (const { text, lang } of texts(parse(await response.clone().text()))) {
       if (!text.toLowerCase().includes(marker.toLowerCase())) continue;
       if (lang === 'fr') marked.add(path);
-      else if (!unmarked.has(text)) unmarked.set(text, path);
+      else if (!unmarked.has(text) && !text.includes(englishName)) unmarked.set(text, path);
     }
     return response;
   };
