@@ -31,6 +31,11 @@ const movedTo: Readonly<Record<string, string>> = {
 /** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
 const corrected: Readonly<Record<string, string>> = { '/territoire/presse 380 300 000 €': '388 600 000 €' };
 
+/** Format 1 did not store the home page's text, so it takes today's example's, whose English was corrected. */
+const reworded: Readonly<Record<string, string>> = {
+  '2431bf4-example unanimity less 2 abstentions': 'unanimous, with 2 abstentions',
+};
+
 /** Its only company employs 731,001 people, which are not local jobs: the directory's total keeps their source and definition. */
 const countedApart: Readonly<Record<string, string>> = {
   '99730aa7-people-1 /territoire/presse': '/acteurs/tableau/effectif',
@@ -127,7 +132,7 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
     const moved = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
     const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
-    const expected = shows.map((one) => corrected[`${path} ${one}`] ?? one);
+    const expected = shows.map((one) => corrected[`${path} ${one}`] ?? reworded[`${label} ${one}`] ?? one);
     const missing = [...expected.filter((one) => !text.includes(one)), ...losses(data, now.data)];
     if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
     else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
