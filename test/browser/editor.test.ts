@@ -198,6 +198,18 @@ test('pasted pictures keep their widths, rows and captions, which the keyboard c
     .getByLabel(w.description)
     .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)));
   assert.equal(new Set(tops).size, 2);
+  // The picture's tools close at the end of a click elsewhere, or the button would move away from the pointer.
+  await editor
+    .locator('.editor-embed img')
+    .evaluateAll((all: HTMLImageElement[]) => Promise.all(all.map((one) => one.decode())));
+  await editor.getByLabel(w.description).nth(4).focus();
+  const height = (): Promise<number> => editor.evaluate((one) => one.scrollHeight);
+  const open = await height();
+  await page.locator('[name=ready]').hover();
+  await page.mouse.down();
+  assert.equal(await height(), open);
+  await page.mouse.up();
+  assert.ok((await height()) < open);
 });
 
 test('the editor follows its field through a save, the next question and the Back button', async () => {

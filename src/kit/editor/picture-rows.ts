@@ -1,7 +1,7 @@
 // Shows pictures at their width, and side by side. The document stays a flat list, as the stored text is.
 import type { Node } from 'prosemirror-model';
-import { Plugin } from 'prosemirror-state';
-import { Decoration, DecorationSet } from 'prosemirror-view';
+import { Plugin, type PluginView } from 'prosemirror-state';
+import { Decoration, DecorationSet, type EditorView } from 'prosemirror-view';
 import { isArranged, pictureRows, placeRow } from '../formats/picture-rows.ts';
 import type { Embed } from '../formats/rich-text.ts';
 import { nodes } from './schema.ts';
@@ -41,6 +41,25 @@ function decorationsOf(doc: Node): Decoration[] {
   });
 }
 
+/** The room for a picture's tools closes when the focus leaves. During a click, that would move the button away from the pointer. */
+function keepRoomDuringClicks(view: EditorView): PluginView {
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  const keep = (): void => {
+    for (const picture of view.dom.querySelectorAll<HTMLElement>('.editor-in-row'))
+      picture.style.marginBlockEnd = getComputedStyle(picture).marginBlockEnd;
+  };
+  const release = (): void => {
+    for (const picture of view.dom.querySelectorAll<HTMLElement>('.editor-embed'))
+      picture.style.marginBlockEnd = '';
+  };
+  addEventListener('mousedown', keep, options);
+  // A drag or an open list ends without `mouseup`.
+  for (const name of ['mouseup', 'dragend', 'keydown']) addEventListener(name, release, options);
+  return { destroy: () => listening.abort() };
+}
+
 export const pictureRowsPlugin = new Plugin({
+  view: keepRoomDuringClicks,
   props: { decorations: ({ doc }) => DecorationSet.create(doc, decorationsOf(doc)) },
 });
