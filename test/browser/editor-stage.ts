@@ -79,7 +79,8 @@ export async function writer(text: string | null, mandate = 'territory-lead'): P
       await page.locator('.saved:not([data-state=unsaved])').waitFor();
     },
     reopen: async () => {
-      await Promise.all([answered(303), page.locator('[data-rich-text] button[value=save]').click()]);
+      // A picture or a block that is still loading would move the button during a click.
+      await Promise.all([answered(303), page.locator('[data-rich-text] button[value=save]').press('Enter')]);
       await open();
     },
   };

@@ -238,6 +238,15 @@ for (const role of exampleRoles)
     assert.deepEqual(complaints.splice(0), []);
   });
 
+/** An announcement is removed after three seconds, which a busy host can miss. Runs in the page. */
+function recordAnnouncements(): string[] {
+  const said: string[] = [];
+  new MutationObserver(() =>
+    said.push(document.querySelector('body > [aria-live]')?.textContent ?? ''),
+  ).observe(document, { subtree: true, childList: true });
+  return said;
+}
+
 test('the story is played from the home page on a phone: in order, out of order and twice', async (t) => {
   t.after(() => closeWindows(browser));
   const who = await street.passerBy({ viewport: { width: 390, height: 844 } });
@@ -250,10 +259,14 @@ test('the story is played from the home page on a phone: in order, out of order 
   for (const [index, { key }] of actions.entries()) {
     const later = actions[index + 1];
     if (later) assert.equal((await post(later.key)).status(), 409, `${later.key} before ${key}`);
+    const said = key === 'dossier' ? await page.evaluateHandle(recordAnnouncements) : null;
     await openNextAction(who, key);
-    if (key === 'dossier') {
-      const instruction = await page.locator('[data-story-form] strong').textContent();
-      await page.locator('body > [aria-live]', { hasText: instruction ?? '' }).waitFor({ state: 'attached' });
+    if (said) {
+      const instruction = (await page.locator('[data-story-form] strong').textContent()) ?? '';
+      await page.waitForFunction(([all, text]) => all.some((one) => one.includes(text)), [
+        said,
+        instruction,
+      ] as const);
     }
     if (key === 'vote') {
       assert.deepEqual(await axeViolations(page), []);

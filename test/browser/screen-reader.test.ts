@@ -116,8 +116,8 @@ test('a job’s progress changes in place; without scripts, the link that stops 
   const page = await browser.newPage();
   for (const one of [plain, page]) await one.context().addCookies([cookie]);
   const address = `${app.url}${jobsPath}/${job.id}`;
-  const markup = await plain.goto(address).then((answer) => answer?.text());
-  assert.match(markup ?? '', /<body[^>]*><noscript><a class="skip" href="[^"]*manuel=1">/);
+  const markup = await (await plain.request.get(address)).text();
+  assert.match(markup, /<body[^>]*><noscript><a class="skip" href="[^"]*manuel=1">/);
   await plain.close();
 
   await page.goto(address);

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 const library = fileURLToPath(import.meta.resolve('@guidepup/virtual-screen-reader/browser.js'));
 /** On the page's own origin, which its content security policy allows. Playwright answers it. */
 const libraryPath = '/assets/virtual-screen-reader.js';
-const patienceMs = 5_000;
+const patienceMs = 20_000;
 
 /** A virtual screen reader. It follows the focus and live regions in the accessibility tree, and is not NVDA or VoiceOver. */
 export interface ScreenReader {
