@@ -6,7 +6,7 @@ import type { Route } from '#kit/http/route.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { ActionButton, DeclinedLine, EndLinks, OutcomeLine } from './controls.component.tsx';
 import { actionWords, storyWords } from './messages.ts';
-import { readProgress } from './progress.queries.ts';
+import { hasStory, isStoryBegun, readProgress } from './progress.queries.ts';
 import {
   actions,
   applicationPath,
@@ -30,16 +30,21 @@ const notPages = /\.|^\/(api|en-direct|logos|integrer)\b/;
 export async function storyFrame({ path }: Route, visit: Visit): Promise<SiteFrame['story']> {
   if (!visit.site.demo || !visit.site.example || notPages.test(path)) return undefined;
   // Without the database the screen fails too, and logs it.
-  const progress = await readProgress(visit.ctx).catch(() => null);
-  if (!progress) return undefined;
-  if (!isBarShown(visit, progress)) return { path: storyPath, bar: null };
+  return frameOf(visit).catch(() => undefined);
+}
+
+async function frameOf(visit: Visit): Promise<SiteFrame['story']> {
+  const { ctx } = visit;
+  if (!(await hasStory(ctx))) return undefined;
+  const progress = (await isStoryBegun(ctx)) ? await readProgress(ctx) : null;
+  if (!progress || !isBarShown(visit, progress)) return { path: storyPath, bar: null };
   const Shown = progress.isStopped ? StoppedBar : Bar;
   return { path: storyPath, bar: <Shown visit={visit} progress={progress} /> };
 }
 
 /** Once the story is complete, only its last pages have it. Once it is stopped, only the application's do. */
 function isBarShown({ path }: Visit, progress: Progress): boolean {
-  if (!progress.isBegun || path === storyPath) return false;
+  if (path === storyPath) return false;
   if (progress.isStopped) return path.includes(applicationSlug);
   if (nextAction(progress)) return true;
   const { outcome } = progress.states.abroad;

@@ -53,10 +53,15 @@ const stopped: readonly CandidatureState[] = [
   'closed',
 ];
 
-const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
+export const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
   dependsOn: ['people/example'],
   load: async (ctx: Ctx) =>
     (await chainedRows(ctx, { subject: storySubject, events: ['example.loaded'] })).length > 0,
+});
+
+const cachedBeginning: (ctx: Ctx) => Promise<boolean> = cached({
+  dependsOn: ['champions'],
+  load: async (ctx: Ctx) => (await hasRanking(ctx)) || (await newCohort(ctx)) !== null,
 });
 
 const cachedProgress: (ctx: Ctx) => Promise<Progress> = cached({
@@ -67,6 +72,11 @@ const cachedProgress: (ctx: Ctx) => Promise<Progress> = cached({
 /** Null for an instance that was not loaded with the story. */
 export async function readProgress(ctx: Ctx): Promise<Progress | null> {
   return (await hasStory(ctx)) ? cachedProgress({ ...ctx, territory: undefined }) : null;
+}
+
+/** Much quicker to read than the progress, which no page but the story's own needs until then. */
+export function isStoryBegun(ctx: Ctx): Promise<boolean> {
+  return cachedBeginning({ ...ctx, territory: undefined });
 }
 
 async function loadProgress(ctx: Ctx): Promise<Progress> {
@@ -95,7 +105,7 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
     payment: await paymentState(ctx),
     abroad: await abroadState(ctx, cohort),
   };
-  return { states, isBegun: cohort !== null || (await hasRanking(ctx)), isStopped: stopped.includes(state) };
+  return { states, isStopped: stopped.includes(state) };
 }
 
 async function hasRanking({ db }: Ctx): Promise<boolean> {

@@ -80,7 +80,6 @@ export interface ActionState {
 
 export interface Progress {
   readonly states: Readonly<Record<ActionKey, ActionState>>;
-  readonly isBegun: boolean;
   /** The application was withdrawn or refused, or its label has ended. */
   readonly isStopped: boolean;
 }
