@@ -101,8 +101,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       en: 'the other answers, in English and then in French.',
     },
     instruction: {
-      fr: `Répondez, cochez « Cette réponse est prête », puis choisissez « Enregistrer et continuer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
-      en: `Answer, tick “This answer is ready”, then press “Save and continue”. For example: “${suggestedLeader}, who founded two companies.”`,
+      fr: `Seule cette question est sans réponse. Répondez, cochez « Cette réponse est prête », puis choisissez « Enregistrer et continuer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
+      en: `Only this question has no answer. Answer it, tick “This answer is ready”, then press “Save and continue”. For example: “${suggestedLeader}, who founded two companies.”`,
     },
     outcome: () => ({
       fr: 'Votre réponse complète le dossier. Les autres questions ont déjà la leur.',
@@ -188,8 +188,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     instruction: { fr: 'Signez la décision.', en: 'Sign the decision.' },
     outcome: () => ({ fr: 'Grenoble a le label.', en: 'Grenoble has the label.' }),
     declined: {
-      fr: 'Vous avez demandé une modification. Pour continuer, la direction du programme vous présente de nouveau la décision.',
-      en: 'You asked for a change. To go on, the office sends you the decision again.',
+      fr: 'Vous avez demandé une modification. Dans l’exemple, personne ne réécrit le projet : pour continuer, la direction du programme vous présente le même.',
+      en: 'You asked for a change. Nobody in the example rewrites the draft: to go on, the office sends you the same one again.',
     },
   },
   payment: {
@@ -217,8 +217,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     role: lead,
     prepares: null,
     instruction: {
-      fr: 'Cochez chaque champion qui manque, puis ajoutez-le à la délégation.',
-      en: 'Tick any champion who is missing, then add them to the delegation.',
+      fr: 'Seuls les champions qui ne sont pas encore dans la délégation sont proposés. Cochez-les, puis ajoutez-les.',
+      en: 'Only champions who are not yet in the delegation are listed. Tick them, then add them.',
     },
     outcome: ([count]) => ({
       fr: `${count} entreprises vont à Tokyo, dont tous vos champions.`,
