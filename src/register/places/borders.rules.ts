@@ -119,7 +119,8 @@ export function fewerPoints(points: readonly Position[], tolerance: number): rea
 
 function distanceTo(point?: Position, from?: Position, to?: Position): number {
   if (!point || !from || !to) return 0;
-  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+  const dx = to[0] - from[0];
+  const dy = to[1] - from[1];
   const long = dx * dx + dy * dy;
   const along = long === 0 ? 0 : ((point[0] - from[0]) * dx + (point[1] - from[1]) * dy) / long;
   const near = Math.min(1, Math.max(0, along));

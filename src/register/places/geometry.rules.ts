@@ -56,7 +56,7 @@ function shrinkAt(lat: number): number {
   return Math.cos((lat * Math.PI) / 180);
 }
 
-/** A linear function of a place: positive on the side of a line that is kept. */
+/** A linear function of a place: positive on the side of a line that is kept. Destructuring the place would slow the first map. */
 type Side = (place: Position) => number;
 
 function clipped(rings: readonly Ring[], sides: readonly Side[]): Ring[] {
@@ -67,11 +67,13 @@ function clipped(rings: readonly Ring[], sides: readonly Side[]): Ring[] {
 function partsOn(side: Side, ring: Ring): Ring[] {
   const outside = ring.findIndex((place) => side(place) <= 0);
   if (outside === -1) return [ring];
+  if (!ring.some((place) => side(place) > 0)) return [];
   // The stretches of the ring on the kept side, each from the line and back to it.
   const stretches: Position[][] = [];
   let from = ring[outside] ?? [0, 0];
   for (const to of [...ring.slice(outside + 1), ...ring.slice(1, outside + 1)]) {
-    const [a, b] = [side(from), side(to)];
+    const a = side(from);
+    const b = side(to);
     if (a <= 0 && b > 0) stretches.push([]);
     const share = a / (a - b);
     if (a > 0 !== b > 0)
@@ -107,10 +109,10 @@ function joinedAlongLine(stretches: readonly Position[][]): Ring[] {
 /** The parts of these rings that lie within the bounds. */
 export function ringsWithin(rings: readonly Ring[], [west, south, east, north]: Bounds): Ring[] {
   const sides: Side[] = [
-    ([lon]) => lon - west,
-    ([lon]) => east - lon,
-    ([, lat]) => lat - south,
-    ([, lat]) => north - lat,
+    (place) => place[0] - west,
+    (place) => east - place[0],
+    (place) => place[1] - south,
+    (place) => north - place[1],
   ];
   return clipped(rings, sides);
 }
@@ -126,8 +128,9 @@ export function landNearest(
   const squared = shrinkAt(town[1]) ** 2;
   const sides = [...others.filter((one) => kilometresBetween(one, town) < 2 * reach), ...limits].map(
     ([lon, lat]) =>
-      ([x, y]: Position): number =>
-        squared * (town[0] - lon) * (x - (town[0] + lon) / 2) + (town[1] - lat) * (y - (town[1] + lat) / 2),
+      (place: Position): number =>
+        squared * (town[0] - lon) * (place[0] - (town[0] + lon) / 2) +
+        (town[1] - lat) * (place[1] - (town[1] + lat) / 2),
   );
   return clipped(land, sides);
 }
