@@ -12,9 +12,12 @@ setFlagsFromString('--no-wasm-code-gc');
 // With a larger budget it optimises only what stays busy.
 setFlagsFromString('--wasm-tiering-budget=200000000');
 
+// Node 20 does the same to JavaScript that runs only at a start. This is four times its budget. Later versions have no such option.
+const major = Number.parseInt(process.versions.node, 10);
+if (major === 20) setFlagsFromString('--interrupt-budget=270000');
+
 // Node 24, unlike 22 and 26, takes 600 MB for some seconds to optimise PostgreSQL's largest function. That is several times
 // what verifying needs, and more than a small host has to spare.
-const major = Number.parseInt(process.versions.node, 10);
 const lacksMemory = major > 22 && major < 26 && !process.env.DATABASE_URL && hostMemory() < 2e9;
 if (lacksMemory || process.argv.includes('verify')) {
   setFlagsFromString('--no-wasm-dynamic-tiering');
