@@ -3,12 +3,18 @@ import { marks } from '../editor/schema.ts';
 import { plainText } from './paragraphs.ts';
 import { type Item, joinOrigins, type PicturesItem, type TextItem } from './reading.ts';
 
-export const captionMax = 300;
+const captionMax = 300;
 const typedCaption = /^(figure|fig\.|photo|illustration|image|carte|schéma|graphique)\s*\d+\s*[:.–—-]/i;
+const tableCaption = /^tab/i;
 
-/** Undefined for a text that would lose something as a picture's label. */
-export function asLabel(items: readonly TextItem[]): string | undefined {
-  const hasLink = items.some(({ lines }) => lines.flat().some((node) => marks.link.isInSet(node.marks)));
+/**
+ * Undefined for a text that would lose something as a picture's label. `isOwn` is for a caption that Totem exported:
+ * it has any length, and Word makes a link of an address that is typed in it.
+ */
+export function asLabel(items: readonly TextItem[], isOwn = false): string | undefined {
+  const links = items.flatMap(({ lines }) =>
+    lines.flat().flatMap((node): string[] => marks.link.isInSet(node.marks)?.attrs['href'] ?? []),
+  );
   const lines = items.flatMap(({ lines, numbered }) =>
     `${numbered?.label ?? ''} ${plainText(lines)}`.split('\n'),
   );
@@ -16,7 +22,9 @@ export function asLabel(items: readonly TextItem[]): string | undefined {
     .map((line) => line.trim())
     .filter(Boolean)
     .reduce((text, line) => text + (text && (/[\p{L}\d)]$/u.test(text) ? ', ' : ' ')) + line, '');
-  return hasLink || label.length > captionMax ? undefined : label;
+  const isWrittenOut = (link: string): boolean => label.includes(link.replace(/^\w+:\/*|\/$/g, ''));
+  const fits = isOwn ? links.every(isWrittenOut) : links.length === 0 && label.length <= captionMax;
+  return fits ? label : undefined;
 }
 
 export function captioned(item: PicturesItem, caption: readonly TextItem[], label: string): PicturesItem {
@@ -29,13 +37,13 @@ function awaitsCaption(item: Item | undefined): item is PicturesItem {
 }
 
 /** Totem gives its own captions their style, so a paragraph that only looks like one is its writer's text. */
-function isExported(item: Item | undefined): boolean {
+export function isExported(item: Item | undefined): boolean {
   return item?.kind === 'pictures' && item.pictures.some(({ name }) => name.startsWith('Totem '));
 }
 
-function captionIn(item: Item | undefined): string | undefined {
+function captionIn(item: Item | undefined, isOwn: boolean): string | undefined {
   if (item?.kind !== 'text' || item.level !== null) return undefined;
-  return item.isCaption || typedCaption.test(plainText(item.lines)) ? asLabel([item]) : undefined;
+  return item.isCaption || typedCaption.test(plainText(item.lines)) ? asLabel([item], isOwn) : undefined;
 }
 
 export function withCaptions(items: readonly Item[]): Item[] {
@@ -43,8 +51,12 @@ export function withCaptions(items: readonly Item[]): Item[] {
   let taken = -1;
   for (const [rank, item] of items.entries()) {
     if (rank === taken) continue;
-    const [above, below, label] = [result.at(-1), items[rank + 1], captionIn(item)];
-    const isOfTable = /^tab/i.test(label ?? '') && (above?.kind === 'table' || below?.kind === 'table');
+    const [above, below] = [result.at(-1), items[rank + 1]];
+    // The description of an exported picture is the caption that it had.
+    const exported = awaitsCaption(above) && isExported(above) ? above.pictures[0]?.label : undefined;
+    const label = captionIn(item, exported !== undefined);
+    const namesTable = tableCaption.test(label ?? '') && !tableCaption.test(exported ?? '');
+    const isOfTable = namesTable && (above?.kind === 'table' || below?.kind === 'table');
     const isOfAbove = above?.kind === 'gap' || (above?.kind === 'pictures' && !above.hasCaption);
     const isOwnText = item.kind === 'text' && !item.isCaption && [above, below].some(isExported);
     if (item.kind !== 'text' || !label || isOfTable || isOwnText) result.push(item);

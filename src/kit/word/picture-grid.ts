@@ -1,5 +1,5 @@
 // A table that only lays out pictures, such as portraits above their names, becomes rows of pictures.
-import { asLabel, captioned } from './captions.ts';
+import { asLabel, captioned, isExported } from './captions.ts';
 import { type Item, joinOrigins, type PicturesItem, type TextItem } from './reading.ts';
 import type { GridCell, GridRow } from './table-grid.ts';
 
@@ -39,6 +39,7 @@ function withNeighbours(
   neighbour: (cell: GridCell, y: number) => GridCell | undefined,
 ): Item[] | undefined {
   const used = new Set<GridCell>();
+  const isOwn = rows.some(({ cells }) => cells.flatMap(picturesIn).some(isExported));
   const items = rows.flatMap(({ cells }, y) => {
     const row = cells.flatMap((cell) => {
       const found = picturesIn(cell);
@@ -47,7 +48,7 @@ function withNeighbours(
       const other = neighbour(cell, y);
       const sources = other && picturesIn(other).length === 0 ? [cell, other] : [cell];
       const texts = sources.flatMap(textsIn);
-      const label = asLabel(texts);
+      const label = asLabel(texts, isOwn);
       if (!label) return found;
       for (const source of sources) used.add(source);
       return captioned(only, texts, label);

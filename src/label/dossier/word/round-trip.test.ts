@@ -156,12 +156,10 @@ function imported(docx: Uint8Array, texts: readonly string[]): Record<string, st
   return Object.fromEntries(proposals.map(({ question, take }) => [question, take.written.text]));
 }
 
-/** The words that are printed once, as the team's own text. A link's address and a long caption are not. */
+/** The words that are printed once, as the team's own text. A link's address is not. */
 function editableWords(texts: readonly string[], xml: string): string[] {
   const parts = texts.flatMap(richParts);
-  const fixed = parts.filter(
-    (part) => 'id' in part && (['', 'gone'].includes(part.id) || part.label.length > 300),
-  );
+  const fixed = parts.filter((part) => 'id' in part && ['', 'gone'].includes(part.id));
   const all = texts.join(' ');
   return (all.match(/w\d{6}/g) ?? []).filter(
     (one) =>
@@ -198,6 +196,33 @@ test('doubled spaces, and a picture that its row makes tiny, come back unchanged
   );
   const texts = ['[Voir\u00a0](https://b.example/)\u00a0!', row.join('\n\n'), '', ''];
   assert.deepEqual(imported(await exported(texts, 'fr'), texts), {});
+});
+
+test('a caption stays a caption, however long, with an address in it, or before a table', async () => {
+  const long = 'très longue légende '.repeat(16).trim();
+  const texts = [
+    `![Port ${long}](image:a1)\n\n![Gare](image:a3--beside)`,
+    `![Usine ${long}](image:a1)`,
+    '![Tableau de bord](image:a1)\n\n|a|b|\n|--|--|\n|1|2|',
+    '',
+  ];
+  const docx = await exported(texts, 'fr');
+  const edits = [
+    ['Gare', 'Quai', 'Quai'],
+    ['Port', 'Quai', 'Quai'],
+    ['Usine', 'Quai', 'Quai'],
+    ['Gare', long, long],
+    [
+      'Gare',
+      '</w:t></w:r><w:fldSimple w:instr="HYPERLINK http://b.example/"><w:r><w:t>b.example</w:t></w:r></w:fldSimple><w:r><w:t>',
+      'b.example',
+    ],
+  ];
+  for (const [one, typedXml, shown] of edits) {
+    const changed = withBody(docx, (xml) => xml.replace(new RegExp(`(<w:t [^>]*>)${one}`), `$1${typedXml}`));
+    const rank = texts.findIndex((text) => text.includes(one));
+    assert.deepEqual(imported(changed, texts), { [questions[rank]]: texts[rank].replace(one, shown) });
+  }
 });
 
 test('the bookmarks that LibreOffice starts twice, or does not end, still place everything', async () => {

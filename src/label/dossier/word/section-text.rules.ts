@@ -1,7 +1,6 @@
 // A section of a Word file in syntax 2.
 import { type Embed, embedSource } from '#kit/formats/rich-text.ts';
-import { readPictureName, wordsHash } from '#kit/pdf/docx-marks.ts';
-import { captionMax } from '#kit/word/captions.ts';
+import { readPictureName } from '#kit/pdf/docx-marks.ts';
 import type { UploadedBlock, UploadedPicture } from '#kit/word/read-child.ts';
 import { wordText } from '#kit/word/word-text.ts';
 import type { KnownEmbeds, Section } from './sections.rules.ts';
@@ -24,11 +23,11 @@ export function headingSource({ level, source }: UploadedBlock): string {
 
 export function sectionText({ heading, content }: Section, pictures: Pictures): string {
   const pieces: (string | UploadedBlock[])[] = [];
-  for (const [rank, one] of content.entries()) {
+  for (const one of content) {
     const last = pieces.at(-1);
     const row = 'id' in one ? [one] : exportedRow(one, pictures);
     if (row) pieces.push(...row.map(embedSource));
-    else if ('id' in one || isLongCaption(content, rank, pictures)) continue;
+    else if ('id' in one) continue;
     else if (one.level !== null) pieces.push(headingSource(one));
     else if (Array.isArray(last)) last.push({ ...one, notes: [] });
     else pieces.push([{ ...one, notes: [] }]);
@@ -56,30 +55,13 @@ function exportedRow(block: UploadedBlock, { idOf, embeds, defaultLabels }: Pict
     const stored = embeds.get(exported?.key ?? '');
     if (!exported || !stored) return [read];
     const isUnlabelled = stored.label === '' && defaultLabels.includes(read.label);
-    const isSameLabel = isUnlabelled || stored.label.length > captionMax;
     return [
       {
         ...read,
-        label: isSameLabel ? stored.label : read.label,
+        label: isUnlabelled ? '' : read.label,
         width: Math.abs(picture.widthMm - exported.widthMm) < 1 ? (stored.width ?? null) : picture.widthMm,
         isBeside: exported.isBeside === rank > 0 ? (stored.isBeside ?? false) : rank > 0,
       },
     ];
-  });
-}
-
-/** The reader leaves a very long caption as text: below its picture, or as a table above its row. */
-function isLongCaption(content: Section['content'], rank: number, pictures: Pictures): boolean {
-  const block = content[rank];
-  if (!block || 'id' in block || block.text.length <= captionMax) return false;
-  const near =
-    block.kind === 'table' ? content.slice(rank + 1, rank + 9) : content.slice(Math.max(0, rank - 1), rank);
-  let labels = '';
-  return near.some((one) => {
-    const row = 'id' in one ? [] : one.pictures;
-    labels += row
-      .map(({ name }) => pictures.embeds.get(readPictureName(name)?.key ?? '')?.label ?? '')
-      .join('');
-    return wordsHash(labels) === wordsHash(block.text);
   });
 }
