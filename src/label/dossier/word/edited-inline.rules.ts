@@ -4,7 +4,7 @@ import { diff3Merge } from 'node-diff3';
 import { readInline } from '#kit/editor/read-text.ts';
 import { marks, splitLines } from '#kit/editor/schema.ts';
 import { writeInline } from '#kit/editor/write-inline.ts';
-import { inlineTokens, isLinkAddress, isWebAddress } from '#kit/formats/markdown.ts';
+import { inlineTokens, isWebAddress } from '#kit/formats/markdown.ts';
 import { inlineRuns } from '#kit/formats/markdown-tree.ts';
 import {
   headerRows,
@@ -13,10 +13,12 @@ import {
   readTable,
   tableSource,
 } from '#kit/formats/rich-table.ts';
-import { cellKeys, type Emphasis, inlineKey } from './units.rules.ts';
+import { cellKeys, type Emphasis, inlineKey, type Unit, unitsOf } from './units.rules.ts';
 
 /** Merging takes a time that grows with the square of the words. */
 const piecesMax = 2_000;
+/** Each place that is tried reads the whole paragraph again. */
+const placesMax = 20;
 
 /** The source that the reader gives for this one, once it went through Word. */
 function asRead(inline: string, emphasis: Emphasis): string {
@@ -35,24 +37,33 @@ const pieces = (source: string): string[] => source.match(/[\p{L}\p{N}]+|[^\p{L}
 
 const lettersOf = (text: string): RegExpExecArray[] => [...text.matchAll(/[\p{L}\p{N}]/gu)];
 
-/** For the usual correction: the stored source, with the edited text from the first letter that changed to the last. */
-function withLettersReplaced(stored: string, edited: string): string | null {
-  const shown = stored.replace(/\]\(((?:\\.|[^\s)\\])*)\)/g, (link, address) =>
-    isLinkAddress(address) ? ' '.repeat(link.length) : link,
-  );
-  const text = inlineRuns(edited)
+function shownText(inline: string): string {
+  return inlineRuns(inline)
     .map((run) => run.text)
     .join('');
-  const [before, after] = [lettersOf(shown), lettersOf(text)];
+}
+
+/**
+ * For the usual correction: the stored source, with the edited text from the first letter that changed to the last.
+ * The source has more letters than it shows, such as a link's address, so those letters may stand at several places.
+ */
+function withLettersReplaced(stored: string, shown: string, text: string): string[] {
+  const [own, before, after] = [lettersOf(stored), lettersOf(shown), lettersOf(text)];
   const start = before.findIndex(([letter], rank) => letter !== after[rank]?.[0]);
   const last = before.findLastIndex(
     ([letter], rank) => letter !== after[rank + after.length - before.length]?.[0],
   );
-  const [from, to] = [before[start], before[last]];
   const [first, end] = [after[start], after[last + after.length - before.length]];
-  if (!from || !to || !first || !end || last < start) return null;
+  if (!first || !end || last < start) return [];
   const replacement = text.slice(first.index, end.index + end[0].length);
-  return stored.slice(0, from.index) + replacement + stored.slice(to.index + to[0].length);
+  const removed = before.slice(start, last + 1);
+  const sources: string[] = [];
+  for (let at = start; at <= start + own.length - before.length && sources.length < placesMax; at += 1) {
+    const [from, to] = [own[at], own[at + last - start]];
+    if (from && to && removed.every(([letter], rank) => letter === own[at + rank]?.[0]))
+      sources.push(stored.slice(0, from.index) + replacement + stored.slice(to.index + to[0].length));
+  }
+  return sources;
 }
 
 /** Keeps what a DOCX does not carry, such as an e-mail link, wherever the edit did not touch it. */
@@ -60,15 +71,22 @@ export function editedInline(stored: string, edited: string, emphasis: Emphasis)
   const key = inlineKey(edited, emphasis);
   if (inlineKey(stored, emphasis) === key) return hasNewLink(stored, edited) ? edited : stored;
   const word = emphasis === 'notBold' ? asRead(edited, emphasis) : edited;
-  const replaced = withLettersReplaced(stored, edited);
-  if (replaced !== null && inlineKey(replaced, emphasis) === key && !hasNewLink(stored, edited))
-    return replaced;
+  const replaced = withLettersReplaced(stored, shownText(stored), shownText(edited)).find(
+    (source) => inlineKey(source, emphasis) === key,
+  );
+  if (replaced !== undefined && !hasNewLink(stored, edited)) return replaced;
   const [own, base, other] = [pieces(stored), pieces(asRead(stored, emphasis)), pieces(word)];
   if (Math.max(own.length, other.length) > piecesMax || base.join('') === stored) return word;
   const merged = diff3Merge(own, base, other, { excludeFalseConflicts: true })
     .flatMap(({ ok = [], conflict }) => conflict?.b ?? ok)
     .join('');
   return inlineKey(merged, emphasis) === key ? merged : word;
+}
+
+/** A caption keeps its spaces and signs, wherever the edit did not touch them. */
+export function editedEmbed(stored: Unit, edited: Unit): string {
+  const replaced = withLettersReplaced(stored.inline, stored.inline, edited.inline);
+  return replaced.find((source) => unitsOf(source)[0]?.content === edited.content) ?? edited.inline;
 }
 
 /** Keys ignore these links, since the export leaves them out. */
@@ -79,8 +97,8 @@ export function hasNewLink(stored: string, edited: string): boolean {
 type Row = readonly RichCell[];
 
 /** The rows and cells that read the same keep their source. */
-export function editedTable(storedSource: string, editedSource: string): string {
-  const [stored, edited] = [readTable(storedSource.split('\n')), readTable(editedSource.split('\n'))];
+export function editedTable(storedSource: string, edited: RichTable): string {
+  const stored = readTable(storedSource.split('\n'));
   const same = withSameCells(stored, edited);
   const [typed, standard] = [storedSource.split('\n'), tableSource(stored).split('\n')];
   const typedAs = new Map(standard.map((line, y) => [line, typed[y]]));
@@ -101,7 +119,7 @@ function spacedAs(typed: string, row: string): string {
 }
 
 function emphasisOf(table: RichTable, y: number): Emphasis {
-  if (table.rows.length === 1 && table.rows[0]?.length === 1) return 'kept';
+  if (table.rows.flat().length === 1) return 'kept';
   return y < (headerRows({ ...table, hasHeader: true }) || 1) ? 'notBold' : 'kept';
 }
 

@@ -1,7 +1,7 @@
 // Applies to a stored text what was changed in its DOCX. Whatever was not changed keeps its source, character for character.
 import { diffArrays } from 'diff';
-import { tableSource } from '#kit/formats/rich-table.ts';
-import { editedInline, editedTable, hasNewLink } from './edited-inline.rules.ts';
+import { readTable } from '#kit/formats/rich-table.ts';
+import { editedEmbed, editedInline, editedTable, hasNewLink } from './edited-inline.rules.ts';
 import { type Unit, unitsOf } from './units.rules.ts';
 
 /** Past this many changed paragraphs, the text is taken as Word has it. */
@@ -73,15 +73,16 @@ function sharesWords(a: Unit, b: Unit): boolean {
 }
 
 function inlineOf({ stored, edited }: Pair): string {
-  if (!stored || (edited.kind === 'embed' && stored.content !== edited.content)) return edited.inline;
+  if (!stored) return edited.inline;
+  if (edited.kind === 'embed' && stored.content !== edited.content) return editedEmbed(stored, edited);
   if (stored.kind === 'box' && edited.kind !== 'paragraph') return edited.inline;
   if (stored.content === edited.content && !hasNewLink(stored.inline, edited.inline)) return stored.inline;
   if (stored.kind === 'box' && edited.kind === 'paragraph')
-    return editedTable(
-      stored.inline,
-      tableSource({ hasHeader: false, rows: [[{ text: edited.inline, colspan: 1, rowspan: 1 }]] }),
-    );
-  if (edited.kind === 'table') return editedTable(stored.inline, edited.inline);
+    return editedTable(stored.inline, {
+      hasHeader: false,
+      rows: [[{ text: edited.inline, colspan: 1, rowspan: 1 }]],
+    });
+  if (edited.kind === 'table') return editedTable(stored.inline, readTable(edited.inline.split('\n')));
   return stored.kind === edited.kind
     ? editedInline(stored.inline, edited.inline, stored.emphasis)
     : edited.inline;

@@ -251,6 +251,18 @@ test('what is added, removed or restyled in Word leaves the source of its neighb
       '| **a** | **b** |\n| --- | --- |\n| 0 | 0 |\n| 1 | 2 |',
       '|a|b|\n|--|--|\n| 0 | 0 |\n|1|2|',
     ],
+    ['![Le  port nord](image:a1)', '![Le port sud](image:a1)', '![Le  port sud](image:a1)'],
+    [
+      '| a|\u034f[**b**](https://b.example/) |',
+      'a|**[c](https://b.example/)**',
+      '| a|\u034f[**c**](https://b.example/) |',
+    ],
+    ['| **a** b |\n| ^^ |', '**a** c', '| **a** c |\n| ^^ |'],
+    [
+      '_a_  [b](https://b.example/b) &  b',
+      '*a* [b](https://b.example/b) & c',
+      '_a_  [b](https://b.example/b) &  c',
+    ],
     ['_a_\n\n![](block:map)\n\n_b_', '*b*\n\n![](block:map)', '_b_\n\n![](block:map)'],
   ];
   for (const [stored, edited, expected] of cases) assert.equal(withWordEdits(stored, edited), expected);
