@@ -8,6 +8,7 @@ import { diffArrays } from 'diff';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { cellLines } from '#kit/editor/html-table.ts';
 import { readBlocks } from '#kit/editor/read-text.ts';
+import { updateNotice } from '#kit/word/fields.ts';
 import type { WordNotice } from '#kit/word/messages.ts';
 import type { WordDocument } from '#kit/word/model.ts';
 import { openPackage } from '#kit/word/package.ts';
@@ -74,6 +75,9 @@ function everywhere(element: Xml | undefined, names: RegExp): Xml[] {
   );
 }
 
+const propertyFields =
+  /^text:(title|subject|description|keywords|user-defined|(initial-)?creator|file-name|editing-cycles|\w+-count)$/;
+
 /** The words that a notice speaks of, as LibreOffice finds them. Its plain text has the `left` ones, and lacks the `placed`. */
 function announced(root: Xml): {
   left: [WordNotice, string[]][];
@@ -93,11 +97,17 @@ function announced(root: Xml): {
   const headings = everywhere(body, /^text:[ph]$/).filter((one) =>
     /^\s*(sommaire|table des matières|(table of )?contents)[\s:]*$/i.test(textIn(one)),
   );
+  const indexed = everywhere(body, /^text:index-body$/).flatMap((one) => everywhere(one, /^text:[ph]$/));
+  // LibreOffice ends some tables of contents before their entries.
+  const entries = everywhere(body, /^text:p$/).filter((one) =>
+    everywhere(one, /^text:a$/).some(({ attributes }) => attributes['href']?.startsWith('#_Toc')),
+  );
   return {
     left: [
-      ['contents', words([...everywhere(body, /^text:index-body$/), ...headings])],
+      ['contents', words([...new Set([...indexed, ...entries, ...headings])])],
       ['hidden', words(hidden)],
-      ['dates', words(everywhere(body, /^text:(date|time)$/))],
+      ['dates', words(everywhere(body, /^text:(\w+-)?(date|time)$/))],
+      ['properties', words(everywhere(body, propertyFields))],
     ],
     placed: [
       ['textBoxes', words(everywhere(body, /^draw:(text-box|custom-shape|rect)$/))],
@@ -113,9 +123,29 @@ function announced(root: Xml): {
 }
 
 /** From the DOCX itself, since LibreOffice's plain text has no equations. */
-function equationSigns(bytes: Uint8Array): string {
-  const texts = descendants(openPackage(bytes).main.root, 'm:t').map(({ text }) => text);
+function equationSigns(docx: Xml): string {
+  const texts = descendants(docx, 'm:t').map(({ text }) => text);
   return wordsOf(texts.join(' ')).join('');
+}
+
+/** What the DOCX saved for the fields that LibreOffice computes again, if a notice speaks of them. */
+function savedResults(docx: Xml, notices: readonly WordNotice[]): string[] {
+  const fields: { code: string; text: string }[] = [];
+  const open: typeof fields = [];
+  for (const element of everywhere(docx, /^w:(fldSimple|fldChar|instrText|t)$/)) {
+    const { name, attributes, text } = element;
+    const field = open.at(-1);
+    if (name === 'w:fldSimple') {
+      const texts = descendants(element, 'w:t').map((one) => one.text);
+      fields.push({ code: attributes['instr'] ?? '', text: texts.join('') });
+    } else if (attributes['fldCharType'] === 'begin') open.push({ code: '', text: '' });
+    else if (attributes['fldCharType'] === 'end') fields.push(...open.splice(-1));
+    else if (field) field[name === 'w:t' ? 'text' : 'code'] += text;
+  }
+  return fields.flatMap(({ code, text }) => {
+    const notice = updateNotice({ code, isInResult: true, hasResult: true, form: undefined });
+    return notice && notices.includes(notice) ? wordsOf(text) : [];
+  });
 }
 
 const moving: readonly WordNotice[] = ['textBoxes', 'footnotes', 'picturesMoved', 'picturesPlaced'];
@@ -125,7 +155,7 @@ function compare(
   document: WordDocument,
   plain: string,
   flat: Xml,
-  signs: string,
+  docx: Xml,
 ): { words: number; told: number; silent: string[] } {
   const isTold = ([notice]: [WordNotice, string[]]): boolean => document.notices.includes(notice);
   const { left, placed, apart, descriptions } = announced(flat);
@@ -133,25 +163,38 @@ function compare(
   const [ours, theirs] = [importedWords(document), wordsOf(plain)];
   const expected = [...theirs, ...wordsIn(placed)];
   const [lost, added] = [without(expected, ours), without(ours, expected)];
+  const [body] = descendants(flat, 'office:text');
   const labels = document.blocks.flatMap(({ pictures }) => pictures.flatMap(({ label }) => wordsOf(label)));
-  // LibreOffice shows today for a date that updates itself.
-  const dates = left.find(([notice]) => notice === 'dates')?.[1] ?? [];
-  const figures =
-    dates.length > 0 && document.notices.includes('dates')
-      ? added.filter((word) => /^\d{1,4}$/.test(word)).slice(0, 3 * dates.length)
-      : [];
+  const saved = savedResults(docx, document.notices);
+  const isRenumbered = document.notices.includes('numbers');
+  const ourNumbers = isRenumbered ? document.blocks.flatMap(({ number }) => wordsOf(number)) : [];
+  const theirNumbers = isRenumbered ? wordsOf(plain.match(/^ +\d+(\.\d+)+/gm)?.join(' ') ?? '') : [];
+  // LibreOffice's plain text has the numbers of hidden, empty items.
+  const bareNumbers = document.notices.includes('hidden') ? plain.match(/^ +\d[\d. ]*$/gm) : null;
+  // An ODT does not hold the numbers that LibreOffice draws before the items of a text box.
+  const boxItems = everywhere(body, /^draw:(text-box|custom-shape)$/).flatMap((box) =>
+    everywhere(box, /^text:list-item$/),
+  );
+  const boxNumbers = boxItems.map((_, rank) => String(rank + 1));
+  const signs = equationSigns(docx);
   const equations = document.notices.includes('equations')
     ? added.filter((word) => [...word].every((sign) => signs.includes(sign)))
     : [];
   const copied = document.notices.includes('picturesMoved') ? labels : [];
   const silent = [
-    ...without(lost, wordsIn(left.filter(isTold))).map((word) => `-${word}`),
-    ...without(added, [...descriptions, ...copied, ...figures, ...equations]).map((word) => `+${word}`),
+    ...without(lost, [
+      ...wordsIn(left.filter(isTold)),
+      ...theirNumbers,
+      ...wordsOf(bareNumbers?.join(' ') ?? ''),
+    ]).map((word) => `-${word}`),
+    ...without(added, [...descriptions, ...copied, ...saved, ...equations, ...ourNumbers, ...boxNumbers]).map(
+      (word) => `+${word}`,
+    ),
     ...[...placed, ...apart]
       .filter((group) => group[1].length > 0 && !isTold(group))
       .map(([notice]) => `(no notice of ${notice})`),
   ];
-  const hasObjects = everywhere(flat, /^draw:object/).length > 0;
+  const hasObjects = everywhere(body, /^draw:object/).length > 0;
   if (hasObjects && !document.notices.some((notice) => notice === 'objects' || notice === 'equations'))
     silent.push('(no notice of objects)');
   const changes = diffArrays(theirs, ours).flatMap(({ removed, value }) => (removed ? value : []));
@@ -214,7 +257,7 @@ export async function benchWordFiles(say: (line: string) => void): Promise<void>
           reading.document,
           plain,
           flatDocument(`${converted}.odt`),
-          equationSigns(bytes),
+          openPackage(bytes).main.root,
         );
         say(
           `| ${name} | ${words} | ${told} | ${[silent.length, ...silent.slice(0, 30)].join(' ')} | ${time} |`,

@@ -105,7 +105,11 @@ function readParagraph(
   runs.read(paragraph);
   const mark = child(paragraph, 'w:pPr', 'w:rPr');
   const isEmpty = content.drawings.length === 0 && content.inline.every((node) => !node.textContent.trim());
-  const isMarkGone = isDeleted(mark, reading) || (runs.lookOf(mark).isHidden && (isEmpty || level === null));
+  const isMarkDeleted = isDeleted(mark, reading);
+  const isMarkGone = isMarkDeleted || (runs.lookOf(mark).isHidden && (isEmpty || level === null));
+  // Word makes a list start at a chosen number by adding hidden, empty items.
+  const isCounted = isEmpty && isMarkGone && !isMarkDeleted;
+  if (isCounted && reading.numbering.next(paragraph, style)?.label) reading.notices.add('hidden');
   const isDropCap = /^(drop|margin)$/.test(
     child(paragraph, 'w:pPr', 'w:framePr')?.attributes['dropCap'] ?? '',
   );

@@ -19,8 +19,18 @@ export const fieldCodeMax = 4000;
 const unseen = /^(XE|TC|TA|RD|SET|ASK|PRIVATE)$/;
 const needsNoResult = /^(ADDIN|ADVANCE|PRINT|NEXT|FORMTEXT|HYPERLINK|)$/;
 
+const dates = /^(TIME|(SAVE|PRINT|CREATE)?DATE)$/;
+const properties =
+  /^(TITLE|SUBJECT|COMMENTS|KEYWORDS|AUTHOR|LASTSAVEDBY|DOCPROPERTY|FILENAME|REVNUM|NUM(PAGES|WORDS|CHARS))$/;
+
 export function kindOf({ code }: Field): string {
   return /^\s*(=|\w*)/.exec(code)?.[1]?.toUpperCase() ?? '';
+}
+
+/** For a field whose saved result may not be the one that a word processor shows on opening. */
+export function updateNotice(field: Field): WordNotice | undefined {
+  if (dates.test(kindOf(field))) return 'dates';
+  return field.hasResult && properties.test(kindOf(field)) ? 'properties' : undefined;
 }
 
 export function hidesText(field: Field): boolean {

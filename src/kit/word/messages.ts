@@ -32,13 +32,17 @@ export const wordNotices = {
     fr: 'Une date que Word met à jour tout seul est reprise telle qu’elle a été enregistrée : vérifiez-la.',
     en: 'A date that Word updates by itself was kept as it was last saved: check it.',
   },
+  properties: {
+    fr: 'Des champs tirés des propriétés du document (titre, auteur…) sont repris tels qu’ils ont été enregistrés : vérifiez-les.',
+    en: 'Fields that show the document’s properties (title, author…) were kept as they were last saved: check them.',
+  },
   symbols: {
     fr: 'Des symboles inconnus sont remplacés par [?].',
     en: 'Unknown symbols were replaced with [?].',
   },
   numbers: {
-    fr: 'Des titres, des listes ou des notes sont numérotés autrement que dans Word : vérifiez les renvois.',
-    en: 'Some headings, lists or notes are numbered differently from Word: check any references to them.',
+    fr: 'Des titres, des listes ou des notes sont peut-être numérotés autrement que dans votre document : vérifiez les renvois.',
+    en: 'Some headings, lists or notes may be numbered differently from your document: check any references to them.',
   },
   equations: {
     fr: 'Les équations sont écrites sur une ligne : relisez-les.',

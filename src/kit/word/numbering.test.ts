@@ -42,6 +42,21 @@ test('a list goes on after a paragraph or in another list of its definition, unt
   assertImport(body, '1. A\n   - a\n\nTexte\n\n2. B\n\n1) C\n2) D', [], { parts: { numbering } });
 });
 
+test('a number that takes its chapter from another list is announced', () => {
+  const levels = [level(0, 'decimal', '%1.', '<w:pStyle w:val="T1"/>'), level(1, 'decimal', '%1.%2')];
+  const parts = { numbering: defined(1, ...levels) + list(2, 1) };
+  const chapters = item('A', 1) + item('B', 1);
+  assertImport(chapters + item('C', 1, 1), '1. A\n2. B\n\n   2.1 C', [], { parts });
+  assertImport(chapters + item('C', 2, 1), '1. A\n2. B\n\n   2.1 C', ['numbers'], { parts });
+});
+
+test('hidden, empty items advance a list, and deleted ones do not', () => {
+  const numbering = defined(1, level(0, 'decimal', '%1.'), level(1, 'decimal', '%1.%2'));
+  const empty = (mark: string): string => paragraph('', `${inList(1)}<w:rPr>${mark}</w:rPr>`);
+  const body = empty('<w:vanish/>').repeat(3) + empty('<w:del/>') + item('A', 1, 1);
+  assertImport(body, '3.1 A', ['trackedChanges', 'hidden'], { parts: { numbering } });
+});
+
 test('a label that a list cannot show stays in the text, in an empty cell too', () => {
   const numbering =
     defined(1, level(0, 'lowerLetter', '%1)')) +

@@ -21,6 +21,8 @@ interface List {
   readonly counts: (number | undefined)[];
   /** Each is used once, by the list's first item of that level. */
   readonly restarts: (number | undefined)[];
+  /** The levels at which it has had an item of its own. */
+  readonly used: Set<number>;
 }
 
 const levelRanks = [0, 1, 2, 3, 4, 5, 6, 7, 8];
@@ -70,7 +72,7 @@ export class Numbering {
     return { depth: rank + 1, ...this.#label(list, level, rank, count(list, rank)) };
   }
 
-  #label({ levels, counts }: List, level: Xml, rank: number, value: number): Omit<Numbered, 'depth'> {
+  #label({ levels, counts, used }: List, level: Xml, rank: number, value: number): Omit<Numbered, 'depth'> {
     const pattern = (valueAt(level, 'w:lvlText') ?? '').slice(0, labelMax);
     if (formatOf(level) === 'bullet') {
       const sign = drawnText(pattern, fontOf(child(level, 'w:rPr', 'w:rFonts'))).text.trim();
@@ -82,7 +84,9 @@ export class Numbering {
       const [at, format] = [Number(digit) - 1, formatOf(levels[Number(digit) - 1])];
       const number = counts[at] ?? startOf(levels[at]);
       const text = formatNumber(number, isLegal && format !== 'decimalZero' ? 'decimal' : format);
-      if (text === undefined) this.#notices.add('numbers');
+      // LibreOffice does not take a chapter's number from another list, as Word does.
+      const isBorrowed = !used.has(at) && number !== startOf(levels[at]) && child(levels[at], 'w:pStyle');
+      if (text === undefined || isBorrowed) this.#notices.add('numbers');
       return text ?? String(number);
     });
     const isPlain = pattern.trim() === `%${rank + 1}.` && label.trim() === `${value}.` && value >= 0;
@@ -102,6 +106,7 @@ export class Numbering {
       levels: levelRanks.map((rank) => child(overrides.get(`${rank}`), 'w:lvl') ?? defined.get(`${rank}`)),
       restarts: levelRanks.map((rank) => integer(valueAt(overrides.get(`${rank}`), 'w:startOverride'))),
       counts: this.#counts.get(definition) ?? [],
+      used: new Set(),
     };
     this.#counts.set(definition, list.counts);
     this.#lists.set(id, list);
@@ -109,10 +114,11 @@ export class Numbering {
   }
 }
 
-function count({ levels, counts, restarts }: List, rank: number): number {
+function count({ levels, counts, restarts, used }: List, rank: number): number {
   const value = restarts[rank] ?? (counts[rank] ?? startOf(levels[rank]) - 1) + 1;
   restarts[rank] = undefined;
   counts[rank] = value;
+  used.add(rank);
   for (const other of levelRanks) {
     if (other < rank) counts[other] ??= startOf(levels[other]);
     const restartsAfter = integer(valueAt(levels[other], 'w:lvlRestart')) ?? other;

@@ -40,10 +40,11 @@ test('paths and automatic descriptions are no caption', () => {
     'C:\\Users\\anne\\plan',
     'Plan&#10;Description générée automatiquement',
     'Image 3',
+    'Résultat d’images pour port',
     'logo.png',
     'https://example.org/a',
   ];
-  assert.deepEqual([...dropped, 'Description : Le plan'].map(labelOf), ['', '', '', '', '', 'Le plan']);
+  assert.deepEqual([...dropped, 'Description : Le plan'].map(labelOf), ['', '', '', '', '', '', 'Le plan']);
 });
 
 test('a description that becomes a caption is announced', () => {

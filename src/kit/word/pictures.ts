@@ -45,7 +45,7 @@ const notWrittenByAPerson = [
   /générée? automatiquement|généré par l.IA|automatically generated|AI-generated content/i,
   /(générée avec un niveau de|description generated with \w+( \w+)?) confi|automatisch (generiert|gegenereerd)/i,
   /generada automáticamente|generata automaticamente|gerada automaticamente/i,
-  /^(une image contenant|a picture containing|ein bild, das|résultat de recherche d.images|image result for)/i,
+  /^(une image contenant|a picture containing|ein bild, das|résultat (de recherche )?d.images|image result for)/i,
   /^(afficher l.image|see the source image|image associée|related image)/i,
   /^(image|picture|graphique|graphic|imagen|grafik)\s*\d*$/i,
   // Paths, addresses and names of files.

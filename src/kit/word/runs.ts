@@ -4,7 +4,7 @@ import { textNodes } from '../editor/html-text.ts';
 import { isLinkAddress } from '../formats/markdown.ts';
 import { type Drawing, readDrawing } from './drawings.ts';
 import { equationText } from './equations.ts';
-import { drawnField, type Field, fieldCodeMax, hidesText, kindOf, linkOf } from './fields.ts';
+import { drawnField, type Field, fieldCodeMax, hidesText, kindOf, linkOf, updateNotice } from './fields.ts';
 import { eachContent, fillOf } from './markup.ts';
 import { refuseIf } from './model.ts';
 import { type Place, type Reading, spend } from './reading.ts';
@@ -171,7 +171,8 @@ export class RunReader {
     if (look.isHidden && !field.form) return;
     const kind = kindOf(field);
     this.#content.hasSequence ||= kind === 'SEQ';
-    if (kind === 'DATE' || kind === 'TIME') reading.notices.add('dates');
+    const updated = updateNotice(field);
+    if (updated) reading.notices.add(updated);
     if (kind === 'PAGEREF' && !this.#isInContents()) reading.notices.add('pageNumbers');
     if (!this.#isInContents()) this.#text(drawnField(field, reading.notices), look);
   }

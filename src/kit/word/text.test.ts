@@ -57,6 +57,8 @@ test('a field shows its result and never its code', () => {
   );
   assertImport(paragraph(run('Total ') + field('=SUM(ABOVE)')), 'Total', ['fields']);
   assertImport(paragraph(field('TIME', run('10.06.20'))), '10.06.20', ['dates']);
+  assertImport(paragraph(field('SAVEDATE', run('10.06.20'))), '10.06.20', ['dates']);
+  assertImport(paragraph(field('COMMENTS', run('Version 1'))), 'Version 1', ['properties']);
   assertImport(paragraph(run('p. ') + field('PAGEREF a', run('4'))), 'p. 4', ['pageNumbers']);
 });
 
