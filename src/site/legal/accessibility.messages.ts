@@ -40,8 +40,16 @@ export const statementWords = {
     en: (day: string, end: string) => `The audit of ${day} expired on ${end}.`,
   },
   softwareTests: {
-    fr: 'Le logiciel Totem est contrôlé par des tests automatiques, sur des données d’exemple : axe-core et quelques parcours au clavier, dans Chromium. Quelques tâches, dont un vote et la rédaction d’une réponse, ont été essayées avec le lecteur d’écran Orca, mais avec aucun autre, ni par une personne aveugle. Ces essais ne sont pas un audit et ne portent pas sur les contenus de ce site.',
-    en: 'The Totem software has automated tests, on sample data: axe-core and a few keyboard journeys, in Chromium. A few tasks, including a vote and writing an answer, were tried with the Orca screen reader, but with no other, and not by a blind person. These tests are not an audit and do not cover this site’s content.',
+    fr: 'Le logiciel Totem est contrôlé par des tests automatiques, sur des données d’exemple : axe-core et quelques parcours au clavier, dans Chromium.',
+    en: 'The Totem software has automated tests, on sample data: axe-core and a few keyboard journeys, in Chromium.',
+  },
+  readerTests: {
+    fr: 'Ces tâches ont été essayées en français, avec le lecteur d’écran Orca 43 et Chromium : voter au scrutin public sur un amendement et sur une délibération ; rédiger une réponse avec un tableau, un bloc de données et une image ; importer un fichier Word ; modifier une cellule du tableau des organisations ; suivre l’avancement d’un import ; rejoindre la communauté ; faire les six étapes du parcours de l’exemple.',
+    en: 'These tasks were tried in French, with the Orca 43 screen reader and Chromium: voting in a public ballot on an amendment and on a resolution; writing an answer with a table, a data block and a picture; importing a Word file; editing a cell in the table of organisations; following an import’s progress; joining the community; and taking the six steps of the example’s story.',
+  },
+  notTested: {
+    fr: 'Aucun essai n’a été fait avec un autre lecteur d’écran, en braille, ni par une personne aveugle. Ces essais ne sont pas un audit et ne portent pas sur les contenus de ce site.',
+    en: 'Nothing was tried with another screen reader, in braille, or by a blind person. These tests are not an audit and do not cover this site’s content.',
   },
   audited: {
     fr: (auditor: string, day: string, rate: string, version: string) =>

@@ -95,6 +95,8 @@ function Status({ visit: { ctx, lang, site }, legal }: LegalProps): VNode {
             {w.noAudit} {legal.audit && w.expired(day(legal.audit.auditedOn), day(auditExpiry(legal.audit)))}
           </p>
           <p>{w.softwareTests}</p>
+          <p>{w.readerTests}</p>
+          <p>{w.notTested}</p>
         </>
       )}
     </>
