@@ -262,6 +262,7 @@ test('the story is played from the home page on a phone: in order, out of order 
     const said = key === 'dossier' ? await page.evaluateHandle(recordAnnouncements) : null;
     await openNextAction(who, key);
     if (said) {
+      await page.locator('#f-text-editor').waitFor();
       const instruction = (await page.locator('[data-story-form] strong').textContent()) ?? '';
       await page.waitForFunction(([all, text]) => all.some((one) => one.includes(text)), [
         said,
@@ -279,6 +280,7 @@ test('the story is played from the home page on a phone: in order, out of order 
       assert.equal(page.url(), seat);
     }
     await page.locator('[data-story-jump]').click();
+    await page.locator(':target:focus').waitFor();
     await page.waitForFunction(() => {
       const box = document.querySelector(':target')?.getBoundingClientRect();
       return box && box.height > 0 && box.bottom > 0 && box.top < innerHeight;

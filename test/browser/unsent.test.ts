@@ -182,7 +182,7 @@ test('a letter outlives a failed preview and a preview that is left; its link is
   await page.goto(link);
   await press(page, w.restore);
   await press(page, letterSigningWords.preview);
-  await page.locator('#preview-title').waitFor();
+  await page.locator('#preview-title:focus').waitFor();
   await page.goto('/');
   await page.goto(link);
   assert.deepEqual(

@@ -82,6 +82,8 @@ function Bar({ visit, progress }: Props): VNode {
   const isLongForm = isInstructing && (next.key === 'champions' || next.key === 'dossier');
   const isDeclined = next !== null && progress.states[next.key].isDeclined;
   const showsOutcome = !isDeclined && (!isInstructing || next.key === 'filing');
+  // A ballot has its own receipt, and the council's result comes with the next form.
+  const isNews = last?.key === 'vote' ? isInstructing : isAfterForm;
   return (
     <aside
       class="story-bar"
@@ -90,10 +92,15 @@ function Bar({ visit, progress }: Props): VNode {
       data-long-form={isLongForm || undefined}
     >
       {showsOutcome && last && outcome && outcome !== 'skipped' && (
-        <OutcomeLine visit={visit} action={last.key} outcome={outcome} />
+        <OutcomeLine visit={visit} action={last.key} outcome={outcome} isAnnounced={isNews} />
       )}
       {isDeclined && <DeclinedLine visit={visit} action={next.key} />}
       {!next && <EndLinks visit={visit} />}
+      {isAfterForm && (
+        <p hidden data-announced>
+          {next ? w.nextAbove(actionWords[next.key].button[visit.lang]) : w.finished}
+        </p>
+      )}
       {next && isInstructing && <Instruction visit={visit} progress={progress} action={next} />}
       {next && !isInstructing && (
         <div class="row" data-story-next={next.key}>

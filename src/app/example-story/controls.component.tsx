@@ -1,7 +1,6 @@
 // What the story's page and its bar both show.
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
@@ -31,11 +30,16 @@ export function ActionButton({ visit, action, isDone }: Props & { readonly isDon
   );
 }
 
+interface OutcomeProps extends Props {
+  readonly outcome: Outcome;
+  /** A screen reader says it when the page opens. */
+  readonly isAnnounced?: boolean;
+}
+
 /** What an action changed, and the way to it. */
-export function OutcomeLine({ visit, action, outcome }: Props & { readonly outcome: Outcome }): VNode {
+export function OutcomeLine({ visit, action, outcome, isAnnounced }: OutcomeProps): VNode {
   const { reader, path, numbers } = outcome;
-  // The story's own page lists every outcome.
-  const announced = visit.path !== storyPath && confirmationOf(visit) !== null ? '' : undefined;
+  const announced = isAnnounced ? '' : undefined;
   const words = actionWords[action];
   const text = ((outcome.isDeclined && words.declined) || words.outcome(numbers))[visit.lang];
   const needsRole = reader !== undefined && visit.viewer.acting?.id !== mandateOf(reader);

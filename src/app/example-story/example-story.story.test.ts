@@ -24,7 +24,7 @@ import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from '../example-year/example.ts';
 import { signedBy, viewerOf } from '../example-year/year.ts';
-import { opinionWords, storyWords } from './messages.ts';
+import { actionWords, opinionWords, storyWords } from './messages.ts';
 import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { adoptedResolution } from './progress.queries.ts';
 import { type ActionKey, applicationId, applicationPath, applicationSlug, storyPath } from './rules.ts';
@@ -48,6 +48,13 @@ async function play(who: Visitor, step: ActionKey, field: string, answers: Answe
   const page = (await who.post(storyPath, { step })).withStatus(200);
   assert.ok(page.root.querySelector(`[data-story-form=${step}]`), page.text);
   return (await submit(who, page, field, answers)).withStatus(200);
+}
+
+const plain = (text: string): string => text.replace(/\s+/g, ' ');
+
+/** What the story's bar has a screen reader say when the page opens. */
+function announced({ root }: SeenPage): string[] {
+  return root.querySelectorAll('.story-bar [data-announced]').map((one) => plain(one.text));
 }
 
 function assertWayOn({ root, text }: SeenPage, step: ActionKey): void {
@@ -138,8 +145,12 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   const seat = await who.post(storyPath, { step: 'vote' });
   const texts = await who.get(seat.path.replace('/ma-place', '/points/2/textes'));
   assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-form=vote]'));
-  await play(who, 'vote', 'choice', { choice: 'for' });
-  await play(who, 'filing', 'attests', { attests: 'yes' });
+  const voted = await play(who, 'vote', 'choice', { choice: 'for' });
+  assert.deepEqual(announced(voted), [storyWords.nextAbove.fr(actionWords.filing.button.fr)].map(plain));
+  const filing = await who.post(storyPath, { step: 'filing' });
+  assert.ok(filing.root.querySelector('[data-story-done=vote] [data-announced]'), 'the result is said');
+  const filed = await play(who, 'filing', 'attests', { attests: 'yes' });
+  assert.ok(filed.root.querySelector('[data-story-done=filing] [data-announced]'));
   const check = await who.get(`${applicationPath}/dossier/verification`);
   check.shows(filingWords.unchanged.fr(1)).lacks(dossierWords.goFile, dossierWords.checkLead);
   await play(who, 'score', 'score-C1', { 'score-C1': '5', act: 'give' });

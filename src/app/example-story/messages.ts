@@ -17,6 +17,10 @@ export const storyWords = {
   preparing: { fr: 'Préparation…', en: 'Preparing…' },
   see: { fr: 'Voir', en: 'View' },
   toForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
+  nextAbove: {
+    fr: (button: string) => `Pour continuer, le bouton « ${button} » est avant le contenu de la page.`,
+    en: (button: string) => `To go on, the button “${button}” is before the page’s content.`,
+  },
   toLetter: { fr: 'Aller à la lettre', en: 'Go to the letter' },
   signPreview: { fr: 'Relisez la lettre, puis signez.', en: 'Read the letter over, then sign.' },
   startAgain: { fr: 'Recommencer', en: 'Start again' },

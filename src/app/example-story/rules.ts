@@ -48,7 +48,7 @@ export const stepCount = 6;
 /** The id of each form's first field or heading. That of `abroad` depends on the champions. */
 export const formAnchors: Readonly<Partial<Record<ActionKey, string>>> = {
   champions: 'f-titleFr',
-  dossier: 'f-text-frame',
+  dossier: 'f-text',
   support: 'f-name',
   vote: 'choice-for',
   filing: 'f-attests',

@@ -118,7 +118,9 @@ export function ScoringGrid({ lang, progress, application, children }: Props): V
         {application}
       </div>
       <section class="jury-grid" aria-labelledby="notes" tabindex={0}>
-        <h2 id="notes">{scoringWords.grid[lang]}</h2>
+        <h2 id="notes" tabindex={-1}>
+          {scoringWords.grid[lang]}
+        </h2>
         {children}
       </section>
     </div>

@@ -203,7 +203,9 @@ export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }
     buttons.push({ label: w.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
   return (
     <section class="stack" aria-labelledby="sign">
-      <h3 id="sign">{w.sign}</h3>
+      <h3 id="sign" tabindex={-1}>
+        {w.sign}
+      </h3>
       {choosesLabel && step.answers.includes('requires_modification') && (
         <p>{labelRequestWords.howToChange[lang]}</p>
       )}

@@ -184,7 +184,10 @@ function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): 
   return letterPage(visit, writing.link, [
     <NeededBy key="deadline" lang={visit.lang} deadline={writing.link.deadline} />,
     <section key="preview" class="stack" aria-labelledby="preview-title">
-      <h2 id="preview-title">{w.previewTitle}</h2>
+      {/* The page has the form's title, so only the focus tells a screen reader that it changed. */}
+      <h2 id="preview-title" tabindex={-1} autofocus>
+        {w.previewTitle}
+      </h2>
       <p>{w.previewHint}</p>
       <LetterSheet visit={visit} letter={{ ...draft, lang: visit.lang, signedAt: null }} />
       {!writing.link.candidature.isExternal && (
