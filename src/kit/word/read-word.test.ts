@@ -9,6 +9,10 @@ import { readWord } from './read-word.ts';
 const sample = wordFile(paragraph('Été 2026') + table(row(['A', '120'])));
 const xml = strFromU8(unzipSync(sample)['word/document.xml'] ?? new Uint8Array());
 const withMain = (content: Uint8Array): Uint8Array => zipSync({ 'word/document.xml': content });
+const without = (type: string): Uint8Array => {
+  const whole = wordFile(paragraph('Été'), { parts: { [type]: '' } });
+  return zipSync(unzipSync(whole, { filter: ({ name }) => name !== `word/${type}.xml` }));
+};
 const container = (stream: string): Uint8Array =>
   Buffer.concat([Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from(stream, 'utf16le')]);
 
@@ -17,6 +21,8 @@ test('a file that cannot be read is refused with its cause', () => {
     [sample.subarray(0, -30), 'damaged'],
     [withMain(strToU8(xml.slice(0, -20))), 'damaged'],
     [zipSync({ 'word/styles.xml': strToU8('<a/>') }), 'damaged'],
+    [without('styles'), 'damaged'],
+    [without('numbering'), 'damaged'],
     [container('EncryptedPackage'), 'protected'],
     [container('WordDocument'), 'oldFormat'],
     [strToU8('{\\rtf1 a}'), 'oldFormat'],

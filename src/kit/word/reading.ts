@@ -78,12 +78,12 @@ export type Item =
 
 export function startReading(file: WordPackage): Reading {
   const notices = new Notices();
-  const styles = new Styles(relatedParts(file, 'styles')[0]?.root);
+  const styles = new Styles(definitions(file, 'styles'));
   const pages = [file.main, ...relatedParts(file, 'header'), ...relatedParts(file, 'footer')];
   return {
     file,
     styles,
-    numbering: new Numbering(relatedParts(file, 'numbering')[0]?.root, styles, notices),
+    numbering: new Numbering(definitions(file, 'numbering'), styles, notices),
     notices,
     described: new Set(),
     left: { ...limits },
@@ -96,6 +96,13 @@ export function startReading(file: WordPackage): Reading {
 export function relatedParts(file: WordPackage, type: string): Part[] {
   const related = [...file.main.relationships.values()].filter((one) => one.type === type && !one.isExternal);
   return [...new Set(related.flatMap(({ target }) => file.part(target) ?? []))];
+}
+
+/** Without a part that the file says it has, hidden text would show and numbers would be lost. */
+function definitions(file: WordPackage, type: 'styles' | 'numbering'): Xml | undefined {
+  const [part] = relatedParts(file, type);
+  refuseIf(!part && [...file.main.relationships.values()].some((one) => one.type === type), 'damaged');
+  return part?.root;
 }
 
 export function spend({ left }: Reading, what: keyof typeof limits, amount = 1): void {
