@@ -5,7 +5,7 @@ import { constants, type NodeGCPerformanceDetail, PerformanceObserver } from 'no
 import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { beforeEachProcess, runOneProcessAtATime } from '#kit/base/job-process.ts';
+import { beforeEachProcess, endProcessIdleFor, runOneProcessAtATime } from '#kit/base/job-process.ts';
 import { dropUnusedValues, type RoomMaker, setRoomMaker, setSmallHost } from '#kit/base/memory-room.ts';
 
 const mebibyte = 2 ** 20;
@@ -55,6 +55,13 @@ export function idleLimit(heap: number, buffers: number, limit: number): number 
 function residentIdleLimit(resident: number, memory: number): number | null {
   return resident >= 0.85 * memory ? 5_000 : null;
 }
+
+/** From this share of the container, an idle child process takes the room that the server is about to need. */
+const crowdedShare = 0.75;
+/** Documents that are printed in a row keep their process. */
+const betweenJobsMs = 2_000;
+/** The embedded database also grows while a child process works. */
+const embeddedSpareMegabytes = 20;
 
 /** Gives free pages back to the system, which V8 otherwise does only when idle. It stops the thread for up to a few seconds. */
 async function collectGarbage(): Promise<void> {
@@ -118,7 +125,8 @@ export function watchMemory(heap: number, hasEmbedded: boolean): void {
   setRoomMaker(roomMaker(Math.min(heap, (memory / 2) * withBuffersFactor), ownHeap));
   setSmallHost(memory < smallMemoryBytes);
   runOneProcessAtATime(memory < smallMemoryBytes);
-  beforeEachProcess((megabytes) => shrinkTo(memory - megabytes * mebibyte));
+  const spare = hasEmbedded ? embeddedSpareMegabytes : 0;
+  beforeEachProcess((megabytes) => shrinkTo(memory - (megabytes + spare) * mebibyte));
   new PerformanceObserver((list) => {
     const kinds = list
       .getEntries()
@@ -126,7 +134,9 @@ export function watchMemory(heap: number, hasEmbedded: boolean): void {
     if (!kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) return;
     const { used_heap_size, external_memory } = getHeapStatistics();
     const ms = idleLimit(used_heap_size, external_memory, limit);
-    const residentMs = hasEmbedded ? residentIdleLimit(process.memoryUsage.rss(), memory) : null;
+    const resident = process.memoryUsage.rss();
+    if (resident >= crowdedShare * memory) endProcessIdleFor(betweenJobsMs);
+    const residentMs = hasEmbedded ? residentIdleLimit(resident, memory) : null;
     if (ms !== null || residentMs !== null)
       dropUnusedValues(Math.min(ms ?? Infinity, residentMs ?? Infinity));
   }).observe({ entryTypes: ['gc'] });

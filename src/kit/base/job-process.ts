@@ -24,7 +24,7 @@ export interface JobLimits {
 /** The jobs that wait for one another, and how to end the process that ran the last of them. */
 interface Queue {
   last: Promise<unknown>;
-  holder: { readonly owner: object; kill(): void } | null;
+  holder: { readonly owner: object; idleMs(): number; kill(): void } | null;
 }
 
 /** Frees so many megabytes of the container, as far as it can. */
@@ -46,6 +46,12 @@ export async function endIdleProcess(): Promise<void> {
   await queue.last;
 }
 
+/** On a small host, ends the process now if it has had no job for so many milliseconds. */
+export function endProcessIdleFor(ms: number): void {
+  const holder = sharedQueue?.holder;
+  if (holder && holder.idleMs() > ms) holder.kill();
+}
+
 export function beforeEachProcess(make: MakeRoom): void {
   makeRoom = make;
 }
@@ -63,6 +69,7 @@ export class JobProcess<Job extends object, Answer> {
   readonly #queue: Queue = { last: Promise.resolve(), holder: null };
   #idleTimer: NodeJS.Timeout | undefined;
   #pending = 0;
+  #answeredAt = 0;
 
   constructor(entry: URL, limits: JobLimits) {
     this.#entry = entry;
@@ -84,11 +91,12 @@ export class JobProcess<Job extends object, Answer> {
     const answer = queue.last
       .then(() => {
         if (queue.holder?.owner !== this) queue.holder?.kill();
-        queue.holder = { owner: this, kill: () => this.#kill() };
+        queue.holder = { owner: this, idleMs: () => this.#idleMs(), kill: () => this.#kill() };
         return this.#send(job, moreMegabytes);
       })
       .finally(() => {
         this.#pending -= 1;
+        this.#answeredAt = performance.now();
       });
     queue.last = answer.catch(() => {});
     return answer;
@@ -132,6 +140,10 @@ export class JobProcess<Job extends object, Answer> {
     child.unref();
     child.channel?.unref();
     return child;
+  }
+
+  #idleMs(): number {
+    return this.#pending > 0 ? 0 : performance.now() - this.#answeredAt;
   }
 
   #kill(): void {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import sharp from 'sharp';
-import { runOneProcessAtATime } from '../base/job-process.ts';
+import { beforeEachProcess, endProcessIdleFor, runOneProcessAtATime } from '../base/job-process.ts';
 import { resizeImage } from './images.ts';
 
 const box = { width: 100, height: 100, format: 'png' } as const;
@@ -65,6 +66,23 @@ test('on a small host, each image waits for the one before, whatever its format'
   const ended: string[] = [];
   await Promise.all([png, svg(''), png].map(async (bytes) => ended.push(await outcome(bytes))));
   assert.deepEqual(ended, ['20x10', '100x50', '20x10']);
+});
+
+test('on a small host, a process is ended only once it has been idle', async (context) => {
+  runOneProcessAtATime(true);
+  context.after(() => runOneProcessAtATime(false));
+  await outcome(svg(''));
+  let starts = 0;
+  beforeEachProcess(async () => {
+    starts += 1;
+  });
+  endProcessIdleFor(3_600_000);
+  const waiting = outcome(svg(''));
+  endProcessIdleFor(0);
+  assert.deepEqual([await waiting, starts], ['100x50', 0]);
+  await sleep(2);
+  endProcessIdleFor(0);
+  assert.deepEqual([await outcome(svg('')), starts], ['100x50', 1]);
 });
 
 test('past eight waiting SVG images the next is refused, and other formats still pass', async () => {
