@@ -108,16 +108,16 @@ async function judgedAgain(
   if (judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
   const kept = await takePlan(ctx, held.id, mandateId);
   const plans = Number(kept === null) + Number(hasTicks(given));
-  const rows: Sequence<ChosenRow> = plans === 0 ? [] : await readStoredRows(ctx.db, held.id);
+  const rows: Sequence<ChosenRow> = plans === 0 || kept?.list ? [] : await readStoredRows(ctx.db, held.id);
   let steps = 0;
   const advance = (count: number): void => {
     steps += count;
-    reportProgress(ctx, 'checking', steps, 2 * plans * rows.length);
+    reportProgress(ctx, 'checking', steps, 2 * plans * (kept?.rows ?? rows).length);
   };
   const plan = kept ?? (await planOfImport(ctx, held, judged, rows, { advance }));
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
   if (!hasTicks(given)) return ok(plan);
-  return ok(await planOfImport(ctx, held, judged, rows, { ticked: given, advance }));
+  return ok(await planOfImport(ctx, held, judged, rows, { ticked: given, list: plan.list, advance }));
 }
 
 export async function settleImport(

@@ -5,6 +5,7 @@ import { record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { keepPlan, keptFromRows, takePlan } from './batches/kept-plan.actions.ts';
@@ -59,6 +60,20 @@ onPeople(
     await lead.send(done.form(importStepsWords.undo), {});
     assert.equal(await listed(), before + 1);
     assert.equal((await verifyAll(world.ctx)).records.intact, true);
+  },
+);
+
+onPeople(
+  'a row that is ticked in a long preview is imported without reading the rows again',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const preview = await judgeList(lead, ['Nom', 'www.exemple.invalid', ...names].join('\n'));
+    const id = preview.path.split(/[/?]/)[3] ?? '';
+    const created = () => storedRows(world, 'register.import_row', { import_id: id, outcome: 'created' });
+    assert.equal((await created()).length, names.length);
+    await sqlOn(world, `update register.import_row set cells = '[""]' where import_id = $1`, [id]);
+    await confirmImport(lead, preview, [2]);
+    assert.equal(new Set((await created()).map((row) => row['actor_id'])).size, names.length + 1);
   },
 );
 

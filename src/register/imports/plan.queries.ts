@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
+import { actorIndex } from '../actors/finder.queries.ts';
 import { subdomainWords } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
@@ -14,8 +15,9 @@ import { isSectorParent, ownFieldContent } from '../model/subdomain.rules.ts';
 import type { OutcomeCounts } from '../model/tables.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
 import type { TableReader } from '../table/rows.queries.ts';
-import { identifyRows, type Ticked } from './batches/identify.queries.ts';
+import { identifyRows, readList, type Ticked } from './batches/identify.queries.ts';
 import { plannedBatches } from './batches/plan-batch.queries.ts';
+import type { RowList } from './batches/row-list.rules.ts';
 import { townContext } from './facts/towns.queries.ts';
 import { withoutMatch } from './identity/remarks.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
@@ -34,6 +36,8 @@ export interface ImportPlan {
   readonly laterNames: ReadonlyMap<string, string>;
   /** Whether some row has a source of its own. */
   readonly citesSources: boolean;
+  /** The rows as they were read, for a plan with other ticks. Null for a very long list. */
+  readonly list: RowList | null;
 }
 
 export interface ChosenColumns {
@@ -70,8 +74,13 @@ async function termsOf(
   return { ownDomains, ownKinds };
 }
 
+/** What is known of a longer list's websites and addresses takes too much memory to be kept with its plan. */
+const keptListRowsMax = 10_000;
+
 export interface PlanOptions {
   readonly ticked?: Ticked;
+  /** From a plan with the same columns, on the register as it is now. It stands for the rows. */
+  readonly list?: RowList | null;
   /** Told of each row twice: once it is read, and once it is planned. */
   advance(count: number): void;
 }
@@ -82,7 +91,7 @@ export async function planOfImport(
   one: ImportNow,
   chosen: ChosenColumns,
   rows: Iterable<ChosenRow>,
-  { ticked = { accepted: new Set() }, advance }: PlanOptions,
+  { ticked = { accepted: new Set() }, list: known, advance }: PlanOptions,
 ): Promise<ImportPlan> {
   const { fields, perimeter } = await fieldsAndSectors(ctx);
   const terms: ImportTerms = {
@@ -97,12 +106,19 @@ export async function planOfImport(
       : undefined,
   };
   const planned = { one, terms, ticked, advance, scratch: new TemporaryFile('import') };
+  const file = new TemporaryFile('import');
+  let kept: RowList | null = null;
   try {
-    const identified = await identifyRows(ctx, planned, rows);
+    const actors = await actorIndex(ctx);
+    const list = known ?? (await readList(ctx, planned, rows, { actors, file }));
+    if (known) advance(known.rows.length);
+    const identified = await identifyRows(ctx, planned, list, actors);
     const plan = await gather(plannedBatches(ctx, planned, identified), chosen.columns);
-    return { ...plan, repeated: identified.repeated };
+    if (list.rows.length <= keptListRowsMax) kept = list;
+    return { ...plan, repeated: identified.repeated, list: kept };
   } finally {
     await planned.scratch.close();
+    if (!kept) await file.close();
   }
 }
 
@@ -110,7 +126,7 @@ export async function planOfImport(
 async function gather(
   batches: AsyncIterable<readonly PlannedRow[]>,
   columns: readonly MappedColumn[],
-): Promise<Omit<ImportPlan, 'repeated'>> {
+): Promise<Omit<ImportPlan, 'repeated' | 'list'>> {
   const confidential = columns.flatMap(({ index, figure }) => (figure?.confidential ? index : []));
   const hash = createHash('sha256').update(`${confidential.join()}[`);
   const rows = new CompactList<PlannedRow>();

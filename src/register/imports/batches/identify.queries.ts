@@ -3,7 +3,7 @@ import { type LazySequence, mapWithPauses, withPauses } from '#kit/base/sequence
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { legalStandings } from '#sirene/public.ts';
-import { actorIndex, contactOwners } from '../../actors/finder.queries.ts';
+import { contactOwners } from '../../actors/finder.queries.ts';
 import type { ContactOwners } from '../../actors/known-actor.rules.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
@@ -29,7 +29,7 @@ import type { ImportNow } from '../queries.ts';
 import { type ReadRow, readRow } from '../read-row.rules.ts';
 import { removedRows } from '../versions/removed.queries.ts';
 import { inRowBatches } from './limits.rules.ts';
-import { type ListRow, listRows } from './row-list.rules.ts';
+import { type ListRow, listRows, type RowList } from './row-list.rules.ts';
 
 /** The lines that the team ticked in the preview. */
 export interface Ticked {
@@ -62,16 +62,25 @@ export interface IdentifiedRows {
   readonly repeated: ReadonlyMap<string, ActorLines>;
 }
 
+/** Reads every row into `file`. No tick changes what is read. */
+export async function readList(
+  ctx: TableReader,
+  planned: PlannedImport,
+  rows: Iterable<ChosenRow>,
+  { actors, file }: { readonly actors: ActorIndex; readonly file: TemporaryFile },
+): Promise<RowList> {
+  return listRows(readBatches(ctx, planned, rows, actors), file);
+}
+
 /** Finds who each row is about, then again with what earlier editions and the team's answers settle. */
 export async function identifyRows(
   ctx: TableReader,
   planned: PlannedImport,
-  rows: Iterable<ChosenRow>,
+  list: RowList,
+  actors: ActorIndex,
 ): Promise<IdentifiedRows> {
   const { one, terms, ticked, scratch } = planned;
-  const actors = await actorIndex(ctx);
   const directory: Directory = { actors, contactsOf: (some) => contactsOf(ctx, some) };
-  const list = await listRows(readBatches(ctx, planned, rows, actors), scratch);
   const first = await matchRows(list, terms, directory, scratch);
   const editions = await earlierEditions(ctx, one, terms.columns);
   const earlier = await findInEarlierEditions(ctx, editions, terms.columns, first, directory);
