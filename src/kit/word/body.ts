@@ -82,7 +82,11 @@ function readFlow(
 function takeNotices(items: Item[], first: number, { notices: { recent } }: Reading): void {
   if (recent.size === 0) return;
   const last = items.findLastIndex(({ kind }) => kind !== 'gap');
-  if (last < 0) return;
+  if (last < 0) {
+    // The item that follows a table of contents must not be taken for its title.
+    recent.delete('contents');
+    return;
+  }
   for (let rank = Math.min(first, last); rank <= last; rank += 1) {
     const item = items[rank];
     if (item) items[rank] = { ...item, notices: [...new Set([...(item.notices ?? []), ...recent])] };

@@ -23,8 +23,9 @@ export function readWord(bytes: Uint8Array): WordReading {
 
 function readDocument(reading: Reading): WordDocument {
   const { notices } = reading;
-  const read = blocksOf(readBody(reading)).map((block) => withDescriptionNotice(block, reading));
-  const blocks = notices.has('contents') ? read.filter(({ text }) => !contentsTitle.test(text)) : read;
+  const blocks = blocksOf(readBody(reading))
+    .filter((block) => !isContentsTitle(block))
+    .map((block) => withDescriptionNotice(block, reading));
   refuseIf(blocks.length === 0, 'empty');
   if (hasHeaderOrFooter(reading)) notices.add('headers');
   if (new Set(blocks.flatMap(({ level }) => level || [])).size > 2) notices.add('headingLevels');
@@ -32,6 +33,11 @@ function readDocument(reading: Reading): WordDocument {
     blocks,
     notices: (Object.keys(wordNotices) as WordNotice[]).filter((notice) => notices.has(notice)),
   };
+}
+
+/** The block just before a table of contents has its notice. */
+function isContentsTitle({ notices, text }: WordBlock): boolean {
+  return notices.includes('contents') && contentsTitle.test(text);
 }
 
 /** What Totem exported has its own descriptions: its pictures have its name, or stand in its bookmarks. */

@@ -85,6 +85,20 @@ test('a table of contents is left out with a notice, and not what follows one th
   ]);
 });
 
+test('only the title of a table of contents is left out, and not the same word elsewhere', () => {
+  const contents = paragraph(field('TOC \\o', run('Projet')));
+  const [title, heading] = [paragraph('Sommaire'), styled('Heading1', 'Sommaire')];
+  const cases = [
+    [heading + paragraph('') + contents + paragraph('Suite') + title, ['Suite', 'Sommaire']],
+    [title + title + contents + heading, ['Sommaire', 'Sommaire']],
+    [contents + heading + paragraph('Suite'), ['Sommaire', 'Suite']],
+  ] as const;
+  for (const [body, texts] of cases) {
+    const { blocks, notices } = documentOf(body);
+    assert.deepEqual([blocks.map(({ text }) => text), notices], [texts, ['contents']]);
+  }
+});
+
 test('the signs of Symbol and Wingdings are read as they are drawn', () => {
   const sign = (code: string, font = 'Wingdings'): string =>
     `<w:r><w:sym w:font="${font}" w:char="${code}"/></w:r>`;
