@@ -28,7 +28,7 @@ export function asLabel(items: readonly TextItem[], isOwn = false): string | und
 }
 
 export function captioned(item: PicturesItem, caption: readonly TextItem[], label: string): PicturesItem {
-  const pictures = item.pictures.map((picture) => ({ ...picture, label }));
+  const pictures = item.pictures.map((picture) => ({ ...picture, label, hasCaption: true }));
   return { ...item, ...joinOrigins([item, ...caption]), pictures, hasCaption: true };
 }
 

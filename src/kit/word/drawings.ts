@@ -218,6 +218,7 @@ function addPicture({ pictures, signs, isFloating, place, reading }: Search, sho
     heightMm,
     share,
     label: iconName ? '' : shown.description,
+    hasCaption: false,
     name: shown.name,
   };
   const isTurned = rotation !== 0 || picture.isMirrored;

@@ -54,6 +54,8 @@ export interface WordPicture {
   readonly share: number;
   /** Word's caption, or else an alternative text that a person wrote. */
   readonly label: string;
+  /** Whether `label` is a caption, which the page shows. */
+  readonly hasCaption: boolean;
   /** The name that the drawing has in the file, which no reader sees. */
   readonly name: string;
 }

@@ -225,6 +225,35 @@ test('a caption stays a caption, however long, with an address in it, or before 
   }
 });
 
+test('a caption that is deleted in Word is removed, although the alternative text still has it', async () => {
+  const texts = [
+    '![Port](image:a1)\n\nFigure 2 : suite',
+    '![Usine](image:a2--40mm)\n\n![Halle](image:a1)',
+    '![Gare](image:a1)\n\n![Quai](image:a2--beside)\n\n![](image:a3--beside)',
+    '![Tableau de bord](image:a1)\n\n|a|b|\n|--|--|\n|1|2|\n\n![](image:a2)',
+  ];
+  const docx = await exported(texts, 'fr');
+  assert.deepEqual(imported(docx, texts), {});
+  for (const caption of ['Port', 'Usine', 'Halle', 'Gare', 'Quai', 'Tableau de bord']) {
+    const rank = texts.findIndex((text) => text.includes(caption));
+    const words = `>${caption}</w:t>`;
+    const deletions = [
+      (xml: string) => xml.replace(words, '></w:t>'),
+      (xml: string) => xml.replace(/<w:p>.*?<\/w:p>/gs, (one) => (one.includes(words) ? '' : one)),
+    ];
+    for (const deletion of deletions)
+      assert.deepEqual(imported(withBody(docx, deletion), texts), {
+        [questions[rank]]: texts[rank].replace(caption, ''),
+      });
+  }
+});
+
+test('an alternative text that is written in Word for a picture without a caption is proposed', async () => {
+  const texts = ['![](image:a1)', '', '', ''];
+  const docx = withBody(await exported(texts, 'fr'), (xml) => xml.replace(/descr="[^"]*"/, 'descr="Port"'));
+  assert.deepEqual(imported(docx, texts), { q1: '![Port](image:a1)' });
+});
+
 test('the bookmarks that LibreOffice starts twice, or does not end, still place everything', async () => {
   const texts = ['Un.\n\n![](block:figures)\n\nDeux.', '', '![](block:chart)', '## Titre\n\nTrois.'];
   const docx = withBody(await exported(texts, 'fr'), (xml) =>

@@ -45,14 +45,16 @@ function exportedRow(block: UploadedBlock, { idOf, embeds, defaultLabels }: Pict
   return block.pictures.flatMap((picture, rank): Embed[] => {
     const [id, exported] = [idOf(picture), readPictureName(picture.name)];
     if (id === null) return [];
+    const stored = embeds.get(exported?.key ?? '');
+    // The export copies a caption into the alternative text, where it stays once the caption is deleted.
+    const isCaptionDeleted = exported !== null && !picture.hasCaption && Boolean(stored?.label);
     const read: Embed = {
       kind: 'image',
       id,
-      label: picture.label,
+      label: isCaptionDeleted ? '' : picture.label,
       width: picture.widthMm,
       isBeside: rank > 0,
     };
-    const stored = embeds.get(exported?.key ?? '');
     if (!exported || !stored) return [read];
     const isUnlabelled = stored.label === '' && defaultLabels.includes(read.label);
     return [
