@@ -4,6 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { loadExpected } from '#journal/definitions.queries.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { chosenJobs } from './job-memory-jobs.ts';
 import { heapMegabytes, MeasuredSite, type Measures } from './job-memory-site.ts';
@@ -26,6 +27,8 @@ const heads = [
 /** The jobs of one share run in turn, in one process and on one database. */
 export async function benchJobMemory(say: Say): Promise<void> {
   if (process.platform !== 'linux') return say('job-memory: measured on Linux only');
+  // As the package and `npm run build` do. Otherwise the first verification would start a scratch database.
+  await loadExpected();
   if (homes.includes('embedded'))
     for (const share of shares)
       await measureShare(say, `Embedded, a heap of ${heapMegabytes.embedded} MB`, share, null);
