@@ -28,8 +28,8 @@ export const externalWords = {
   closes: { fr: 'Date limite de dépôt', en: 'Deadline' },
   source: { fr: 'Point de départ', en: 'Start from' },
   sourceHint: {
-    fr: 'Vous pourrez modifier les questions ensuite.',
-    en: 'You can edit the questions afterwards.',
+    fr: 'Vous pourrez ensuite modifier les questions, et importer un dossier déjà rédigé dans Word.',
+    en: 'Afterwards, you can edit the questions, and import an application already written in Word.',
   },
   typed: { fr: 'Saisir mes propres questions', en: 'Enter my own questions' },
   template: { fr: 'Un modèle', en: 'A template' },

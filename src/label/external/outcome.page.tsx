@@ -254,7 +254,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
     ...dossierFrame(lang, candidature),
     heading: {
       kicker: candidature.title[lang],
-      ...(!isAtOffice && { lead: w.outcomeLead }),
+      ...(!isAtOffice && !isFiled && { lead: w.outcomeLead }),
       details: <ExternalStatus visit={visit} record={record} />,
     },
     actions: [

@@ -7,6 +7,8 @@ import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import type { OnImport } from './actions.ts';
+import { questionFinder } from './headings.rules.ts';
+import { withNewQuestions } from './parts.rules.ts';
 import { findImport } from './queries.ts';
 
 export interface OwnImport extends OnImport {
@@ -22,7 +24,10 @@ export function uploadPath({ slug }: Candidature): string {
 export async function ownImport(visit: Visit): Promise<OwnImport> {
   const { ctx, viewer, params } = visit;
   const candidature = await ownDossier(visit);
-  const imported = found(await findImport(ctx, candidature.id, viewer.personId, params['id'] ?? ''));
+  const stored = found(await findImport(ctx, candidature.id, viewer.personId, params['id'] ?? ''));
+  const findQuestion = questionFinder(candidature.call.content);
+  const { parts, places } = withNewQuestions(stored.content.parts, stored.places, findQuestion);
+  const imported = { ...stored, content: { ...stored.content, parts }, places };
   const path = `${uploadPath(candidature)}/${imported.id}`;
   return { candidature, imported, path, isSender: imported.personId === viewer.personId };
 }

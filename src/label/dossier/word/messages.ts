@@ -10,7 +10,7 @@ export const wordImportWords = {
   file: { fr: 'Fichier Word', en: 'Word file' },
   fileHint: {
     fr: 'Au format .docx, 40 Mo au plus. Ses titres servent à le répartir entre les questions.',
-    en: 'A .docx file, up to 40 MB. Its headings are used to share it among the questions.',
+    en: 'A .docx file, up to 40 MB. Its headings are used to divide it among the questions.',
   },
   upload: { fr: 'Lire le fichier', en: 'Read the file' },
   recent: { fr: 'Fichiers des 30 derniers jours', en: 'Files from the last 30 days' },
@@ -45,11 +45,12 @@ export const wordImportWords = {
       `“${title}” was changed in Word. Totem generates this passage, so the change is not imported: correct it on its own page.`,
   },
 
-  parts: { fr: 'Répartir le fichier', en: 'Share out the file' },
+  parts: { fr: 'Répartir le fichier', en: 'Place the file’s parts' },
   partsLead: {
     fr: 'Une partie dont le titre reprend une question y est déjà placée. Choisissez où vont les autres.',
     en: 'A part whose heading repeats a question is already placed there. Choose where the others go.',
   },
+  addQuestions: { fr: 'Ajouter des questions au dossier', en: 'Add questions to the application' },
   untitled: { fr: 'Partie sans titre', en: 'Untitled part' },
   continued: { fr: (title: string) => `${title} (suite)`, en: (title: string) => `${title} (continued)` },
   length: {

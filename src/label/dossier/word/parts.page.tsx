@@ -1,11 +1,13 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import { may } from '#kit/context/viewer.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
+import { labelPermissions } from '../../core/permissions.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { importCrumbs, type OwnImport, sentImport } from './access.page.ts';
@@ -81,13 +83,21 @@ function partFields({ candidature, imported }: OwnImport, lang: Lang): PlaceFiel
 export const partsForm: ActScreens = fieldScreens({
   load: sentImport,
   fields: ({ lang }, own) => partFields(own, lang),
-  page: ({ lang }, { candidature, imported }) => {
+  page: (visit, { candidature, imported }) => {
+    const { lang, viewer } = visit;
+    const { isExternal, organisationId, slug } = candidature;
+    const writesQuestions = isExternal && may(viewer, labelPermissions, 'candidature.manage', organisationId);
     const closed = mayStillChange(candidature.state) ? null : dossierWords.closed[lang];
     return {
       kicker: imported.fileName,
       title: w.parts[lang],
       lead: w.partsLead[lang],
       crumbs: importCrumbs(lang, candidature),
+      before: writesQuestions && (
+        <p>
+          <a href={visit.href(`/candidatures/${slug}/externe/appel`)}>{w.addQuestions[lang]}</a>
+        </p>
+      ),
       closed: imported.state === 'applied' ? w.appliedLead[lang](imported.changes.length) : closed,
       values: Object.fromEntries(imported.places.map((place, rank) => [fieldName(rank), place])),
       button: w.showPreview[lang],

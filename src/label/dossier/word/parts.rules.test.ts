@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { countUnder, flattenedParts, type Part } from './parts.rules.ts';
+import { countUnder, flattenedParts, joinedText, type Part, withNewQuestions } from './parts.rules.ts';
 
 test('a part loses a heading’s level only where its answer gets more than two', () => {
   const parts = ['# A', '## B', '### C'].map(
@@ -18,4 +18,27 @@ test('a chapter counts the parts under it, at any depth', () => {
     parts.map((_, rank) => countUnder(parts, rank)),
     [3, 1, 0, 0, 0],
   );
+});
+
+const partOf = (title, question = null, parent = null): Part => ({
+  kind: 'written',
+  title,
+  heading: title && `# ${title}`,
+  text: 'x',
+  question,
+  parent,
+});
+
+test('a question’s own heading is kept only after another heading', () => {
+  const own = partOf('Méthode', 'method');
+  assert.equal(joinedText([own, partOf('Outils')], 'method'), 'x\n\n## Outils\n\nx');
+  assert.equal(joinedText([partOf(''), own], 'method'), 'x\n\nx');
+  assert.equal(joinedText([partOf('Outils'), own], 'method'), '## Outils\n\nx\n\n## Méthode\n\nx');
+});
+
+test('a question added after the upload takes its part, unless the places were confirmed', () => {
+  const parts = [partOf('Projet'), partOf('Méthode', null, 0)];
+  const find = (title) => (title === 'Méthode' ? 'method' : null);
+  assert.deepEqual(withNewQuestions(parts, ['', 'parent'], find).places, ['', 'q:method']);
+  assert.deepEqual(withNewQuestions(parts, ['out', 'parent'], find).places, ['out', 'parent']);
 });

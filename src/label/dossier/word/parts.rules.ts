@@ -72,6 +72,18 @@ export function proposedPlaces(parts: readonly Part[]): Place[] {
   });
 }
 
+/** A heading may name a question that was added after the upload. Places that the writer has confirmed stay as they are. */
+export function withNewQuestions(
+  stored: readonly Part[],
+  places: readonly Place[],
+  findQuestion: (heading: string) => string | null,
+): { readonly parts: readonly Part[]; readonly places: readonly Place[] } {
+  const parts = stored.map((part) =>
+    part.question === null && part.heading !== '' ? { ...part, question: findQuestion(part.title) } : part,
+  );
+  return { parts, places: places.includes('') ? proposedPlaces(parts) : places };
+}
+
 /** How many parts come under this one, at any depth. They follow it. */
 export function countUnder(parts: readonly Part[], rank: number): number {
   const later = parts.slice(rank + 1);
@@ -93,10 +105,15 @@ export function destinations(parts: readonly Part[], places: readonly Place[]): 
 
 const headings = /^#{1,6}(?= )/gm;
 
-/** The heading that names the question is not repeated in its answer. */
-function textIn(part: Part, question: string): string {
-  const heading = part.question === question || part.kind === 'exported' ? '' : part.heading;
-  return [heading, part.text].filter(Boolean).join('\n\n');
+/** The heading that names the question is not repeated in its answer, unless its text would then come under another one. */
+function textsIn(parts: readonly Part[], question: string): string[] {
+  let isUnderHeading = false;
+  return parts.map((part) => {
+    const isImplied = !isUnderHeading && (part.question === question || part.kind === 'exported');
+    const text = [isImplied ? '' : part.heading, part.text].filter(Boolean).join('\n\n');
+    isUnderHeading ||= text.match(headings) !== null;
+    return text;
+  });
 }
 
 /** The parts with a heading below the second level of the answer to which they go. */
@@ -104,18 +121,15 @@ export function flattenedParts(parts: readonly Part[], placed: readonly (string 
   return [...new Set(placed)].flatMap((question) => {
     if (question === null) return [];
     const own = parts.filter((_, rank) => placed[rank] === question);
-    const levelsOf = (part: Part): string[] => textIn(part, question).match(headings) ?? [];
-    const deeper = [...new Set(own.flatMap(levelsOf))].sort().slice(2);
-    return own.filter((part) => levelsOf(part).some((level) => deeper.includes(level)));
+    const levels = textsIn(own, question).map((text): string[] => text.match(headings) ?? []);
+    const deeper = [...new Set(levels.flat())].sort().slice(2);
+    return own.filter((_, rank) => levels[rank]?.some((level) => deeper.includes(level)));
   });
 }
 
 /** The answer that these parts make. */
 export function joinedText(parts: readonly Part[], question: string): string {
-  const text = parts
-    .map((part) => textIn(part, question))
-    .filter(Boolean)
-    .join('\n\n');
+  const text = textsIn(parts, question).filter(Boolean).join('\n\n');
   const [highest] = text.match(headings)?.sort() ?? [];
   return text.replace(headings, (signs) => (signs === highest ? '##' : '###'));
 }

@@ -8,10 +8,13 @@ import { rehearsalFile as file, fileRehearsal } from '../../../../test/harness/f
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { pictureFile, uploadPicture } from '../../../../test/harness/rich-answer-steps.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
+import { startExternal } from '../../../../test/harness/support-steps.ts';
+import { territoryLead } from '../../../../test/harness/territories.ts';
 import { withBody, wordFile } from '../../../../test/harness/word-import-files.ts';
-import { story } from '../../../../test/harness/world.ts';
+import { onPeople, story } from '../../../../test/harness/world.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
+import { externalWords } from '../../external/messages.ts';
 import { readAnswers } from '../draft.queries.ts';
 import { questionsOf } from './headings.rules.ts';
 import { keyOfText } from './keys.rules.ts';
@@ -217,4 +220,20 @@ story('a bad Word file, somebody else’s preview and a closed dossier change no
   const refused = await writer.send(preview.form(w.apply), decide(preview, 'take'));
   assert.deepEqual(Object.values(refused.refusals(importRefusals)), ['DRAFT_CLOSED']);
   assert.deepEqual(await texts(), before);
+});
+
+onPeople('a question that is added after the upload takes the part of that title', async (world) => {
+  const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
+  const dossier = await startExternal(lead);
+  const files = new File([await wordFile('# Notre équipe', 'Douze personnes.')], 'dossier.docx');
+  const parts = await lead.send((await lead.get(`${dossier}/dossier/word`)).form(w.upload), { files });
+  const call = await lead.follow(parts, w.addQuestions);
+  await lead.send(call.form(externalWords.save), { questions: 'Votre projet ?\nNotre équipe' });
+  const preview = await lead.send((await lead.get(parts.path)).form(w.showPreview));
+  await lead.send(preview.form(w.apply));
+  const { id } = await findCandidature(world.ctx, dossier.split('/')[2]);
+  assert.deepEqual(
+    (await readAnswers(world.ctx, id)).map(({ question, text }) => [question, text]),
+    [['notre-equipe', 'Douze personnes.']],
+  );
 });
