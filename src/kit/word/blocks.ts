@@ -6,8 +6,10 @@ import { tableOf } from '../editor/read-text.ts';
 import { isList, marks, nodes, schema } from '../editor/schema.ts';
 import { writeText } from '../editor/write-text.ts';
 import { tableSource } from '../formats/rich-table.ts';
+import { embedSource } from '../formats/rich-text.ts';
 import { entryOf, withLabel } from './entries.ts';
-import type { WordBlock } from './model.ts';
+import type { WordBlock, WordPicture } from './model.ts';
+import { isUnreadable } from './pictures.ts';
 import { type Item, joinOrigins, type Origin, type TextItem } from './reading.ts';
 
 const sourceOf = (node: Node): string => writeText(nodes.doc.create(null, node), 2);
@@ -29,13 +31,18 @@ export function blocksOf(items: readonly Item[]): WordBlock[] {
       return block('table', group, { text: textOf(tableOf(group.table)), source: tableSource(group.table) });
     const { pictures } = group;
     return block('pictures', group, {
-      pictures,
+      pictures: pictures.filter((picture) => !isUnreadable(picture)),
+      source: pictures.filter(isUnreadable).map(withoutFile).join('\n\n'),
       text: pictures
         .map(({ label }) => label)
         .join('\n')
         .trim(),
     });
   });
+}
+
+function withoutFile({ label, widthMm }: WordPicture): string {
+  return embedSource({ kind: 'image', id: '', label, width: widthMm });
 }
 
 function block(kind: WordBlock['kind'], origin: Origin, own: Partial<WordBlock>): WordBlock {

@@ -1,7 +1,7 @@
 // The pictures and text boxes of a drawing, in DrawingML or in the older VML. Anything else is reported.
-import { isIcon, signOfIcon, stockIconName } from './icons.ts';
+import { isIcon, isNarrow, signOfIcon, stockIconName } from './icons.ts';
 import type { Crop, WordPicture } from './model.ts';
-import { pictureFile, writtenDescription } from './pictures.ts';
+import { isUnreadable, pictureFile, writtenDescription } from './pictures.ts';
 import { type Place, type Reading, spend } from './reading.ts';
 import { child, descendants, shownChildren, type Xml } from './xml.ts';
 
@@ -17,6 +17,8 @@ export interface Drawing {
 interface Search extends Drawing {
   readonly place: Place;
   readonly reading: Reading;
+  /** The text is written over it. */
+  isBackground: boolean;
 }
 
 /** What a picture takes from around it: millimetres for each unit of its size, and its frame's name and description. */
@@ -49,7 +51,15 @@ const numberOf = (value: string | undefined): number => {
 
 /** For a `w:drawing`, a `w:pict` or a `w:object`. */
 export function readDrawing(element: Xml, place: Place, reading: Reading): Drawing {
-  const search: Search = { pictures: [], boxes: [], signs: [], isFloating: false, place, reading };
+  const search: Search = {
+    pictures: [],
+    boxes: [],
+    signs: [],
+    isFloating: false,
+    isBackground: false,
+    place,
+    reading,
+  };
   if (element.name === 'w:object') reading.notices.add('objects');
   for (const one of shownChildren(element)) {
     if (one.name === 'wp:inline' || one.name === 'wp:anchor') readFrame(one, search);
@@ -63,6 +73,8 @@ function readFrame(element: Xml, search: Search): void {
   const attributes = child(element, 'wp:docPr')?.attributes ?? {};
   const graphics = shownChildren(child(element, 'a:graphic', 'a:graphicData'));
   search.isFloating ||= element.name === 'wp:anchor';
+  search.isBackground ||=
+    isTrue(element.attributes['behindDoc']) && child(element, 'wp:wrapNone') !== undefined;
   if (isTrue(attributes['hidden'])) search.reading.notices.add('hidden');
   else if (graphics.length === 0) search.reading.notices.add('objects');
   else
@@ -155,6 +167,7 @@ function readVml(element: Xml, scale: readonly number[], search: Search): void {
   const [image, box] = [child(element, 'v:imagedata')?.attributes, descendants(element, 'w:txbxContent')[0]];
   const words = child(element, 'v:textpath')?.attributes['string'];
   search.isFloating ||= style('position') === 'absolute';
+  search.isBackground ||= numberOf(style('z-index')) < 0 && !child(element, 'w10:wrap')?.attributes['type'];
   if (style('visibility') === 'hidden') notices.add('hidden');
   else if (!name.startsWith('v:')) notices.add('objects');
   else if (name === 'v:group') {
@@ -187,7 +200,10 @@ function vmlShare(value = ''): number {
   return numberOf(value) / (value.endsWith('f') ? 65_536 : 1);
 }
 
-function addPicture({ pictures, signs, isFloating, place, reading }: Search, shown: Shown): void {
+function addPicture(
+  { pictures, signs, isFloating, isBackground, place, reading }: Search,
+  shown: Shown,
+): void {
   const [left = 0, top = 0, right = 0, bottom = 0] = shown.cuts.map((cut) => Math.max(0, cut));
   if (left + right >= 1 || top + bottom >= 1) {
     reading.notices.add('hidden');
@@ -198,7 +214,7 @@ function addPicture({ pictures, signs, isFloating, place, reading }: Search, sho
     return;
   }
   const file = pictureFile(shown.id, place, reading);
-  if (!file) return;
+  if (!file || (isUnreadable(file) && (isBackground || isNarrow(shown.size)))) return;
   const crop: Crop | null = left + top + right + bottom > 0 ? { left, top, right, bottom } : null;
   const [across, down] = shown.flips;
   const quarters = Math.round(shown.degrees / 90);

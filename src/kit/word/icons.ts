@@ -27,6 +27,11 @@ export function signOfIcon(name: string): string | undefined {
   return found && name.replace(...found);
 }
 
+/** An icon, a rule, or a formula in a line of text. */
+export function isNarrow(sidesMm: readonly number[]): boolean {
+  return sidesMm.some((side) => side > 0 && side <= iconMmMax);
+}
+
 /** A picture that Totem exported is never one, whatever its size. */
 export function isIcon({ widthMm, heightMm, name }: WordPicture): boolean {
   return [widthMm, heightMm].every((side) => side > 0 && side <= iconMmMax) && !name.startsWith('Totem ');

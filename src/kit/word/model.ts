@@ -22,7 +22,7 @@ export interface WordBlock {
   readonly text: string;
   /** The number that Word puts before a heading, such as `2.1`, or nothing. */
   readonly number: string;
-  /** Syntax 2, without a heading's `#` signs. Empty for pictures. */
+  /** Syntax 2, without a heading's `#` signs. For pictures, only the unreadable ones, as pictures without a file. */
   readonly source: string;
   readonly pictures: readonly WordPicture[];
   /** The footnotes and endnotes that it calls, in syntax 2. */

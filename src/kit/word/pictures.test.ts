@@ -122,6 +122,21 @@ test('the pictures of a table of figures go below it, with their row’s name', 
   );
 });
 
+test('an unreadable figure awaits its file with its caption, unlike an icon or a background', () => {
+  const emf = picture('emf');
+  assertImport(
+    paragraph(emf) + caption('1') + paragraph(a) + caption('2'),
+    '![Figure 1](image:--30mm)\n\n![Figure 2](image:x--30mm)',
+    ['pictureFormats'],
+    parts,
+  );
+  const icon = emf.replace('cy="720000"', 'cy="288000"');
+  const background = emf
+    .replace('<wp:inline>', '<wp:anchor behindDoc="1"><wp:wrapNone/>')
+    .replace('</wp:inline>', '</wp:anchor>');
+  assertImport(paragraph('Texte') + paragraph(icon + background), 'Texte', ['pictureFormats'], parts);
+});
+
 test('each drawing that is not kept has its notice', () => {
   const lost = [
     picture('emf'),
@@ -132,7 +147,7 @@ test('each drawing that is not kept has its notice', () => {
   ];
   assertImport(
     paragraph(run('Texte') + lost.join('')),
-    'Texte',
+    'Texte\n\n![](image:--30mm)',
     ['hidden', 'objects', 'shapes', 'pictureFormats', 'linkedPictures'],
     parts,
   );

@@ -12,7 +12,10 @@ const signatures: readonly (readonly [RegExp, WordPicture['type']])[] = [
   [/^(II\*|MM.\*)/s, 'image/tiff'],
 ];
 
-/** Undefined, with a notice, when the document does not hold it in a format that can be kept. */
+/** A picture in a format that cannot be kept has no bytes, and its type means nothing. No block holds it. */
+export const isUnreadable = ({ bytes }: Pick<WordPicture, 'bytes'>): boolean => bytes.length === 0;
+
+/** Undefined when the document does not hold it. That has a notice, and so has an unreadable one. */
 export function pictureFile(
   id: string | undefined,
   { part }: Place,
@@ -24,7 +27,7 @@ export function pictureFile(
   const type = signatures.find(([signature]) => signature.test(start))?.[1];
   if (!bytes || !type) {
     reading.notices.add(bytes ? 'pictureFormats' : 'linkedPictures');
-    return undefined;
+    return bytes && { bytes: new Uint8Array(), type: 'image/png' };
   }
   spend(reading, 'pictures');
   if (type === 'image/jpeg') eraseExif(bytes);

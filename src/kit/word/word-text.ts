@@ -22,7 +22,7 @@ export function wordText(
     }
     sources.push(listsSource(lists));
     lists = [];
-    if (kind === 'pictures') sources.push(rowSource(pictures, idOf));
+    if (kind === 'pictures') sources.push(rowSource(pictures, idOf), source);
     else sources.push(level === null ? source : `${level <= highest ? '##' : '###'} ${source}`);
   }
   return [...sources, listsSource(lists), ...blocks.flatMap(({ notes }) => notes)]

@@ -56,11 +56,12 @@ async function convert({ file, imageBytes }: DocxRequest): Promise<Converted> {
   const characters = blocks.reduce((sum, { text }) => sum + text.length, 0);
   if (pictures.length > picturesMax || characters > charactersMax) return { refusal: wordRefusals.tooLarge };
   const notices = new Set<WordNotice>(reading.document.notices);
-  const files: (Blob | null)[] = [];
+  // The editor reads the empty id of a picture without a file as the rank 0.
+  const files: (Blob | null)[] = [null];
   for (const picture of pictures) files.push(await visiblePart(picture, imageBytes).catch(() => null));
-  if (files.includes(null)) notices.add('pictureFormats');
+  if (files.includes(null, 1)) notices.add('pictureFormats');
   const text = wordText(blocks, (picture) => {
-    const rank = pictures.indexOf(picture);
+    const rank = pictures.indexOf(picture) + 1;
     return files[rank] ? String(rank) : null;
   });
   return { text, files, notices: [...notices].map((notice) => wordNotices[notice]) };

@@ -26,7 +26,7 @@ export function sectionText({ heading, content }: Section, pictures: Pictures): 
   for (const one of content) {
     const last = pieces.at(-1);
     const row = 'id' in one ? [one] : exportedRow(one, pictures);
-    if (row) pieces.push(...row.map(embedSource));
+    if (row) pieces.push(...row.map(embedSource), 'id' in one ? '' : one.source);
     else if ('id' in one) continue;
     else if (one.level !== null) pieces.push(headingSource(one));
     else if (Array.isArray(last)) last.push({ ...one, notes: [] });
