@@ -37,6 +37,21 @@ onEmpty('dumped rows are copied back as they were, whatever their text', async (
   assert.deepEqual(await stored(), before);
 });
 
+onEmpty('a part stays small where long rows follow short ones', async (world) => {
+  const connection = await connectionOf(world);
+  await connection.exec(`create schema trial; create table trial.thing (number integer primary key, note text);
+    insert into trial.thing select number, repeat('x', case when number between 201 and 212 then 500000 else 1 end)
+    from generate_series(1, 300) as number`);
+  const parts: string[][] = [];
+  for await (const lines of linesOf(connection, { name: 'trial.thing', columns: ['number', 'note'] }))
+    parts.push(lines);
+  assert.ok(parts.every((lines) => lines.join('').length < 2_600_000));
+  assert.deepEqual(
+    parts.flat().map((line) => Number.parseInt(line, 10)),
+    Array.from({ length: 300 }, (_, rank) => rank + 1),
+  );
+});
+
 onEmpty('a dump does not keep the order in which secret ballots were cast', async (world) => {
   const connection = await connectionOf(world);
   await connection.exec(`set local session_replication_role = replica;

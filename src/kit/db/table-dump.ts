@@ -55,30 +55,48 @@ export async function sequencesOf(
  * A table's lines in parts of about two megabytes, inside a transaction. They are sorted by primary key: the order in
  * which rows were written would pair secret ballots with their voters.
  */
-export async function* linesOf(
-  connection: Connection,
-  { name, columns }: TableLayout,
-): AsyncGenerator<string[]> {
-  const [key] = await select<{ columns: string | null }>(
+export async function* linesOf(connection: Connection, table: TableLayout): AsyncGenerator<string[]> {
+  const { name, columns } = table;
+  const [found] = await select<{ key: string | null; hasLongValues: boolean | null }>(
     connection,
-    `select string_agg('stored.' || quote_ident(attname), ', ' order by array_position(conkey, attnum)) as columns
+    `select string_agg('stored.' || quote_ident(attname), ', ' order by array_position(conkey, attnum)) as key,
+       (select pg_relation_size(reltoastrelid) > 0 from pg_class where oid = $1::text::regclass) as "hasLongValues"
      from pg_constraint join pg_attribute on attrelid = conrelid and attnum = any (conkey)
      where conrelid = $1::text::regclass and contype = 'p'`,
     name,
   );
-  await connection.exec(`declare dump no scroll cursor for
-    select array_to_string(array[${columns.map(escaped)}], chr(9), chr(92) || 'N') || chr(10) as line
-    from ${name} stored order by ${key?.columns ?? '1'}`);
-  for (let count = 100; ; ) {
+  const text = `array_to_string(array[${columns.map(escaped)}], chr(9), chr(92) || 'N') || chr(10)`;
+  const order = found?.key ?? text;
+  const counts = found?.hasLongValues ? await rowsPerPart(connection, table, order) : [];
+  await connection.exec(
+    `declare dump no scroll cursor for select ${text} as line from ${name} stored order by ${order}`,
+  );
+  for (let count = counts.shift() ?? 100; ; ) {
     const lines = (await select<{ line: string }>(connection, `fetch ${count} from dump`)).map(
       (row) => row.line,
     );
     if (lines.length > 0) yield lines;
     if (lines.length < count) break;
     const size = lines.reduce((sum, line) => sum + line.length, 0);
-    count = Math.max(1, Math.min(count * 10, Math.floor((count * partBytes) / size)));
+    count = counts.shift() ?? Math.max(1, Math.min(count * 10, Math.floor((count * partBytes) / size)));
   }
   await connection.exec('close dump');
+}
+
+/** Where long rows can follow short ones, the last part says nothing of the next, which could fill the memory. */
+async function rowsPerPart(
+  connection: Connection,
+  { name, columns }: TableLayout,
+  order: string,
+): Promise<number[]> {
+  const size = columns.map((column) => `coalesce(octet_length(${column}::text), 0)`).join(' + ');
+  const parts = await select<{ count: number }>(
+    connection,
+    `select count(*)::integer as count from (
+       select sum(${size}) over (order by ${order} rows unbounded preceding) / ${partBytes} as part from ${name} stored
+     ) as placed group by part order by part`,
+  );
+  return parts.map(({ count }) => count);
 }
 
 function escaped(column: string): string {
