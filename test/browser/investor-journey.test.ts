@@ -36,6 +36,7 @@ import type { Visitor } from '../harness/visitor.ts';
 import { filled } from '../harness/wording.ts';
 import { worldOn } from '../harness/world.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { untilDrawn } from './drawn.ts';
 import { streetOf, type Walker } from './walk.ts';
 
 const source = await openForServing();
@@ -112,7 +113,7 @@ async function checkPage({ page }: Walker): Promise<void> {
 
 async function settles(who: Walker, next: Locator): Promise<void> {
   await next.waitFor();
-  await who.page.locator('html:not([aria-busy],[data-turbo-preview])').waitFor();
+  await untilDrawn(who.page);
   await checkPage(who);
 }
 

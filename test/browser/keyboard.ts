@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
+import { untilDrawn } from './drawn.ts';
 import { editorsStarted } from './editor-steps.ts';
 import { menuHolding } from './folded.ts';
 
@@ -28,6 +29,7 @@ export function keyboardOf(page: Page): Keyboard {
     return (within ?? page).getByRole(role, { name, ...exact, ...enabled }).first();
   };
   const tabTo = async (target: Locator, backwards?: 'backwards') => {
+    await untilDrawn(page);
     // Finding an element by its name is slow: it is looked for again only when the page has replaced it.
     let element = await target.elementHandle();
     if (await element?.evaluate((one) => one.matches('text-editor + *')).catch(() => false)) {

@@ -4,6 +4,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { SeenPage } from '../harness/visitor.ts';
 import { containing, patternOf, type Wording } from '../harness/wording.ts';
+import { untilDrawn } from './drawn.ts';
 import { typingPlace } from './editor-steps.ts';
 import { menuHolding } from './folded.ts';
 
@@ -129,11 +130,13 @@ export async function send(page: Page, button: Name): Promise<void> {
 }
 
 async function write(field: Locator, text: string): Promise<void> {
+  await untilDrawn(field.page());
   if (await field.evaluate((one) => one.tagName === 'SELECT')) await field.selectOption(text);
   else await (await typingPlace(field)).fill(text);
 }
 
 async function answer(fields: Locator, value: string | boolean): Promise<void> {
+  await untilDrawn(fields.page());
   if (typeof value === 'boolean') return fields.setChecked(value);
   const type = await fields.first().getAttribute('type');
   if (type !== 'radio' && type !== 'checkbox') return write(fields, value);
@@ -157,7 +160,13 @@ function walker(page: Page): Walker {
       for (const word of words)
         await step(page.getByText(textOn(page, word)).filter({ visible: true }).first().waitFor());
     },
-    heading: (name) => step(find('heading', name).first().waitFor()),
+    heading: (name) =>
+      step(
+        find('heading', name)
+          .first()
+          .waitFor()
+          .then(() => untilDrawn(page)),
+      ),
     follows: async (name, within) => step((await shownLink(name, within)).click()),
     presses: (name, within) => step(find('button', name, within).click()),
     sends: (name) => send(page, name),
@@ -166,8 +175,9 @@ function walker(page: Page): Walker {
       for (const [name, value] of Object.entries(answers))
         await step(answer((within ?? page).locator(`[name="${name}"]:not([type=hidden])`), value));
     },
-    ticks: (label) => step(page.getByLabel(nameOn(page, label)).check()),
-    unfolds: (summary, within) => {
+    ticks: (label) => step(answer(page.getByLabel(nameOn(page, label)), true)),
+    unfolds: async (summary, within) => {
+      await untilDrawn(page);
       const summaries = (within ?? page).locator('summary');
       return step(
         summaries
