@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { present } from '#kit/base/result.ts';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
+import { newsMailPath, ownMailPath } from '#kit/lists/list.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
@@ -20,15 +21,14 @@ const linksOf = ({ root }: Page, selector: string): string[] =>
   root.querySelectorAll(`${selector} a`).map((one) => one.getAttribute('href') ?? '');
 
 story(
-  'every role has nine menu entries at most, a territory’s team ten, and each entry, tab and setting opens in the shell',
+  'a menu of more than ten entries has groups, and each entry, tab and setting opens in the shell',
   async (world) => {
     for (const [role, mandate] of Object.entries(roleMandates)) {
       const visitor = await world.enter(`mandate/${mandate}`);
-      const entries = linksOf(await visitor.get('/mon-espace'), '.shell-menu');
-      assert.ok(
-        entries.length >= 3 && entries.length <= (role.startsWith('territory') ? 10 : 9),
-        `${role}: ${entries}`,
-      );
+      const home = await visitor.get('/mon-espace');
+      const entries = linksOf(home, '.shell-menu');
+      assert.ok(entries.length >= 3, `${role}: ${entries}`);
+      assert.ok(entries.length <= 10 || textsOf(home, '.shell-group').length > 1, `${role}: ${entries}`);
       const paths = new Set(entries);
       for (const path of paths) {
         const page = await visitor.get(path);
@@ -45,15 +45,18 @@ story(
   },
 );
 
+const newsMail = newsMailPath('/territoire/personnes');
 const teamMenu = [
   '/mon-espace',
   '/territoire/a-traiter',
   '/territoire/acteurs',
+  '/territoire/personnes',
   '/territoire/adherents',
-  '/territoire/enquetes',
   '/territoire/evenements',
-  '/appels',
+  '/actualites',
+  newsMail,
   '/champions/selections',
+  '/appels',
   '/territoire/rapports',
   '/reglages',
 ];
@@ -62,14 +65,18 @@ const teamMenu = [
 async function teamPages(lead: Visitor): Promise<string[]> {
   const table = await lead.get('/territoire/acteurs');
   assert.deepEqual(linksOf(table, '.shell-menu'), teamMenu);
-  assert.deepEqual(linksOf(table, '.shell-tabs ul'), [
-    '/territoire/acteurs',
-    '/territoire/contacts',
-    '/territoire/personnes',
-    '/acteurs',
-  ]);
+  assert.deepEqual(linksOf(table, '.shell-tabs ul'), ['/territoire/acteurs', '/acteurs']);
+  for (const [path, entry] of [
+    ['/territoire/contacts', '/territoire/personnes'],
+    ['/actualites/nouvelle', '/actualites'],
+    [newsMail, newsMail],
+    [ownMailPath, newsMail],
+  ] as const) {
+    const current = (await lead.get(path)).root.querySelector('.shell-menu [aria-current]');
+    assert.equal(current?.getAttribute('href'), entry, path);
+  }
   const paths = new Set(teamMenu);
-  for (const path of [...teamMenu, '/actualites']) {
+  for (const path of teamMenu) {
     const page = await lead.get(path);
     for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')]) paths.add(next);
   }
@@ -77,12 +84,12 @@ async function teamPages(lead: Visitor): Promise<string[]> {
 }
 
 const emptyLists = [
-  ...teamMenu.slice(2, -1),
+  ...teamMenu.slice(2, -1).filter((path) => path !== newsMail),
+  '/territoire/enquetes',
   '/territoire/contacts',
   '/territoire/missions',
   '/candidatures/externes',
   '/chiffres/gestion',
-  '/actualites',
 ];
 
 const rarePages = [
@@ -98,11 +105,12 @@ const rarePages = [
   '/territoire/reseau',
   '/chiffres/gestion',
   '/candidatures/externes',
-  '/actualites',
+  '/territoire/enquetes',
+  '/territoire/frequentation',
 ];
 
 story(
-  'a team has ten entries and four tabs under Organisations, and still reaches its rare pages',
+  'a team’s menu has its people, its site and its mail, and still reaches its rare pages',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const listed = await teamPages(lead);
@@ -124,7 +132,7 @@ story(
 );
 
 onEmpty(
-  'a lead who also runs the site has the same ten entries, and no action leaves the workspace',
+  'a lead who also runs the site has the same entries, and no action leaves the workspace',
   async (world) => {
     const lead = world.visitor();
     const anna = newUser(world, lead);
@@ -179,7 +187,12 @@ onEmpty(
   async (world) => {
     const anna = await setUpWith(world, { 'Un territoire': true, 'Un programme': true, 'Un conseil': true });
     anna.sees('Pour commencer', 'Importer vos premières');
-    assert.deepEqual(textsOf(anna, '.shell-group').slice(0, 2), ['Écosystème', 'Programme']);
+    assert.deepEqual(textsOf(anna, '.shell-group').slice(0, 4), [
+      'Communauté',
+      'Faire connaître',
+      'Pilotage',
+      'Programme',
+    ]);
     const labels = textsOf(anna, '.shell-menu a');
     assert.equal(new Set(labels).size, labels.length);
     await anna.goTo('Réglages');

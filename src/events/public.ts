@@ -9,3 +9,4 @@ export {
 export { registrants } from './core/registrants.queries.ts';
 export { agendaTopic, picturePath, publicEventPath, publicPlace } from './core/rules.ts';
 export { firstDayOf, whenAndZone, whenText } from './core/schedule.rules.ts';
+export { eventsTitled } from './core/search.queries.ts';

@@ -93,7 +93,7 @@ export async function holdEvent(
 const question = 'Embauches prévues';
 
 export async function createSurvey(team: User): Promise<void> {
-  await team.goTo(bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
   await team.follow(bold('Créer une enquête'));
   await team.submit(campaignWords.save.fr);
   await team.follow(campaignWords.questions.fr);
@@ -103,12 +103,12 @@ export async function createSurvey(team: User): Promise<void> {
     [editorWords.type.fr]: 'Nombre',
     [editorWords.required.fr]: false,
   });
-  await team.goTo(bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
   await team.follow('Enquête annuelle 20');
 }
 
 export async function copySurvey(team: User): Promise<void> {
-  await team.goTo(bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
   await team.follow(bold('Copier pour l’année suivante'));
   await team.submit(campaignWords.save.fr);
 }

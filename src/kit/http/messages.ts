@@ -13,7 +13,6 @@ export const frameWords = {
   settings: { fr: 'Réglages', en: 'Settings' },
   workspaceNav: { fr: 'Menu de travail', en: 'Workspace menu' },
   viewSite: { fr: 'Voir le site', en: 'View site' },
-  manageSite: { fr: 'Gérer le site', en: 'Manage site' },
   tools: { fr: 'Outils', en: 'Tools' },
   account: { fr: 'Mon compte', en: 'My account' },
   waiting: { fr: 'en attente', en: 'waiting' },

@@ -2,29 +2,44 @@ import type { Said } from '../base/i18n.ts';
 
 interface Section {
   readonly label: Said;
-  readonly group: Said;
+  /** Its heading in a long menu; null for an entry that comes before the groups. */
+  readonly group: Said | null;
 }
 
-const territory: Said = { fr: 'Écosystème', en: 'Ecosystem' };
+const community: Said = { fr: 'Communauté', en: 'Community' };
+const publicity: Said = { fr: 'Faire connaître', en: 'Publicity' };
+const steering: Said = { fr: 'Pilotage', en: 'Management' };
 const programme: Said = { fr: 'Programme', en: 'Programme' };
 const funding: Said = { fr: 'Fonds', en: 'Fund' };
 const council: Said = { fr: 'Assemblée', en: 'Council' };
-const site: Said = { fr: 'Site', en: 'Site' };
+const administration: Said = { fr: 'Administration', en: 'Administration' };
 
-/** The entries that the side menu can have, in order. */
+/** The groups of a menu, in order. */
+export const sectionGroups: readonly (Said | null)[] = [
+  null,
+  community,
+  publicity,
+  steering,
+  programme,
+  funding,
+  council,
+  administration,
+];
+
+/** The entries that the side menu can have, in the order of a menu without groups. */
 export const sections = {
-  company: { group: territory, label: { fr: 'Mon entreprise', en: 'My company' } },
-  inbox: { group: territory, label: { fr: 'À traiter', en: 'Inbox' } },
-  directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
-  memberships: { group: territory, label: { fr: 'Adhérents', en: 'Members' } },
-  surveys: { group: territory, label: { fr: 'Enquête annuelle', en: 'Annual survey' } },
-  events: { group: territory, label: { fr: 'Événements', en: 'Events' } },
-  missions: { group: territory, label: { fr: 'Missions à l’étranger', en: 'Missions abroad' } },
-  calls: { group: territory, label: { fr: 'Appels', en: 'Calls' } },
-  champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
-  annualReports: { group: territory, label: { fr: 'Rapports et chiffres', en: 'Reports and figures' } },
-  figures: { group: territory, label: { fr: 'Chiffres clés', en: 'Key figures' } },
-  ownApplications: { group: territory, label: { fr: 'Nos candidatures', en: 'Our applications' } },
+  company: { group: null, label: { fr: 'Mon entreprise', en: 'My company' } },
+  inbox: { group: null, label: { fr: 'À traiter', en: 'Inbox' } },
+  directory: { group: community, label: { fr: 'Organisations', en: 'Organisations' } },
+  people: { group: community, label: { fr: 'Personnes', en: 'People' } },
+  memberships: { group: community, label: { fr: 'Adhérents', en: 'Members' } },
+  events: { group: community, label: { fr: 'Événements', en: 'Events' } },
+  missions: { group: community, label: { fr: 'Missions à l’étranger', en: 'Missions abroad' } },
+  calls: { group: steering, label: { fr: 'Appels', en: 'Calls' } },
+  ownApplications: { group: steering, label: { fr: 'Nos candidatures', en: 'Our applications' } },
+  annualReports: { group: steering, label: { fr: 'Rapports et chiffres', en: 'Reports and figures' } },
+  figures: { group: steering, label: { fr: 'Chiffres clés', en: 'Key figures' } },
+  surveys: { group: steering, label: { fr: 'Enquête annuelle', en: 'Annual survey' } },
   reviews: { group: programme, label: { fr: 'Mes évaluations', en: 'My reviews' } },
   candidatures: { group: programme, label: { fr: 'Candidatures', en: 'Applications' } },
   labels: { group: programme, label: { fr: 'Labels', en: 'Labels' } },
@@ -33,22 +48,28 @@ export const sections = {
   applications: { group: funding, label: { fr: 'Demandes de financement', en: 'Funding applications' } },
   payments: { group: funding, label: { fr: 'Paiements', en: 'Payments' } },
   reports: { group: funding, label: { fr: 'Rapports', en: 'Reports' } },
+  champions: { group: publicity, label: { fr: 'Champions', en: 'Champions' } },
   abroad: { group: programme, label: { fr: 'International', en: 'International' } },
   sittings: { group: council, label: { fr: 'Séances', en: 'Meetings' } },
   deliberations: { group: council, label: { fr: 'Délibérations', en: 'Resolutions' } },
   members: { group: council, label: { fr: 'Membres', en: 'Members' } },
-  site: { group: site, label: { fr: 'Site public', en: 'Public site' } },
-  people: { group: site, label: { fr: 'Utilisateurs', en: 'Users' } },
-  journal: { group: site, label: { fr: 'Journal', en: 'Audit log' } },
+  site: { group: publicity, label: { fr: 'Site', en: 'Site' } },
+  mail: { group: publicity, label: { fr: 'Envois', en: 'Mailings' } },
+  users: { group: administration, label: { fr: 'Utilisateurs', en: 'Users' } },
+  journal: { group: administration, label: { fr: 'Journal', en: 'Audit log' } },
 } as const satisfies Record<string, Section>;
 
 export type SectionName = keyof typeof sections;
+
+/** Weekly work, which comes first in its group. */
+export const leadingSections: readonly SectionName[] = ['site', 'mail'];
 
 /** A section whose tabs follow those of another. It has its own entry only where that other is switched off. */
 export const hostSections: Readonly<Partial<Record<SectionName, SectionName>>> = {
   missions: 'events',
   ownApplications: 'calls',
   figures: 'annualReports',
+  surveys: 'annualReports',
 };
 
 /** The entry of `calls` where it also holds the team's own applications. */

@@ -163,7 +163,7 @@ export interface MenuLink extends Link {
 }
 
 export interface MenuEntry extends MenuLink {
-  /** The heading above it, in a long menu. */
+  /** The heading above it, in a team's menu or a long one. */
   readonly group: Said | null;
   /** The territory or council, when the menu has this section for several. */
   readonly owner: string | null;
@@ -181,7 +181,5 @@ export interface WorkspaceMenu {
   readonly rareTabs: readonly MenuLink[];
   /** This page is an entry or a tab, and not a page below one. */
   readonly isListed: boolean;
-  /** Where a team edits its public site, which has no entry in its menu. */
-  readonly siteEditorPath: string | null;
   readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner'>)[];
 }

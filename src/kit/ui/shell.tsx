@@ -46,7 +46,6 @@ export function ShellHeader({ visit, menu }: Props): VNode {
       <div class="shell-bar">
         <SiteSearch visit={visit} />
         <a href={visit.href(identity.home)}>{w.viewSite}</a>
-        {menu.siteEditorPath && <a href={addressIn(visit.lang, menu.siteEditorPath)}>{w.manageSite}</a>}
         <LanguageSwitch visit={visit} />
         <details class="account-menu">
           <summary>{visit.viewer.name ?? w.account}</summary>

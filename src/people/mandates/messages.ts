@@ -11,7 +11,7 @@ export const mandateWords = {
     fr: 'Si cette personne n’a pas encore de compte, il sera créé.',
     en: 'If this person has no account yet, one will be created.',
   },
-  addOrganisation: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
+  addOrganisation: { fr: 'Créer un compte d’organisation', en: 'Create an organisation account' },
   addOrganisationLead: {
     fr: 'Un territoire ou toute autre organisation dont des membres utiliseront ce site.',
     en: 'A territory or any other organisation whose members will use this site.',

@@ -36,7 +36,7 @@ async function addOrganisation(
   kind: string,
   first: Record<string, string> = {},
 ): Promise<void> {
-  await anna.follow('Mon espace', 'Réglages', 'Ajouter une organisation');
+  await anna.follow('Mon espace', 'Réglages', 'Créer un compte d’organisation');
   await anna.submit('Ajouter l’organisation', {
     'Nom de l’organisation': name,
     'Type d’organisation': kind,

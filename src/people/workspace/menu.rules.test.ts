@@ -56,7 +56,7 @@ test('a public page has the menu only when it is part of the reader’s own work
 });
 
 test('a page that is a tab for one mandate and a setting for another is listed once, as a tab', () => {
-  const asTab = held('a', [tab('people', '/mandats', said('Users'))]);
+  const asTab = held('a', [tab('users', '/mandats', said('Users'))]);
   const asSetting = held('b', [setting('/mandats', said('Users'), said('Who has access.'))]);
   for (const order of [
     [asTab, asSetting],

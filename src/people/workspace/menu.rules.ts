@@ -7,12 +7,15 @@ import type {
   MenuLink,
   SettingTool,
   TabTool,
+  Tool,
   WorkspaceMenu,
 } from '#kit/http/workspace.ts';
 import {
   callsAndApplications,
   hostSections,
+  leadingSections,
   type SectionName,
+  sectionGroups,
   sections,
 } from '#kit/http/workspace-sections.ts';
 import { tasksByDueDate } from './tasks.rules.ts';
@@ -20,13 +23,9 @@ import { tasksByDueDate } from './tasks.rules.ts';
 const homePath = '/mon-espace';
 const homeLabel: Said = { fr: 'Accueil', en: 'Home' };
 const settingsPath = '/reglages';
-const siteAbout: Said = {
-  fr: 'Publiez une actualité, modifiez la page d’accueil et les autres pages.',
-  en: 'Publish news, and edit the home page and the other pages.',
-};
 
-/** A menu with more entries than this has headings. A territory's lead who also runs the site has none. */
-const shortMenu = 10;
+/** A territory's team has headings in its menu, and so has anybody with more sections than this. */
+const sectionsWithoutGroups = 8;
 
 export type MenuPage = (TabTool | SettingTool) & {
   /** The territory or council that its prefix names. */
@@ -47,11 +46,18 @@ export function menuPagesOf(workspaces: readonly Pick<MandateWorkspace, 'mandate
   for (const { mandate, tools } of workspaces)
     for (const tool of tools) {
       if (tool.kind !== 'tab' && tool.kind !== 'setting') continue;
-      const owner = splitScope(tool.path).slug === mandate.organisationSlug ? mandate.organisationName : null;
+      // A page without a prefix stays with the other tabs of its section.
+      const related = tool.kind === 'tab' ? tools.filter((one) => isTabOf(one, tool.section)) : [tool];
+      const isOwned = related.some(({ path }) => splitScope(path).slug === mandate.organisationSlug);
+      const owner = isOwned ? mandate.organisationName : null;
       const known = byPath.get(tool.path);
       if (!known || precedence(tool) > precedence(known)) byPath.set(tool.path, { ...tool, owner });
     }
   return [...byPath.values()];
+}
+
+function isTabOf(tool: Tool, section: SectionName): boolean {
+  return tool.kind === 'tab' && tool.section === section;
 }
 
 function precedence(tool: TabTool | SettingTool): number {
@@ -76,7 +82,7 @@ export function waitingCounts(workspaces: readonly MandateWorkspace[]): Record<s
 function pageFinder<T extends MenuPage>(pages: readonly T[]): (place: Place) => T | undefined {
   const roots = pages
     .flatMap((page) => {
-      const { slug, path } = splitScope(page.path);
+      const { slug, path } = splitScope(page.kind === 'tab' ? page.path.replace(/\?.*/, '') : page.path);
       const covers = page.covers ?? [];
       return [path, ...covers].map((root) => ({ page, slug, root, coversPublic: covers.includes(root) }));
     })
@@ -92,14 +98,10 @@ function pageFinder<T extends MenuPage>(pages: readonly T[]): (place: Place) => 
 export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu | null {
   const current = pageFinder(pages)(place);
   if (!current && place.isPublic) return null;
-  const all = subjectsOf(pages);
-  // A territory's team edits its site now and then: it finds it in the settings and in the top bar.
-  const isTeam = all.some(({ section }) => section === 'directory');
-  const sites = all.filter(({ section }) => isTeam && section === 'site');
-  const subjects = all.filter((one) => !sites.includes(one));
-  const groups = Map.groupBy(subjects, ({ section }) => sections[section].group);
-  const grouped = subjects.length + 2 > shortMenu;
-  const entries = (grouped ? [...groups.values()].flat() : subjects).map(
+  const subjects = subjectsOf(pages);
+  const grouped =
+    subjects.some(({ section }) => section === 'directory') || subjects.length > sectionsWithoutGroups;
+  const entries = (grouped ? inGroups(subjects) : subjects).map(
     ({ section, owner, tabs }): MenuEntry => ({
       path: tabs[0]?.path ?? homePath,
       label:
@@ -112,12 +114,9 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
       owner: subjects.filter((one) => one.section === section).length > 1 ? owner : null,
     }),
   );
-  const open = all.find((one) => one.tabs.some((page) => page === current));
-  const inSettings =
-    current?.kind === 'setting' ||
-    sites.some((one) => one === open) ||
-    /^\/(reglages|mon-compte)/.test(place.path);
-  const settings = [...sites.map(siteSetting), ...pages.filter((one) => one.kind === 'setting')];
+  const open = subjects.find((one) => one.tabs.some((page) => page === current));
+  const inSettings = current?.kind === 'setting' || /^\/(reglages|mon-compte)/.test(place.path);
+  const settings = pages.filter((one) => one.kind === 'setting');
   const links = (isRare: boolean): MenuLink[] =>
     (open?.tabs ?? [])
       .filter((one) => Boolean(one.isRare) === isRare)
@@ -132,13 +131,13 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
     tabs: links(false),
     rareTabs: links(true),
     isListed: current?.kind === 'tab' && splitScope(current.path).path === place.path,
-    siteEditorPath: sites[0]?.tabs[0]?.path ?? null,
   };
 }
 
-function siteSetting({ tabs, owner }: Subject): WorkspaceMenu['settings'][number] {
-  const path = tabs[0]?.path ?? homePath;
-  return { kind: 'setting', path, label: sections.site.label, about: siteAbout, owner };
+function inGroups(subjects: readonly Subject[]): Subject[] {
+  const rankOf = ({ section }: Subject): number =>
+    sectionGroups.indexOf(sections[section].group) * 2 + Number(!leadingSections.includes(section));
+  return subjects.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 interface Subject {

@@ -56,7 +56,7 @@ export const settingGroups = [
     title: { fr: 'Mes informations', en: 'My details' },
   },
   {
-    paths: /^\/(site|actualites|territoire\/(identite|pages))/,
+    paths: /^\/(site|territoire\/identite)/,
     title: { fr: 'Site et mentions légales', en: 'Site and legal pages' },
   },
   {

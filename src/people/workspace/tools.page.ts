@@ -45,7 +45,7 @@ function tools(viewer: Viewer, ctx: Ctx): Tool[] {
       may(viewer, handoverPermissions, 'files.hand_over'),
       setting(colleaguesPath, handoverWords.title, handoverWords.about),
     ],
-    [!isInTeam && may(viewer, peoplePermissions, 'mandate.keep'), tab('people', '/mandats', w.users)],
+    [!isInTeam && may(viewer, peoplePermissions, 'mandate.keep'), tab('users', '/mandats', w.users)],
     [
       may(viewer, peoplePermissions, 'organisation.add'),
       setting('/mandats/organisation', mandateWords.addOrganisation, w.addOrganisationAbout),

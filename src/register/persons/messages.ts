@@ -1,6 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const personWords = {
+  person: { fr: 'Personne', en: 'Person' },
   title: { fr: 'Personnes', en: 'People' },
   lead: {
     fr: 'Vos contacts, vos abonnés, vos adhérents et les inscrits à vos événements. Seule l’équipe les voit.',

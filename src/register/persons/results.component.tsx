@@ -43,6 +43,28 @@ async function personsTable(visit: Visit, persons: readonly FoundPerson[], capti
 }
 
 const resultsShown = 5;
+const suggestionsShown = 3;
+
+function readsPersons({ ctx, viewer }: Visit): boolean {
+  return !!ctx.territory && mayWithAny(viewer, registerPermissions, 'actor.edit', ctx.territory.id);
+}
+
+/** The first people found, for the search box of the territory's team. */
+export async function personSuggestions(
+  visit: Visit,
+  registrants: Registrants,
+  query: string,
+): Promise<{ href: string; name: string; kind: string; place: string | null }[]> {
+  if (!readsPersons(visit)) return [];
+  const w = inLang(personWords, visit.lang);
+  const { persons } = await searchPersons(visit.ctx, registrants, { query, limit: suggestionsShown });
+  return persons.map(({ id, name, email, organisation }) => ({
+    href: visit.href(personPath(id)),
+    name: name ?? email ?? w.unnamed,
+    kind: w.person,
+    place: organisation ?? (name && email),
+  }));
+}
 
 /** The first people found, for the territory's team. Null for anybody else, and when there is none. */
 export async function personResults(
@@ -51,8 +73,8 @@ export async function personResults(
   query: string,
   othersOnly = false,
 ): Promise<VNode | null> {
-  const { ctx, lang, viewer } = visit;
-  if (!ctx.territory || !mayWithAny(viewer, registerPermissions, 'actor.edit', ctx.territory.id)) return null;
+  const { ctx, lang } = visit;
+  if (!readsPersons(visit)) return null;
   const { total, persons } = await searchPersons(ctx, registrants, {
     query,
     othersOnly,

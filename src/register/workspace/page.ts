@@ -15,6 +15,8 @@ import {
   tab,
 } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
+import { newsMailPath, ownMailPath } from '#kit/lists/list.ts';
+import { listWords } from '#kit/lists/messages.ts';
 import { readAddressQuestions } from '#people/public.ts';
 import { accessReviewPath } from '../access/merge.page.ts';
 import { readUnreviewedAccess } from '../access/merge.queries.ts';
@@ -22,7 +24,7 @@ import { columnWords } from '../columns/messages.ts';
 import { companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
-import { addressQuestionsPath } from '../contacts/paths.rules.ts';
+import { addressQuestionsPath, personsPath } from '../contacts/paths.rules.ts';
 import { countingPath } from '../core/counting.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
@@ -66,8 +68,6 @@ const tools: readonly Tool[] = [
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
   tab('inbox', inboxPath, inboxWords.title),
   tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
-  tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
-  tab('directory', '/territoire/personnes', { fr: 'Personnes', en: 'People' }),
   tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs', '/vues']),
   rareTab('directory', introductionsPath, introductionWords.title),
   rareTab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
@@ -77,6 +77,10 @@ const tools: readonly Tool[] = [
   rareTab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
   rareTab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
   rareTab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
+  tab('people', personsPath, sections.people.label),
+  tab('people', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
+  tab('mail', newsMailPath(personsPath), listWords.writeNews),
+  tab('mail', ownMailPath, { fr: 'Mes courriels non partis', en: 'My unsent e-mails' }),
   tab('memberships', membersPath, sections.memberships.label),
   tab('surveys', '/territoire/enquetes', campaignWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [

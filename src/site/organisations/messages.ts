@@ -15,8 +15,8 @@ export const organisationRefusals = {
     en: 'This organisation is the site’s main territory or main council. Rename it, or add an organisation of the right type.',
   },
   HAS_RECORDS: {
-    fr: 'Cette organisation a déjà des données liées à son type : annuaire, assemblée, candidature, chiffres ou pages. Ajoutez une organisation du bon type.',
-    en: 'This organisation already has data that depends on its type: a directory, an assembly, an application, figures or pages. Add an organisation of the right type.',
+    fr: 'Cette organisation a déjà des données liées à son type : annuaire, assemblée, candidature, chiffres ou pages. Créez un compte d’organisation du bon type.',
+    en: 'This organisation already has data that depends on its type: a directory, an assembly, an application, figures or pages. Create an organisation account of the right type.',
   },
   ROLES_DO_NOT_FIT: {
     fr: 'Des membres de cette organisation ont un rôle qui n’existe pas pour ce type. Mettez d’abord fin à ces rôles, dans « Utilisateurs et rôles ».',

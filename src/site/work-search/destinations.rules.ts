@@ -1,7 +1,6 @@
 // What the search knows of the workspace beyond its menu. A word's synonyms need not be repeated here.
 import type { Said } from '#kit/base/i18n.ts';
 import { newsMailPath } from '#kit/lists/list.ts';
-import { listWords } from '#kit/lists/messages.ts';
 
 /** By a tool's path, what people come there for. */
 export const toolWords: Readonly<Record<string, string>> = {
@@ -66,6 +65,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/perimetre/modifier': 'ajouter commune epci zone',
   '/territoire/personnes':
     'désabonner désinscrire consentement rgpd abonnés brevo mailchimp unsubscribe consent subscribers',
+  [newsMailPath('/territoire/personnes')]: 'envoyer newsletter infolettre actualités abonnés subscribers',
   '/territoire/rapports': 'activité financeur assemblée générale ag pdf activity funder',
   '/territoire/traductions': 'résumé description pitch',
 };
@@ -137,14 +137,9 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       label: { fr: 'Carte des organisations', en: 'Map of the organisations' },
       words: 'intégrer',
     },
-    { path: '/territoire/presse', label: { fr: 'Dossier de presse', en: 'Press kit' } },
+    { path: '/territoire/presse', label: { fr: 'Voir le dossier de presse', en: 'View the press kit' } },
   ],
   '/territoire/personnes': [
-    {
-      path: newsMailPath('/territoire/personnes'),
-      label: listWords.writeNews,
-      words: 'envoyer newsletter infolettre actualités abonnés subscribers',
-    },
     {
       path: '/territoire/personnes/import',
       label: { fr: 'Importer des personnes', en: 'Import people' },
@@ -320,7 +315,7 @@ export const accountActions: readonly Action[] = [
   },
   {
     path: '/mon-compte/cles-d-acces',
-    label: { fr: 'Clés d’accès', en: 'Passkeys' },
+    label: { fr: 'Mes clés d’accès', en: 'My passkeys' },
     words: 'mot passe connexion sécurité 2fa password login security',
   },
   { path: '/mon-compte/jetons', label: { fr: 'Jetons d’API', en: 'API tokens' }, words: 'clé key' },

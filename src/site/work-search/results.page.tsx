@@ -1,15 +1,17 @@
 import type { VNode } from 'preact';
+import { eventsTitled, firstDayOf, registrants } from '#events/public.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { splitScope } from '#kit/context/scope.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { MandateTools, Tool } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
-import { actorSuggestionsFor } from '#register/parts.tsx';
+import { actorSuggestionsFor, personSuggestions } from '#register/parts.tsx';
 import { guideSections } from '../guides/guides.page.tsx';
 import { type Action, accountActions, toolActions, toolWords } from './destinations.rules.ts';
 import { workSearchWords as words } from './messages.ts';
-import { rankByWords, type Searched } from './ranking.rules.ts';
+import { rankByWords, type Searched, wordsOf } from './ranking.rules.ts';
 
 interface Destination extends Searched {
   /** With the prefix of its territory or council. */
@@ -21,6 +23,7 @@ interface Destination extends Searched {
 
 const pagesShown = 5;
 const guideSectionsShown = 2;
+const eventsShown = 3;
 
 const bothTexts = ({ fr, en }: Said): string => `${fr} ${en}`;
 
@@ -106,7 +109,16 @@ export async function workResults(visit: Visit, query: string): Promise<VNode | 
   );
 }
 
-/** What the header's box proposes while somebody types: those destinations and organisations. */
+async function eventSuggestions({ ctx, viewer, lang, href }: Visit, query: string): Promise<object[]> {
+  return (await eventsTitled(ctx, viewer, query.split(/\s+/))).slice(0, eventsShown).map((event) => ({
+    href: href(event.path),
+    name: event.title,
+    kind: words.event[lang],
+    place: formatPartialDate(firstDayOf(event), lang),
+  }));
+}
+
+/** What the search box proposes while somebody types: those destinations, then organisations, people and events. */
 export async function suggestWork(visit: Visit, query: string): Promise<Response> {
   const { lang } = visit;
   const destinations = (await findDestinations(visit, query)).map(({ path, name, place }) => ({
@@ -115,7 +127,15 @@ export async function suggestWork(visit: Visit, query: string): Promise<Response
     kind: place,
   }));
   const actors = visit.ctx.territory && (await actorSuggestionsFor(visit));
-  const isUseful = actors && (actors.match === 'exact' || destinations.length === 0);
-  const suggestions = [...destinations, ...(isUseful ? actors.suggestions.slice(0, pagesShown) : [])];
+  const records =
+    wordsOf(query).length === 0
+      ? []
+      : [...(await personSuggestions(visit, registrants, query)), ...(await eventSuggestions(visit, query))];
+  const isUseful = actors && (actors.match === 'exact' || destinations.length + records.length === 0);
+  const suggestions = [
+    ...destinations,
+    ...(isUseful ? actors.suggestions.slice(0, pagesShown) : []),
+    ...records,
+  ];
   return json({ said: words.count[lang](suggestions.length), suggestions });
 }

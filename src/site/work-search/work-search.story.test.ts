@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { routes } from '#app/routes.ts';
+import { addressIn } from '#kit/base/i18n.ts';
 import { matchesRoute } from '#kit/context/public-pages.ts';
+import { splitScope } from '#kit/context/scope.ts';
+import { publishEvent } from '../../../test/harness/community-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { roleMandates } from '../../../test/harness/role-mandates.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { testAmongStories } from '../../../test/plan.ts';
@@ -81,12 +86,56 @@ onPeople('a person is offered only pages that they can open', async (world) => {
   assert.equal((await suggested(manager, 'keep revenue private'))[0], '/mon-entreprise/page');
   const office = await world.enter('mandate/programme-office');
   assert.equal((await suggested(office, 'lancer vague labellisation'))[0], '/nouvel-appel');
-  assert.deepEqual(await suggested(team, 'brassik'), [`/acteurs/${slug}`]);
+  const [company, ...itsPeople] = await suggested(team, 'brassik');
+  assert.deepEqual([company, itsPeople.length], [`/acteurs/${slug}`, 1]);
   for (const who of [manager, team, await world.enter('mandate/expert')]) {
     const paths = new Set<string>();
     for (const { label } of [...Object.values(toolActions).flat(), ...accountActions])
       for (const path of (await suggested(who, label.fr)).slice(0, 1)) paths.add(path.replace(/#.*/, ''));
     for (const path of paths) assert.ok((await who.raw(path)).status < 400, path);
+  }
+});
+
+onPeople('people and events are suggested to those who may open them', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(team, { title: 'Soirée robotique' });
+  await world.visitor().post(`/agenda/${id}`, { name: 'Zoé Kerbrat', email: 'zoe@exemple.invalid' });
+  const [person = '', ...others] = await suggested(team, 'zoe kerb');
+  (await team.get(person)).withStatus(200).shows('zoe@exemple.invalid');
+  assert.deepEqual(others, []);
+  assert.ok((await suggested(team, 'ROBOT soiree')).includes(`/territoire/evenements/${id}/inscrits`));
+
+  const outsiders = [world.visitor(), await world.enter('mandate/expert')];
+  for (const who of outsiders) {
+    assert.deepEqual(await suggested(who, 'kerbrat'), []);
+    assert.deepEqual(await suggested(who, 'robotique'), [`/agenda/${id}`]);
+  }
+  await sqlOn(world, `update events.event set state = 'draft'`, []);
+  for (const who of outsiders) assert.deepEqual(await suggested(who, 'robotique'), []);
+  assert.equal((await suggested(team, 'robotique')).length, 1);
+});
+
+story('two actions or settings never share a name', async (world) => {
+  const links = [...Object.values(toolActions).flat(), ...accountActions];
+  for (const mandate of Object.values(roleMandates)) {
+    const who = await world.enter(`mandate/${mandate}`);
+    for (const lang of ['fr', 'en'] as const)
+      for (const page of ['/mon-espace', '/reglages'])
+        for (const link of (await who.get(addressIn(lang, page))).root.querySelectorAll(
+          '.settings-list a, .page-actions a, [aria-labelledby=outils] a',
+        ))
+          links.push({
+            path: link.getAttribute('href')?.replace(/^\/en\//, '/') ?? '',
+            label: { fr: '', en: '', [lang]: link.text.trim() },
+          });
+  }
+  // Each organisation has its own letterhead.
+  const pageOf = (path: string) => splitScope(path).path.replace(/(?<=en-tete).*/, '');
+  for (const lang of ['fr', 'en'] as const) {
+    const shared = [...Map.groupBy(links, (one) => one.label[lang])]
+      .map(([name, same]) => ({ name, paths: [...new Set(same.map((one) => pageOf(one.path)))] }))
+      .filter(({ name, paths }) => name !== '' && paths.length > 1);
+    assert.deepEqual(shared, []);
   }
 });
 

@@ -98,8 +98,8 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...editor('home', territory),
     ...(territory ? editor('territory', territory) : []),
     ...editor('programme'),
-    ...offer(territory, 'views.keep', tab('figures', viewsPath, audienceWords.title)),
     ...offer(territory, 'post.write', tab('site', pageListPath, ownPageWords.title)),
+    ...offer(territory, 'views.keep', tab('site', viewsPath, audienceWords.title)),
     ...offer(
       territory,
       'identity.edit',
