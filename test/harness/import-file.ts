@@ -6,7 +6,13 @@ import { valueField } from '#kit/imports/answers.ts';
 import { planRows } from '#kit/imports/draft.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { headerOf, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
-import { asksAmountsField, asksChangesField, asksField, asksRefusalsField } from '#kit/imports/questions.ts';
+import {
+  asksAmountsField,
+  asksChangesField,
+  asksField,
+  asksRefusalsField,
+  checksUnitsField,
+} from '#kit/imports/questions.ts';
 import { openValues, type Review, reviewChoices } from '#kit/imports/review.ts';
 import { readRows } from '#kit/imports/rows.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
@@ -46,6 +52,7 @@ export async function tryFile<Item>(
     [asksAmountsField]: answers[asksField] ?? 'yes',
     [asksChangesField]: answers[asksChangesField] ?? answers[asksField] ?? 'yes',
     [asksRefusalsField]: answers[asksField] ?? 'yes',
+    [checksUnitsField]: answers[asksField] ?? 'yes',
     ...answers,
   });
   for (;;) {

@@ -294,9 +294,18 @@ export const awardsTarget: ImportTarget = {
     headings: [columnNames[name].fr, columnNames[name].en, ...headings[name].split(/,\s+/)],
     ...traits[name],
   })),
+  standardHeadings: [
+    'nomAttribuant',
+    'dateConvention',
+    'referenceDecision',
+    'nomBeneficiaire',
+    'idBeneficiaire',
+    'pourcentageSubvention',
+  ],
   review,
   ignores: (heading, cells) =>
     [standardHeading, repaymentHeading, projectHeading].some((one) => one.test(wordsOf(heading))) ||
+    standardHeading.test(plainWords(heading)) ||
     describesGrants(wordsOf(heading), cells),
   suspects,
 };

@@ -432,3 +432,22 @@ test('awards to unnamed people have a beneficiary each, and are not imported twi
     'Tiers +5000 2024-05-14',
   ]);
 });
+
+test('the headings of SCDL are known in any letter case', async () => {
+  const headings = `nomAttribuant;idAttribuant;dateConvention;referenceDecision;nomBeneficiaire;idBeneficiaire;rnaBeneficiaire;objet;montant;nature;conditionsVersement;datesPeriodeVersement;idRAE;notificationUE;pourcentageSubvention;dispositifAide`;
+  const row = `Ville fictive;21380185500015;2024-03-14;D-1;Alpha;79100012800011;;Essai;5000;aide en numéraire;unique;2024-04-01;;non;1.00;`;
+  const fieldsOf = async (header: string) =>
+    (await tried(`${header}\n${row}`)).review.choices.columns.map((one) => one.field);
+  const alternating = headings.toLowerCase().replace(/(.)(.)/g, (_, one, next) => one + next.toUpperCase());
+  for (const header of [headings.toLowerCase(), headings.toUpperCase(), alternating]) {
+    assert.deepEqual(await fieldsOf(header), await fieldsOf(headings));
+    assert.deepEqual(await resultOf(`${header}\n${row}`), [granted]);
+  }
+});
+
+test('small grants in euros are not asked about, and euros under a heading in thousands are', async () => {
+  const file = (heading: string, amount: string) =>
+    `Bénéficiaire;Objet;${heading};Date\nAlpha;Essai;${amount};14/03/2024`;
+  assert.deepEqual(await resultOf(file('Montant (€)', '500')), ['Alpha +500 2024-03-14']);
+  assert.deepEqual(await resultOf(file('Montant (k€)', '150 000 000')), ['? fault:u2']);
+});

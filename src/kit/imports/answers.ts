@@ -6,7 +6,7 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { choiceFaultWords } from './messages.ts';
 import { headingsOf, withUnit } from './propose.ts';
-import { isFromProgram, shownField } from './questions.ts';
+import { checksUnitsField, isFromProgram, shownField } from './questions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { unitPowers } from './units.ts';
 import type { UnknownValue } from './values.ts';
@@ -58,10 +58,15 @@ export function sentColumns(
     const keep = (form.text('filterColumn') === String(index) && form.text('filterValues')) || undefined;
     const stated = withUnit(target, sheet, headerLine, { index, heading, field, dateOrder, keep });
     if (stated.power === undefined) return stated;
-    const power = unitPowers.find((one) => String(one) === form.text(`u${index}`)) ?? stated.power;
+    const sentPower = unitPowers.find((one) => String(one) === form.text(`u${index}`));
+    const power = sentPower ?? stated.power;
     const code = form.text(`m${index}`);
     const currency = stated.currency !== undefined && isCurrency(code) ? code : stated.currency;
-    return { ...stated, power, currency, unitGiven: power !== stated.power || currency !== stated.currency };
+    const unitGiven = power !== stated.power || currency !== stated.currency;
+    const { implausiblePower, ...settled } = { ...stated, power, currency, unitGiven };
+    if (implausiblePower === undefined) return settled;
+    if (sentPower === undefined) return { ...settled, implausiblePower };
+    return { ...settled, unitGiven: unitGiven || form.text(checksUnitsField) !== '' };
   });
 }
 
@@ -74,7 +79,8 @@ export function choiceFaults(target: ImportTarget, { columns }: Choices): Choice
     const faults: ChoiceFault[] = [];
     if (field && !field.repeats && columns.filter((one) => one.field === field.name)[1] === column)
       faults.push({ field: `c${index}`, sentence: w.twice(field.label) });
-    if (column.power === null) faults.push(questionFault(`u${index}`, w.unit(columnName(column))));
+    const unitQuestion = column.implausiblePower === undefined ? w.unit : w.implausibleUnit;
+    if (column.power === null) faults.push(questionFault(`u${index}`, unitQuestion(columnName(column))));
     if (column.currency === null) faults.push(questionFault(`m${index}`, w.currency(columnName(column))));
     return faults;
   });

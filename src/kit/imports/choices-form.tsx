@@ -14,7 +14,14 @@ import { MappingTable } from './mapping-table.tsx';
 import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
-import { asksAmountsField, asksChangesField, asksField, asksRefusalsField, shownField } from './questions.ts';
+import {
+  asksAmountsField,
+  asksChangesField,
+  asksField,
+  asksRefusalsField,
+  checksUnitsField,
+  shownField,
+} from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
 import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
@@ -72,6 +79,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
     [asksAmountsField]: 'yes',
     [asksRefusalsField]: 'yes',
     [asksChangesField]: 'yes',
+    [checksUnitsField]: 'yes',
     [shownField]: openFaults(review)
       .flatMap(({ field, isQuestion }) => (isQuestion ? [field] : []))
       .join(' '),

@@ -49,7 +49,9 @@ const reducedHeadings = memoize(({ fields, fillers }: ImportTarget) => ({
 }));
 
 /** The field whose heading this is, once link words, the target's fillers and the order of words are set aside. */
-export function reducedField(target: ImportTarget, heading: string): string | null {
+export function reducedField(target: ImportTarget, written: string): string | null {
+  const heading =
+    target.standardHeadings?.find((one) => one.toLowerCase() === written.toLowerCase()) ?? written;
   const { fillers, known } = reducedHeadings(target);
   const words = wordsOf(namesPacificFrancs(heading) ? splitCurrency(heading).rest : heading);
   // As few fillers as possible are dropped: « Nom du ticket » is a name, although « nom » may be a filler too.

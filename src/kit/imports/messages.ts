@@ -175,6 +175,10 @@ export const choiceFaultWords = {
     fr: `Choisissez l’unité de la colonne ${name} : le fichier ne l’indique pas clairement.`,
     en: `Choose the unit of column ${name}: the file does not state it clearly.`,
   }),
+  implausibleUnit: (name: string): Said => ({
+    fr: `Choisissez l’unité de la colonne ${name} : ses montants sont peu vraisemblables dans l’unité prévue.`,
+    en: `Choose the unit of column ${name}: its amounts are unlikely in the expected unit.`,
+  }),
   currency: (name: string): Said => ({
     fr: `Choisissez la devise de la colonne ${name} : le fichier ne l’indique pas clairement.`,
     en: `Choose the currency of column ${name}: the file does not state it clearly.`,

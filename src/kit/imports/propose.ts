@@ -7,6 +7,7 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import { mostly, samplesOf } from './column-values.ts';
 import { guessFields, reducedField } from './guess.ts';
+import { isImplausible } from './plausible-units.ts';
 import {
   type Choices,
   type ColumnChoice,
@@ -116,17 +117,23 @@ export function withUnit(
   target: ImportTarget,
   sheet: SheetHead,
   headerLine: number,
-  column: ColumnChoice,
+  chosen: ColumnChoice,
   earlier?: ColumnChoice,
 ): ColumnChoice {
-  const {
-    type,
-    mayBeSmall = false,
-    isLarge = false,
-    isAmountIn = () => true,
-  } = fieldOf(target, column) ?? {};
-  if (type !== 'amount' && type !== 'number') return column;
+  const { implausiblePower: _, ...column } = chosen;
+  const field = fieldOf(target, column);
+  if (field?.type !== 'amount' && field?.type !== 'number') return column;
+  const { type, mayBeSmall = false, isLarge = false, isAmountIn = () => true } = field;
   const stated = columnUnit(sheet, headerLine, column.index, type === 'amount');
+  const rows = sampleRows(sheet, headerLine).filter(isAmountIn);
+  const cells = samplesOf(rows, column.index)
+    .flatMap((cell) => cell.split(';'))
+    .filter((cell) => /[1-9]/.test(cell));
+  const hasOwnUnit = rows.some((row) => row.units?.[column.index]?.power || row.cells.some(isMultiple));
+  const doubtOf = (power?: number | null): Pick<ColumnChoice, 'implausiblePower'> =>
+    type === 'amount' && typeof power === 'number' && !hasOwnUnit && isImplausible(field, cells, power)
+      ? { implausiblePower: power }
+      : {};
   const isUnclear = stated.power === null || stated.currency === null;
   if (earlier?.unitGiven && (isUnclear || stated.power === undefined))
     return {
@@ -134,14 +141,11 @@ export function withUnit(
       power: earlier.power,
       currency: stated.currency ?? earlier.currency,
       unitGiven: true,
+      // Plain euros were confirmed last time. A multiple may not suit this file.
+      ...doubtOf(earlier.power || null),
     };
   const { power = 0, currency = 'EUR' } = stated;
   if (type === 'number') return { ...column, power };
-  const rows = sampleRows(sheet, headerLine).filter(isAmountIn);
-  const cells = samplesOf(rows, column.index)
-    .flatMap((cell) => cell.split(';'))
-    .filter((cell) => /[1-9]/.test(cell));
-  const hasOwnUnit = rows.some((row) => row.units?.[column.index]?.power || row.cells.some(isMultiple));
   // Amounts that are all under 1,000 are seldom plain euros.
   const small = cells.filter((cell) => /^\d{1,3}(?:[.,]\d\d?)?$|^0[.,]\d+$/.test(cell)).length;
   const isSmall = isLarge ? small * 2 > cells.length : small > 0 && small === cells.length;
@@ -151,7 +155,9 @@ export function withUnit(
     !hasOwnUnit &&
     stated.power === undefined &&
     !statesUnit(statedUnit(column.heading));
-  return { ...column, power: isDoubtful ? null : power, currency };
+  return isDoubtful
+    ? { ...column, power: null, currency }
+    : { ...column, power, currency, ...doubtOf(power) };
 }
 
 function isMultiple(cell: string): boolean {

@@ -66,6 +66,8 @@ export const asksChangesField = 'asksChanges';
  * suggestions and the result of release 0.8.
  */
 export const checksRowsField = 'checksRows';
+/** Sent by the forms that ask about amounts that are implausible in the unit that their file states. */
+export const checksUnitsField = 'checksUnits';
 /** Sent by the form: the fields of the open questions that it showed. */
 export const shownField = 'shown';
 /** The option of a list that is not answered yet. */

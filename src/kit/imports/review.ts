@@ -21,6 +21,7 @@ import { withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
 import { markPacificFrancs } from './pacific-francs.ts';
 import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts';
+import { withoutImplausibleUnits } from './plausible-units.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
 import { asksRefusalsField, isFromProgram, Questions } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
@@ -187,7 +188,7 @@ export async function reviewChoices(
     answers,
   );
   const settled = target.settle?.(fields, data, questions.ask) ?? fields;
-  const columns = await askNotation(target, settled, all, questions.ask);
+  const columns = await askNotation(target, withoutImplausibleUnits(settled, form), all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
   const found = await unknownValues(target, answered, data, (value) =>
     Boolean(form?.values[valueField(value)] ?? made?.columns[value.column]?.values?.[value.key]),

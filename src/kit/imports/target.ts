@@ -78,6 +78,8 @@ export interface TargetField {
   readonly mayBeSmall?: boolean;
   /** Amounts under 1,000 are rare, as funding rounds are: the unit is asked for as soon as most are. */
   readonly isLarge?: boolean;
+  /** As `isLarge`, for the pages alone: a post of release 0.9 is not asked. */
+  readonly isLargeInEuros?: boolean;
   /** Tells the headings whose running total is what the field holds, such as « Versé à ce jour ». */
   expectsTotal?(heading: string): boolean;
   /** A date of the last decades: a year of two digits gets its century. */
@@ -108,6 +110,8 @@ export interface ImportTarget {
   readonly needsEuros?: boolean;
   /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
   readonly fillers?: readonly string[];
+  /** A standard's headings whose capitals mark their words, such as `nomBeneficiaire`. They are known in any letter case. */
+  readonly standardHeadings?: readonly string[];
   /** Tells the columns that decide nothing here, such as a ticket's name. They are left out without a question. */
   ignores?(heading: string, cells: Sequence<string>): boolean;
   /** Tells further unread columns to ask about, such as amounts that may be payments. */
@@ -133,6 +137,8 @@ export interface ColumnChoice {
   readonly field: string | null;
   /** Of ten, for an amount or a number. Null until somebody says. */
   readonly power?: number | null;
+  /** The power that the file states, where its amounts contradict it. */
+  readonly implausiblePower?: number;
   /** For an amount. Null until somebody says. */
   readonly currency?: string | null;
   /** Its heading or some of its cells name Pacific francs. */

@@ -25,6 +25,7 @@ import {
   asksChangesField,
   asksField,
   asksRefusalsField,
+  checksUnitsField,
   isFromProgram,
 } from './questions.ts';
 import { openFaults, type Review } from './review.ts';
@@ -133,6 +134,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
           [asksAmountsField]: 'yes',
           [asksRefusalsField]: 'yes',
           [asksChangesField]: 'yes',
+          [checksUnitsField]: 'yes',
         },
         button: w.next,
         data: { turbo: 'false' },

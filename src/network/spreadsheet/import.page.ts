@@ -79,6 +79,7 @@ export const target: ImportTarget = {
       name: 'raised',
       label: measureNames.raised,
       type: 'amount',
+      isLargeInEuros: true,
       repeats: true,
     },
     count('champions', ['champions']),

@@ -227,6 +227,7 @@ const raisedTarget: TargetField = {
   name: raisedField,
   label: { fr: 'chiffre : Fonds levés dans l’année', en: 'figure: Funds raised in the year' },
   type: 'amount',
+  isLargeInEuros: true,
   repeats: true,
   creates: true,
 };
@@ -275,6 +276,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
       repeats: true,
       creates: source === null,
       isWhole: type === 'headcount',
+      isLargeInEuros: type !== null || code === raisedToDateCode,
       expectsTotal: () => code === raisedToDateCode,
     }),
   );

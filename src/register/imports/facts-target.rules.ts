@@ -358,6 +358,7 @@ export const factsTarget: ImportTarget = {
           label: { fr: `valeur : ${factTypes[name].fr}`, en: `value: ${factTypes[name].en}` },
           type: isAmount(name) ? 'amount' : undefined,
           isLarge: measures[name] === 'deal',
+          isLargeInEuros: isAmount(name),
           holds: name === 'held_share' ? 'number' : undefined,
           repeats: true,
         }),

@@ -10,7 +10,13 @@ import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
-import { asksAmountsField, asksChangesField, asksField, checksRowsField } from '#kit/imports/questions.ts';
+import {
+  asksAmountsField,
+  asksChangesField,
+  asksField,
+  checksRowsField,
+  checksUnitsField,
+} from '#kit/imports/questions.ts';
 import { answeredChoices } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
@@ -108,6 +114,7 @@ export const uploadForm: ActScreens = actScreens({
         [asksPerimeterField]: 'yes',
         [asksChangesField]: 'yes',
         [checksRowsField]: 'yes',
+        [checksUnitsField]: 'yes',
       },
       button: w.preview,
     };

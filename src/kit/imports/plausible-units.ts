@@ -1,0 +1,42 @@
+// Amounts that cannot be in the unit that their file states, such as a round of 7 under « Total Funding (EUR) ».
+import type { Form } from '../http/form.ts';
+import { checksUnitsField } from './questions.ts';
+import type { ColumnChoice, TargetField } from './target.ts';
+
+const smallestLarge = 1_000;
+/** Reached by amounts in euros under a heading in millions. */
+const largestAmount = 1e11;
+
+/** NaN for a cell with its own unit. A mark before three digits separates thousands, unless it follows a lone zero. */
+function sizeOf(cell: string): number {
+  const digits = cell.replace(/[\s'’]/g, '');
+  const whole = /^0[.,]/.test(digits) ? digits : digits.replace(/[.,](?=\d{3}(?!\d))/g, '');
+  return Number(whole.replace(',', '.'));
+}
+
+/** `cells` are the first amounts of the column, without zeros. */
+export function isImplausible(
+  { isLarge, isLargeInEuros }: TargetField,
+  cells: readonly string[],
+  power: number,
+): boolean {
+  const sizes = cells.map((cell) => Math.abs(sizeOf(cell)) * 10 ** power);
+  const most = (test: (size: number) => boolean): boolean => sizes.filter(test).length * 2 > sizes.length;
+  if (power > 0) return most((size) => size >= largestAmount);
+  // One young company may have a turnover of a few hundred euros.
+  const least = sizes.length > 1 ? smallestLarge : smallestLarge / 10;
+  return Boolean(isLarge || isLargeInEuros) && most((size) => size < least);
+}
+
+/** Leaves each implausible unit to be chosen. A form of an earlier release cannot answer, and keeps the unit that the file states. */
+export function withoutImplausibleUnits(
+  columns: readonly ColumnChoice[],
+  form: Form | undefined,
+): ColumnChoice[] {
+  const isAsked = form?.text(checksUnitsField) !== '';
+  return columns.map((column) => {
+    const { implausiblePower, ...others } = column;
+    if (implausiblePower === undefined) return column;
+    return isAsked ? { ...column, power: null } : { ...others, power: implausiblePower };
+  });
+}
