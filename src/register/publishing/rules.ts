@@ -137,14 +137,22 @@ export function hiderOf(
 /** What the author of a new value asked: that a side hides it, that it is public although the team hid its year, or nothing. */
 export type Asked = Side | 'public' | null | undefined;
 
+interface Origin {
+  readonly asked: Asked;
+  readonly replaced?: StoredFigure | undefined;
+  /** The company gave this very value, so it may read it even if the team hides it too. */
+  readonly isFromCompany?: boolean;
+}
+
 /** A correction follows the value that it replaces. Only the team can publish what the team hid. */
 export function hiderOfNew(
   figure: About,
-  { asked, replaced }: { readonly asked: Asked; readonly replaced: StoredFigure | undefined },
+  { asked, replaced, isFromCompany }: Origin,
   choices: Choices | undefined,
   others: readonly StoredFigure[],
 ): Side | null {
   if (replaced?.hiddenBy === 'company') return 'company';
+  if (isFromCompany && keeps('company', figure, choices)) return 'company';
   if (asked === 'public') return keeps('company', figure, choices) ? 'company' : null;
   return asked ?? replaced?.hiddenBy ?? hiderOf(asCorrectionOf(figure, replaced), choices, others);
 }

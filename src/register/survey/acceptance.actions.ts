@@ -158,10 +158,10 @@ async function writeFigures(
   for (const type of yearlyTypes) {
     const changes = answers.flatMap((answer) => {
       const { actorId } = answer;
-      const { hiddenBy, kept } = visibilityOf(answer, type);
+      const { hiddenBy, hidesKnown, kept } = visibilityOf(answer, type);
       const value = answer.confidential[type] ?? answer.answers[type];
       const held = byActor.get(actorId);
-      const isSame = held?.values[type] === value && (hiddenBy === undefined || kept.length > 0);
+      const isSame = held?.values[type] === value && !hidesKnown;
       return !value || isSame ? [] : [{ actorId, value: BigInt(String(value)), hiddenBy, kept }];
     });
     const withdrawn = await storeYearlyFigures(db, { type, year }, changes, origin);
@@ -185,8 +185,8 @@ async function writeTotals(
     const held = byActor.get(actorId);
     if (!value || !held) return [];
     const isSame = value === (held.statedTotal ?? held.values['raised'] ?? '0');
-    const { hiddenBy, kept } = visibilityOf(answer, 'raised');
-    if (isSame && (hiddenBy === undefined || held.statedTotal === null || kept.length > 0)) return [];
+    const { hiddenBy, hidesKnown, kept } = visibilityOf(answer, 'raised');
+    if (isSame && (!hidesKnown || held.statedTotal === null)) return [];
     return [{ actorId, cents: BigInt(String(value)), hiddenBy, kept }];
   });
   const withdrawn = await storeYearTotals(db, year, changes, origin);

@@ -6,7 +6,7 @@ import { readChoices, storedFigures } from '../publishing/queries.ts';
 import {
   type FigureGroup,
   groupOf,
-  keeps,
+  hiderOfNew,
   type Side,
   type YearlyName,
   yearSubject,
@@ -14,21 +14,23 @@ import {
 import type { Answer } from './queries.ts';
 
 interface Visibility {
-  /** Undefined if the answer asks for nothing. */
-  readonly hiddenBy: Side | undefined;
+  readonly hiddenBy: Side | null;
+  /** A value that the profile already has is stored again, in order to hide it. */
+  readonly hidesKnown: boolean;
   /** The ids of the public figures that stay beside it. */
   readonly kept: readonly string[];
 }
 
 export type VisibilityOf = (answer: Answer, name: YearlyName) => Visibility;
 
-/** The team may have changed the value, or made it confidential, when correcting the answer. */
-function hiderOf(answer: Answer, name: YearlyName, isHiddenByCompany: boolean): Side | undefined {
+/** Who marked the value as confidential. The team may have done so, or changed the value, when correcting the answer. */
+function originOf(answer: Answer, name: YearlyName): { asked: Side | null; isFromCompany: boolean } {
   const sent = answer.original ?? answer;
-  const isOwnValue = sent.answers[name] === (answer.confidential[name] ?? answer.answers[name]);
-  if (isHiddenByCompany && isOwnValue) return 'company';
-  if (!(name in answer.confidential)) return undefined;
-  return name in sent.confidential ? 'company' : 'team';
+  const marker = name in sent.confidential ? 'company' : 'team';
+  return {
+    asked: name in answer.confidential ? marker : null,
+    isFromCompany: sent.answers[name] === (answer.confidential[name] ?? answer.answers[name]),
+  };
 }
 
 export async function readVisibilities(
@@ -54,9 +56,11 @@ export async function readVisibilities(
   return (answer, name) => {
     const subject = yearSubject(name, year);
     const about = { group: groupOf(name === 'raised' ? 'round' : name), subject };
-    const hiddenBy = hiderOf(answer, name, keeps('company', about, choices.get(answer.actorId)));
+    const origin = originOf(answer, name);
+    const hiddenBy = hiderOfNew(about, origin, choices.get(answer.actorId), []);
     const keepsPublic = hiddenBy === 'company' && published.get(answer.id)?.includes(about.group);
     const kept = keepsPublic ? (open.get(answer.actorId + subject) ?? []) : [];
-    return { hiddenBy, kept: kept.map((one) => one.id) };
+    const hidesKnown = (origin.asked !== null || hiddenBy === 'company') && kept.length === 0;
+    return { hiddenBy, hidesKnown, kept: kept.map((one) => one.id) };
   };
 }
