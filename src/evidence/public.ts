@@ -26,7 +26,6 @@ export {
   type CommitmentProgress,
   type CommitmentReport,
   matchReports,
-  wordingKey,
 } from './core/commitment-report.rules.ts';
 export type {
   Figure,
@@ -47,6 +46,7 @@ export {
   singleValue,
 } from './core/figure.rules.ts';
 export { percentageFault } from './core/percentage.rules.ts';
+export { haveSameOwner, isSamePledge, wordingKey } from './core/same-pledge.rules.ts';
 export { targetText } from './core/target.rules.ts';
 export {
   corrected,

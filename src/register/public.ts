@@ -3,6 +3,7 @@ export { plainText } from '#kit/base/text.ts';
 export { readWebsite } from '#kit/base/web-address.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
+export { nameKey } from '#sirene/public.ts';
 export { someLackAccess } from './access/offer.queries.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
@@ -22,7 +23,6 @@ export {
   identityOfName,
   isSameOrganisation,
 } from './actors/identity.rules.ts';
-export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
 export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';

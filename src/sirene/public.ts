@@ -25,6 +25,13 @@ export {
 export { matchColumns, matchRows, sayReason } from './matching/match-rows.command.ts';
 export { isNoName, legalForms, nameForm, wordClass } from './matching/name-form.rules.ts';
 export { communeKey, departmentOfPostcode } from './matching/place.rules.ts';
+export {
+  compareOwnNames,
+  nameKey,
+  type OwnNames,
+  ownNames,
+  splitFormerNames,
+} from './matching/same-name.rules.ts';
 export { departmentNames, frenchTerritories } from './matching/territories.rules.ts';
 export { type KnownUnit, type UnitDifference, unitDifferences } from './matching/unit-differences.rules.ts';
 export { knownUnitIndex } from './matching/unit-index.queries.ts';

@@ -1,4 +1,10 @@
-import { type Commitment, pledgedAmount, type VotedTerms, wordingKey } from '#evidence/public.ts';
+import {
+  type Commitment,
+  isSamePledge,
+  pledgedAmount,
+  type VotedTerms,
+  wordingKey,
+} from '#evidence/public.ts';
 import type { CitedDeliberation } from '../model/deliberation.rules.ts';
 
 export interface PledgeResolution {
@@ -15,7 +21,7 @@ function standsAsVoted(
   voted: VotedTerms,
   adopted: readonly CitedDeliberation[],
 ): boolean {
-  const { wording, owner, kind, due, now, target, events, resolutionId } = commitment;
+  const { kind, due, now, target, events, resolutionId } = commitment;
   const amount = pledgedAmount(commitment);
   const update = events.findLast((one) => one.kind === 'amount_set');
   const isVotedLater =
@@ -23,8 +29,7 @@ function standsAsVoted(
     adopted.some(({ id }) => id === update.resolutionId && id !== resolutionId);
   return (
     (isVotedLater || (amount?.toString() ?? null) === voted.amountCents) &&
-    wordingKey(wording.fr) === wordingKey(voted.wording.fr) &&
-    wordingKey(owner) === wordingKey(voted.owner) &&
+    isSamePledge(commitment, voted) &&
     kind === voted.kind &&
     [due, now.due].includes(voted.due) &&
     target?.indicator === voted.target?.indicator &&

@@ -30,3 +30,21 @@ test('a report is found by its id, or else by a wording that no other commitment
     ['imported a', 'typed b'],
   );
 });
+
+test('a report’s owner is compared as an organisation', () => {
+  const reported = [{ ...report('a', 'Prêter une salle'), owner: 'Banque du Port' }];
+  const count = (...owners: string[]) =>
+    matchReports(
+      owners.map((owner) => ({ id: owner, key: null, wording_fr: 'Prêter une salle', owner })),
+      reported,
+    ).size;
+  assert.deepEqual(
+    [
+      count('Banque du Port SAS'),
+      count('Portalis (ex-Banque du Port)'),
+      count('Banque du Nord'),
+      count('Banque du Port', 'Banque du Port SA'),
+    ],
+    [1, 1, 0, 0],
+  );
+});

@@ -1,5 +1,5 @@
-import { plainWords } from '#kit/base/text.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { isSamePledge } from './same-pledge.rules.ts';
 
 /** What a territory publishes of a commitment on its own site. */
 export interface CommitmentProgress {
@@ -33,15 +33,6 @@ interface Recorded {
   readonly owner: string;
 }
 
-/** A commitment's words without case, accents or punctuation. */
-export function wordingKey(text: string): string {
-  return plainWords(text) || text;
-}
-
-function textKey(wording: string, owner: string): string {
-  return [wording, owner].map(wordingKey).join('\n');
-}
-
 /** Each commitment's report, by its id here. One that was typed on both sites is found by its wording and owner, if no other has them. */
 export function matchReports<Report extends CommitmentProgress>(
   commitments: readonly Recorded[],
@@ -55,14 +46,14 @@ export function matchReports<Report extends CommitmentProgress>(
     matches.set(id, report);
     unmatched.delete(report.id);
   }
-  const there = Map.groupBy(unmatched.values(), (one) => textKey(one.wording.fr, one.owner));
-  const here = Map.groupBy(
-    commitments.filter((one) => !matches.has(one.id)),
-    (one) => textKey(one.wording_fr, one.owner),
-  );
-  for (const [text, [commitment, otherCommitment]] of here) {
-    const [report, otherReport] = there.get(text) ?? [];
-    if (commitment && report && !otherCommitment && !otherReport) matches.set(commitment.id, report);
-  }
+  const pairs = commitments
+    .filter((one) => !matches.has(one.id))
+    .flatMap(({ id, owner, wording_fr: fr }) =>
+      [...unmatched.values()]
+        .filter((one) => isSamePledge({ owner, wording: { fr } }, one))
+        .map((report) => ({ id, report })),
+    );
+  for (const { id, report } of pairs)
+    if (pairs.filter((one) => one.id === id || one.report === report).length === 1) matches.set(id, report);
   return matches;
 }

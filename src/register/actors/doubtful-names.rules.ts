@@ -1,6 +1,6 @@
 // The question that an import asks about a name which may be a known organisation's.
 import { type Ask, questionName } from '#kit/imports/questions.ts';
-import { nameKey } from './identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { FoundActor } from './known-actor.rules.ts';
 import { ActorIndex } from './name-index.rules.ts';
 

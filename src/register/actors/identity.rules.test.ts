@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readWebsite } from '#kit/base/web-address.ts';
-import { isNoName } from '#sirene/public.ts';
+import { isNoName, splitFormerNames } from '#sirene/public.ts';
 import { scoreIdentityPairs } from '../../../bench/identity-pairs.ts';
 import { sharedData } from '../../../test/harness/shared-data.ts';
 import {
@@ -12,7 +12,6 @@ import {
   identityOf,
   soughtKeys,
 } from './identity.rules.ts';
-import { splitFormerNames } from './identity-names.rules.ts';
 import { SiteBearers } from './site-bearers.rules.ts';
 
 /** From `name;website;town;SIREN`. */

@@ -1,10 +1,10 @@
 // Are two records one organisation? The one rule of every module: SIREN, then website, then name.
 
 import { recentResults } from '#kit/base/recent-results.ts';
-import { isSlip, letterDistance } from '#sirene/public.ts';
+import { compareOwnNames, isSlip, letterDistance, nameKey, type OwnNames, ownNames } from '#sirene/public.ts';
 import type { IdentityReason } from '../model/identity.rules.ts';
 import { addressesOf, readSite, type Site } from './domains.rules.ts';
-import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
+import { bareKey, coreKeys } from './identity-names.rules.ts';
 import { type InitialsKeys, initialsKeys } from './initials.rules.ts';
 
 /** What a profile or a row says about who it is. */
@@ -24,11 +24,7 @@ export interface IdentityRecord {
 }
 
 /** The same, ready to be compared. Names are keys. */
-export interface Identity {
-  readonly name: string;
-  readonly names: readonly string[];
-  /** The same names, as they are written. */
-  readonly spellings: readonly string[];
+export interface Identity extends OwnNames {
   readonly otherNames: readonly string[];
   readonly cores: readonly string[];
   readonly sirens: readonly string[];
@@ -39,21 +35,10 @@ export interface Identity {
 }
 
 export function identityOf(record: IdentityRecord): Identity {
-  const spellings: string[] = [];
-  const names: string[] = [];
-  const cores: string[] = [];
-  for (const cell of [record.name, ...record.names]) {
-    if (spellings.includes(cell)) continue;
-    const { name, formerNames } = splitFormerNames(cell);
-    spellings.push(name, ...formerNames);
-  }
-  for (const spelling of spellings) {
-    const key = nameKey(spelling);
-    if (/[\p{L}\d]/u.test(key)) addOnce(names, key);
-    cores.push(...coreKeys(spelling));
-  }
+  const { name, names, spellings } = ownNames([record.name, ...record.names]);
+  const cores = spellings.flatMap(coreKeys);
   return {
-    name: names[0] ?? '',
+    name,
     names,
     spellings,
     otherNames: record.otherNames?.map(nameKey) ?? [],
@@ -193,11 +178,6 @@ function byWebsites(a: Identity, b: Identity, sites: SiteAgreement, names: NameA
   return { is: isAsked ? 'ask' : 'different', reason: 'OTHER_WEBSITE' };
 }
 
-/** Keys have no punctuation, yet « Orvalys+ » may not be « Orvalys ». */
-function hasPlus(name: string): boolean {
-  return name.includes('+');
-}
-
 function overlap<Item>(some: readonly Item[], others: readonly Item[]): boolean {
   return some.some((one) => others.includes(one));
 }
@@ -206,8 +186,8 @@ type NameAgreement = 'equal' | 'other name' | 'core' | 'unrelated';
 
 /** « Orvalys Santé » and « Orvalys Énergie » each agree with « Orvalys », and not with one another. */
 export function compareNames(a: Identity, b: Identity): NameAgreement {
-  if (a.names.includes(b.name) || b.names.includes(a.name))
-    return overlap(a.spellings.map(hasPlus), b.spellings.map(hasPlus)) ? 'equal' : 'core';
+  const own = compareOwnNames(a, b);
+  if (own) return own;
   if (overlap([...a.names, ...a.otherNames], b.names) || overlap(b.otherNames, a.names)) return 'other name';
   return shortens(a, b) || shortens(b, a) ? 'core' : 'unrelated';
 }
@@ -239,9 +219,9 @@ function compareSite(a: Site, b: Site, { isShared }: IdentityContext): SiteAgree
 }
 
 /** The names that a domain spells: `orvalyscare` for orvalys.care, and `orvalys` unless its owner is « Orvalys Care ». */
-function namesOfSite({ label, domain }: Site, ownNames: readonly string[]): string[] {
+function namesOfSite({ label, domain }: Site, names: readonly string[]): string[] {
   const whole = domain.replace(/[.-]/g, '');
-  return ownNames.includes(whole) ? [] : [label, whole];
+  return names.includes(whole) ? [] : [label, whole];
 }
 
 function isDomainOf(named: Identity, other: Identity, { isShared }: IdentityContext): boolean {

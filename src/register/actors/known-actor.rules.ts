@@ -1,9 +1,9 @@
 // What an organisation is looked up by, and what a look-up answers.
 import { plainWords } from '#kit/base/text.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import type { IdentityRecord } from './identity.rules.ts';
-import { nameKey } from './identity-names.rules.ts';
 import type { SiteBearers } from './site-bearers.rules.ts';
 
 /** What an actor of the register is recognised by. */

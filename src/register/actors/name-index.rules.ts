@@ -1,5 +1,6 @@
 import { sirenIn } from '#kit/base/siren.ts';
 import { plainText } from '#kit/base/text.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { ActorStore } from './actor-store.rules.ts';
 import {
@@ -14,7 +15,6 @@ import {
 } from './best-match.rules.ts';
 import { websiteKey } from './domains.rules.ts';
 import { compareIdentities, compareNames, type IdentityContext, soughtKeys } from './identity.rules.ts';
-import { nameKey } from './identity-names.rules.ts';
 import {
   type ActorClues,
   type ContactOwners,

@@ -1,4 +1,6 @@
 // Turns the verdict of the rule of identity into a pair for the inbox, with what speaks for it and against it.
+
+import { nameKey } from '#sirene/public.ts';
 import {
   compareIdentities,
   compareNames,
@@ -7,7 +9,6 @@ import {
   type IdentityContext,
   type IdentityVerdict,
 } from '../actors/identity.rules.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
 import type { Certainty, DuplicateActor, DuplicatePair, DuplicateReason } from '../model/pair.rules.ts';
 
 export interface ComparedSide {

@@ -10,10 +10,9 @@ import { sameValue } from '#kit/fields/field.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { legalStandings } from '#sirene/public.ts';
+import { legalStandings, nameKey } from '#sirene/public.ts';
 import { planEdit } from '../actors/edit-plan.rules.ts';
 import { actorIndexUnderLock } from '../actors/finder.queries.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
 import { takenSlugs } from '../actors/lookup.queries.ts';
 import {
   enterEdit,

@@ -2,7 +2,7 @@
 import { withPauses } from '#kit/base/sequence.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { factsAtOnce } from '../figure-data/batches.rules.ts';
 import type { FactContent, FactType } from '../figure-data/fact.rules.ts';
 import type { Directory } from './facts/find-company.rules.ts';

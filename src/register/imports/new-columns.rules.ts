@@ -21,7 +21,7 @@ import { type ChosenRows, splitNames, withoutPageLinks } from '#kit/imports/rows
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { headingKey, linkTypes } from '../model/import-fields.rules.ts';
 import { readLayer } from '../model/taxonomy.rules.ts';
 import { isGroupHeading } from '../table/groups/rules.ts';

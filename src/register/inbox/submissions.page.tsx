@@ -7,7 +7,7 @@ import { formContent } from '#kit/fields/field-form.ts';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
-import { nameKey } from '../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { countManagers } from '../companies/people.queries.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { memberWords } from '../memberships/messages.ts';

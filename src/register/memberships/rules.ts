@@ -2,7 +2,8 @@ import type { Cents } from '#kit/base/money.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
-import { isExactName, nameKey as organisationKey } from '../actors/identity-names.rules.ts';
+import { nameKey as organisationKey } from '#sirene/public.ts';
+import { isExactName } from '../actors/identity-names.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
 import { type Payment, paymentOf } from './payment.rules.ts';
 

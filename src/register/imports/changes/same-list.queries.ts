@@ -4,7 +4,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import { likeness } from '#kit/imports/propose.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { KnownActor } from '../../actors/known-actor.rules.ts';
 import { ActorIndex } from '../../actors/name-index.rules.ts';
 import { owned, type Reader } from '../../core/territory.queries.ts';

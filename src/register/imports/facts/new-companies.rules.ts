@@ -4,7 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { checksRowsField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { isAcronymOf, type KnownActor } from '../../actors/known-actor.rules.ts';
 import type { RowSide } from '../perimeter/side.rules.ts';
 import type { RowCompany } from './row-company.rules.ts';

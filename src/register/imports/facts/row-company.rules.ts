@@ -1,7 +1,7 @@
 // Which listed company a row of facts is about, given where the row puts it.
 import { plainWords } from '#kit/base/text.ts';
+import { nameKey } from '#sirene/public.ts';
 import { readSite } from '../../actors/domains.rules.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { ActorClues, FoundActor, KnownActor } from '../../actors/known-actor.rules.ts';
 import type { Counting } from '../../core/counting.rules.ts';
 import { type CountedPerimeter, townSide } from '../../places/in-perimeter.rules.ts';

@@ -1,7 +1,8 @@
 // A list often writes worse what the directory already has. Such a value must not take the better one's place.
 
+import { nameKey } from '#sirene/public.ts';
 import { websiteKey } from '../../actors/domains.rules.ts';
-import { coreKeys, hasMixedCase, leadingPart, nameKey } from '../../actors/identity-names.rules.ts';
+import { coreKeys, hasMixedCase, leadingPart } from '../../actors/identity-names.rules.ts';
 import { type Standing, shownContent, shownValue } from '../../actors/values.rules.ts';
 import type { FieldValue } from '../../model/actor-fields.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';

@@ -1,5 +1,5 @@
 // The names to which a file gives one identifier, such as a laboratory's RNSR number.
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { type TargetName, withoutJoiningWords } from '../../links/names.rules.ts';
 
 /** A value shared by more names than this identifies nobody. */

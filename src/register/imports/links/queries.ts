@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import { owned, type Reader } from '../../core/territory.queries.ts';
 import type { Kind, RelationType } from '../../core/vocabulary.rules.ts';
 import type { NewTarget } from '../../model/import-plan.rules.ts';

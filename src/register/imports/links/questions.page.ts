@@ -1,7 +1,7 @@
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import { kinds, relationTypes } from '../../core/vocabulary.rules.ts';
 import {

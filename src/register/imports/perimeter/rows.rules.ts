@@ -1,6 +1,6 @@
 // Applies the team's answers about the perimeter to a list's rows, once it is known who each is about.
 import { type LazySequence, withPauses } from '#kit/base/sequence.ts';
-import { nameKey } from '../../actors/identity-names.rules.ts';
+import { nameKey } from '#sirene/public.ts';
 import type { KnownActor } from '../../actors/known-actor.rules.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
 import type { LocalRows } from '../../model/import-fields.rules.ts';
