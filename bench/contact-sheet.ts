@@ -26,7 +26,7 @@ interface Picture {
 const viewport = { width: 1440, height: 900 };
 const cell = { width: 576, height: 360, caption: 28, gap: 16 };
 const columns = 4;
-const menuLinks = '.shell-menu nav a, .shell-tabs a, main .view-tabs a';
+const menuLinks = '.shell-menu a, .shell-tabs a, main .view-tabs a';
 
 const sites: Readonly<Record<string, Site>> = {
   example: {

@@ -46,6 +46,7 @@ test('at 320 px, the menu, the tabs and the account menu work by keyboard and wi
   await lead.page.waitForURL('**/territoire/acteurs');
   await keys.enters('link', 'Archives');
   await lead.page.waitForURL('**/territoire/archives');
+  await keys.enters('button', 'Menu');
   await keys.tabTo(lead.page.locator('.account-menu summary'));
   await lead.page.keyboard.press('Enter');
   await keys.enters('button', 'Se déconnecter');
@@ -78,7 +79,7 @@ test('the open menu of a phone is accessible, and printing leaves the menus out'
   assert.deepEqual(await axeViolations(lead.page), []);
   await lead.page.keyboard.press('Escape');
   await lead.page.emulateMedia({ media: 'print' });
-  for (const part of ['.shell-menu', '.shell-bar', '.shell-tabs'])
+  for (const part of ['.shell-menu', '.shell-foot', '.shell-tabs'])
     assert.equal(await lead.page.locator(part).isVisible(), false, part);
   assert.ok(await lead.page.getByRole('heading', { level: 1 }).isVisible());
 });

@@ -106,9 +106,9 @@ export class User {
     const links = this.root.querySelectorAll('a[href]');
     const matching = this.#linksNamed(name);
     // Working pages have no footer: the site's own links are on its home page.
-    if (matching.length === 0 && this.root.querySelector('.shell-bar')) {
+    if (matching.length === 0 && this.root.querySelector('.shell-foot')) {
       const from = this.path;
-      await this.#followIn('.shell-bar', this.path.startsWith('/en/') ? viewSite.en : viewSite.fr);
+      await this.#followIn('.shell-foot', this.path.startsWith('/en/') ? viewSite.en : viewSite.fr);
       matching.push(...named(this.root.querySelectorAll('.site-header a, .site-footer a'), name));
       if (matching.length === 0) this.#missing(`link ${name}`, links, from);
     }

@@ -29,6 +29,7 @@ export const frameWords = {
     fr: 'Site restauré : les e-mails antérieurs et automatiques sont en attente',
     en: 'Restored site: earlier and automatic emails are on hold',
   },
+  exampleMark: { fr: 'Site d’exemple', en: 'Example site' },
   testCopy: { fr: 'Copie d’essai du site', en: 'Test copy of the site' },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   playStory: { fr: 'Suivre une candidature en dix minutes', en: 'Play an application in ten minutes' },

@@ -89,6 +89,12 @@ export interface NamedSubject {
   readonly isRehearsal: boolean;
 }
 
+export interface RecordTab {
+  readonly path: string;
+  readonly label: string;
+  readonly current: boolean;
+}
+
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
@@ -109,8 +115,12 @@ export interface SiteFrame {
   readonly menu?: WorkspaceMenu | undefined;
   /** Set on all the pages of one record, such as a dossier. */
   readonly record?: {
-    /** Drawn under the heading. */
-    readonly bar: VNode;
+    /** They replace the page's own. */
+    readonly tabs: readonly RecordTab[];
+    /** Drawn above the body. */
+    readonly notice?: VNode | null;
+    /** Cards of the side column, after the page's own. */
+    readonly side?: VNode | null;
     /** Whether the reader may follow a crumb. */
     opens(path: string): boolean;
   };

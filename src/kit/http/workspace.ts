@@ -163,6 +163,7 @@ export interface MenuLink extends Link {
 }
 
 export interface MenuEntry extends MenuLink {
+  readonly section: SectionName | 'home' | 'settings';
   /** The heading above it, in a team's menu or a long one. */
   readonly group: Said | null;
   /** The territory or council, when the menu has this section for several. */

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import { checksAmbiguityField } from '../tables/ambiguity.ts';
-import { Icon } from '../ui/menu.tsx';
+import { Icon } from '../ui/icons/icon.tsx';
 import { TurboFrame } from '../ui/turbo-frame.tsx';
 import { ChoiceTag } from './cells.tsx';
 import {

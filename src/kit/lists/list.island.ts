@@ -129,7 +129,7 @@ function redraw(current: HTMLElement, fresh: HTMLElement): void {
     callbacks: {
       beforeNodeMorphed: (node, freshNode) =>
         node !== editor &&
-        !node.matches?.('.menu-search, .menu-options:has([hidden])') &&
+        !node.matches?.('.menu-search, .menu-options:has([hidden]), .shell-tabs') &&
         !isUnchanged(node, freshNode),
     },
   });

@@ -49,7 +49,7 @@ function onToggle({ target }: Event): void {
 
 function onKey(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
-  if (event.key === 'Escape' && document.querySelector('.menu[open], .list-editor')) {
+  if (event.key === 'Escape' && document.querySelector('[name=menu][open], .list-editor')) {
     event.preventDefault();
     closeMenus(null);
   }
@@ -79,7 +79,7 @@ function editorOpener(): HTMLElement | null {
 
 /** Closes those that do not hold `kept`. The focus returns to the button of the one that had it. */
 export function closeMenus(kept: Element | null): void {
-  for (const menu of document.querySelectorAll<HTMLDetailsElement>('.menu[open]')) {
+  for (const menu of document.querySelectorAll<HTMLDetailsElement>('[name=menu][open]')) {
     if (menu.contains(kept)) continue;
     if (menu.contains(document.activeElement)) menu.querySelector('summary')?.focus();
     menu.open = false;

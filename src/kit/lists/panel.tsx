@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
-import { Icon } from '../ui/menu.tsx';
+import { Icon } from '../ui/icons/icon.tsx';
 import { askedPage } from '../ui/paged.tsx';
 import { TurboFrame } from '../ui/turbo-frame.tsx';
 import type { Panel } from './list.ts';

@@ -2,8 +2,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '../base/i18n.ts';
 import type { ListView } from '../http/visit.ts';
+import { Icon } from '../ui/icons/icon.tsx';
 import type { ListHead } from '../ui/list-page.tsx';
-import { Icon } from '../ui/menu.tsx';
 import { listWords } from './messages.ts';
 import type { ListProps } from './props.ts';
 import { type ListQuery, readQuery, storedParameters, storedText, withParameters } from './query.ts';

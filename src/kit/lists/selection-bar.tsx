@@ -3,7 +3,7 @@ import { inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
 import { offered } from '../context/areas.ts';
 import type { Visit } from '../http/visit.ts';
-import { Icon } from '../ui/menu.tsx';
+import { Icon } from '../ui/icons/icon.tsx';
 import { HiddenFields } from './hidden-fields.tsx';
 import { type BulkAction, type List, mailPath } from './list.ts';
 import { listWords } from './messages.ts';

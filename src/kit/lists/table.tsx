@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
 import { type Column, DataTable } from '../ui/data-table.tsx';
-import { Icon } from '../ui/menu.tsx';
+import { Icon } from '../ui/icons/icon.tsx';
 import { askedPage, pageLinks } from '../ui/paged.tsx';
 import { ChoiceTag, defaultCell } from './cells.tsx';
 import { listWords } from './messages.ts';

@@ -1,7 +1,8 @@
 // The row above a list: its chips, and the menus that filter, group, choose columns and export.
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
-import { Icon, Menu } from '../ui/menu.tsx';
+import { Icon } from '../ui/icons/icon.tsx';
+import { Menu } from '../ui/menu.tsx';
 import { chipText } from './chip-text.ts';
 import { FilterEditor, OptionSearch } from './filter-editor.tsx';
 import { type Condition, type Filter, filtersOf, isUnreadable } from './filters.ts';

@@ -62,12 +62,16 @@ interface Props {
   readonly tabs: readonly Tab[];
   readonly head: ListHead;
   readonly breadcrumb: ComponentChildren;
+  /** The badge of the example. */
+  readonly mark?: ComponentChildren;
+  readonly stages?: ComponentChildren;
 }
 
 /** More of a page's own tabs would be cut off there, so they get a row under the title. */
 const tabsBesideTitle = 4;
 
-export function ListPageHead({ visit, title, heading, actions, tabs, head, breadcrumb }: Props): VNode {
+export function ListPageHead(props: Props): VNode {
+  const { visit, title, heading, actions, tabs, head, breadcrumb, mark, stages } = props;
   const isInView = head.views.some((one) => one.current);
   const own = tabs.map((one) => (isInView ? { ...one, current: false } : one));
   const hasAll = tabs.length === 0 && (head.addView !== null || head.views.length > 0);
@@ -77,7 +81,8 @@ export function ListPageHead({ visit, title, heading, actions, tabs, head, bread
   const isCrowded = head.search !== null && shown.length > 1;
   const folded = isCrowded ? shown.filter((one) => one !== mainLink(shown)) : secondaryLinks(shown);
   // A record's page, which shows its state, keeps its tabs under it.
-  const hasTabRow = tabs.length > tabsBesideTitle || (tabs.length > 0 && Boolean(heading.details));
+  const hasTabRow =
+    tabs.length > tabsBesideTitle || (tabs.length > 0 && Boolean(heading.details || heading.state));
   const nav = all.length > 0 && (
     <nav
       class="list-views no-print"
@@ -102,7 +107,7 @@ export function ListPageHead({ visit, title, heading, actions, tabs, head, bread
       <div class="list-title">
         {breadcrumb}
         {heading.kicker && <p class="page-kicker">{heading.kicker}</p>}
-        <h1>{heading.text ?? title}</h1>
+        <h1>{heading.text ?? title}</h1> {heading.state} {mark}
       </div>
       {!hasTabRow && nav}
       {head.search}
@@ -113,6 +118,7 @@ export function ListPageHead({ visit, title, heading, actions, tabs, head, bread
           {heading.details}
         </div>
       )}
+      {stages}
       {hasTabRow && nav}
     </header>
   );

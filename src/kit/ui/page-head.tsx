@@ -3,6 +3,7 @@ import { inLang } from '../base/i18n.ts';
 import { type InArea, isOffered, offered } from '../context/areas.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
+import { Icon, type IconName } from './icons/icon.tsx';
 import { Menu } from './menu.tsx';
 
 export interface Heading {
@@ -10,8 +11,10 @@ export interface Heading {
   readonly kicker?: ComponentChildren;
   /** The h1; the page's title by default. */
   readonly text?: string | undefined;
+  /** The badges of the record's state, beside the h1. */
+  readonly state?: ComponentChildren;
   readonly lead?: ComponentChildren;
-  /** Markup under the lead, such as a state badge. */
+  /** Markup under the lead. */
   readonly details?: ComponentChildren;
 }
 
@@ -20,6 +23,10 @@ interface ActionLink extends InArea {
   readonly label: string;
   /** The page's main button. Only the first action that says so is drawn as such. */
   readonly main?: boolean;
+  /** With an icon, a second action stays beside the main button. The others go in the menu. */
+  readonly icon?: IconName;
+  /** It deletes, withdraws or cancels: always in the menu, and last. */
+  readonly destroys?: boolean;
 }
 
 /** A link drawn as a button, or markup such as a form with one button. `false` and `null` are left out. */
@@ -39,15 +46,26 @@ interface HeadProps {
   readonly title: string;
   readonly heading: Heading;
   readonly actions: readonly PageAction[];
+  /** On a working page: its breadcrumb, and the badge of the example. */
+  readonly trail?: ComponentChildren;
+  readonly mark?: ComponentChildren;
 }
 
-export function PageHead({ visit, title, heading, actions }: HeadProps): VNode {
+export function PageHead({ visit, title, heading, actions, trail, mark }: HeadProps): VNode {
   const shown = shownActions(visit, actions);
+  const h1 = <h1>{heading.text ?? title}</h1>;
   return (
     <header class="page-head" data-actions={shown.length > 0 ? '' : undefined}>
       <div>
+        {trail}
         {heading.kicker && <p class="page-kicker">{heading.kicker}</p>}
-        <h1>{heading.text ?? title}</h1>
+        {heading.state || mark ? (
+          <div class="page-title">
+            {h1} {heading.state} {mark}
+          </div>
+        ) : (
+          h1
+        )}
         {heading.lead && <p class="lead">{heading.lead}</p>}
         {heading.details}
       </div>
@@ -68,9 +86,13 @@ export function mainLink(shown: readonly ShownAction[]): ShownAction | undefined
 
 /** The links that a working page puts in its menu. Without a dark button, the first action stays in view, and so do a mere two. */
 export function secondaryLinks(shown: readonly ShownAction[]): ShownAction[] {
-  const main = mainLink(shown);
-  if (!main && shown.length <= 2) return [];
-  return shown.filter((one) => isLink(one) && one !== (main ?? shown[0]));
+  const links = shown.filter(isLink);
+  const destroying = links.filter((one) => one.destroys);
+  const others = shown.filter((one) => !isLink(one) || !one.destroys);
+  const main = mainLink(others);
+  if (!main && others.length <= 2) return destroying;
+  const folded = others.filter((one) => isLink(one) && !one.icon && one !== (main ?? others[0]));
+  return [...folded, ...destroying];
 }
 
 interface ActionsProps {
@@ -86,10 +108,11 @@ export function Actions({ visit, shown, folded }: ActionsProps): VNode | null {
   const draw = (one: ShownAction): VNode => {
     if (!isLink(one)) return one;
     const look = folded.includes(one)
-      ? {}
+      ? { 'data-destroys': one.destroys ? '' : undefined }
       : { class: 'button', 'data-kind': one === main ? undefined : 'secondary' };
     return (
       <a key={one.path} {...look} href={visit.href(one.path)}>
+        {one.icon && <Icon name={one.icon} />}
         {one.label}
       </a>
     );
@@ -110,9 +133,16 @@ function isLink(action: ShownAction): action is ActionLink {
   return !isValidElement(action);
 }
 
-export function Tabs({ visit, tabs }: { visit: Visit; tabs: readonly Tab[] }): VNode {
+interface TabsProps {
+  readonly visit: Visit;
+  readonly tabs: readonly Tab[];
+  /** Views of one list are small buttons, under the row of tabs. */
+  readonly kind?: 'views';
+}
+
+export function Tabs({ visit, tabs, kind }: TabsProps): VNode {
   return (
-    <nav class="no-print" aria-label={inLang(frameWords, visit.lang).tabs}>
+    <nav class={kind ? 'list-views no-print' : 'no-print'} aria-label={inLang(frameWords, visit.lang).tabs}>
       <ul class="view-tabs">
         {offered(visit.site, tabs).map(({ path, label, count, current = path === visit.path }) => (
           <li key={path}>

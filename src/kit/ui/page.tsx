@@ -21,11 +21,14 @@ import {
   withErrorsFocused,
   withWarningFocused,
 } from './form-outcome.ts';
+import { Breadcrumb, type Crumb as BreadcrumbEntry, shownCrumbs } from './frame/breadcrumb.tsx';
+import { PageTop, SiteMark, showsSectionTabs, Trail } from './frame/page-top.tsx';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { withIndexingRule } from './indexing.ts';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
+import { type Stage, Stages } from './record/stages.tsx';
 import { type SharedImage, SharingTags } from './sharing-tags.tsx';
 import { SectionTabs, ShellHeader, shellAttributes } from './shell.tsx';
 import { SiteSearch } from './site-search.tsx';
@@ -54,20 +57,21 @@ function SignInTools({ visit }: { visit: Visit }) {
   );
 }
 
-export interface Crumb {
-  readonly path: string;
-  readonly label: string;
-}
+export type Crumb = BreadcrumbEntry;
 
 export interface PageOptions {
   readonly title: string;
   /** With `heading` (even empty) or `actions`, the frame writes the h1 and the body must not. */
   readonly heading?: Heading | undefined;
   readonly actions?: readonly PageAction[] | undefined;
+  /** A record's stages, in the header. */
+  readonly stages?: readonly Stage[] | undefined;
   readonly tabs?: readonly Tab[] | undefined;
   /** Shown between the heading and the body. */
   readonly notice?: NoticeProps | false | null | undefined;
   readonly body: ComponentChildren;
+  /** The cards of the side column, which follows the body on a narrow screen. */
+  readonly side?: ComponentChildren;
   readonly description?: string;
   /** For link previews, in place of the site's. */
   readonly image?: SharedImage | null;
@@ -245,7 +249,6 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
           {skipLink}
           <ShellHeader visit={visit} menu={site.menu} />
           {site.story?.bar}
-          <SectionTabs visit={visit} menu={site.menu} />
           <Main visit={visit} options={options} />
         </body>
       ) : (
@@ -262,23 +265,18 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
 }
 
 function Main({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
-  const { title, heading = {}, actions = [], tabs = [], notice, body, head } = options;
-  // The menu and its tabs already say where such a page is.
-  const crumbs = visit.site.menu?.isListed ? undefined : options.crumbs;
-  const breadcrumb = crumbs && <Breadcrumb visit={visit} crumbs={crumbs} title={title} />;
+  const { heading = {}, notice, body, head } = options;
+  const { menu } = visit.site;
   if (!head)
     return (
       <main class={options.layout ?? 'page'} id="main" tabindex={-1}>
-        {breadcrumb}
+        {!menu && <PublicBreadcrumb visit={visit} options={options} />}
         <Content visit={visit} options={options} />
       </main>
     );
   return (
     <main class="page list-page" id="main" tabindex={-1}>
-      <ListPageHead
-        {...{ visit, title, heading, actions, tabs, head }}
-        breadcrumb={crumbs?.length ? breadcrumb : null}
-      />
+      <ListTop visit={visit} options={options} head={head} />
       {options.confirmed?.isShown && <ConfirmedNotice {...options.confirmed} />}
       {notice && <Notice {...notice} />}
       <listLead.Provider value={leadsFromTop(heading, head) ? null : heading.lead}>
@@ -288,18 +286,77 @@ function Main({ visit, options }: { visit: Visit; options: DrawnOptions }): VNod
   );
 }
 
+function PublicBreadcrumb({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode | null {
+  const { crumbs, title } = options;
+  return crumbs ? <Breadcrumb lang={visit.lang} links={shownCrumbs(visit, crumbs)} title={title} /> : null;
+}
+
+function ListTop({ visit, options, head }: { visit: Visit; options: DrawnOptions; head: ListHead }): VNode {
+  const { title, heading = {}, actions = [], tabs = [], stages = [], crumbs } = options;
+  const { menu } = visit.site;
+  const parts = { visit, title, actions, tabs, head };
+  if (!menu) {
+    const breadcrumb = crumbs?.length ? <PublicBreadcrumb visit={visit} options={options} /> : null;
+    return <ListPageHead {...parts} heading={heading} breadcrumb={breadcrumb} />;
+  }
+  return (
+    <div class="page-top">
+      <ListPageHead
+        {...parts}
+        heading={{ ...heading, kicker: null }}
+        breadcrumb={<Trail visit={visit} menu={menu} options={options} />}
+        mark={<SiteMark visit={visit} />}
+        stages={<Stages lang={visit.lang} stages={stages} />}
+      />
+      {showsSectionTabs(menu) && <SectionTabs visit={visit} menu={menu} />}
+    </div>
+  );
+}
+
 function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
-  const { title, heading, actions, tabs, notice, body } = options;
+  const { heading, notice, body } = options;
+  const { menu, record, PageForms } = visit.site;
+  const recordSide = heading && record?.side;
+  const side = (options.side || recordSide) && (
+    <>
+      {options.side}
+      {recordSide}
+    </>
+  );
+  return (
+    <>
+      {menu && (options.frame ?? 'site') === 'site' ? (
+        <PageTop visit={visit} menu={menu} options={options} />
+      ) : (
+        <PublicTop visit={visit} options={options} />
+      )}
+      {options.confirmed?.isShown && <ConfirmedNotice {...options.confirmed} />}
+      {heading && record?.notice}
+      {notice && <Notice {...notice} />}
+      <PageForms visit={visit}>
+        {side ? (
+          <div class="page-columns">
+            <div class="page-main">{body}</div>
+            <div class="page-side">{side}</div>
+          </div>
+        ) : (
+          body
+        )}
+      </PageForms>
+    </>
+  );
+}
+
+function PublicTop({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
+  const { title, heading, actions, stages = [] } = options;
+  const tabs = (heading && visit.site.record?.tabs) ?? options.tabs ?? [];
   return (
     <>
       {(heading || actions) && (
         <PageHead visit={visit} title={title} heading={heading ?? {}} actions={actions ?? []} />
       )}
-      {heading && visit.site.record?.bar}
-      {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
-      {options.confirmed?.isShown && <ConfirmedNotice {...options.confirmed} />}
-      {notice && <Notice {...notice} />}
-      <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
+      <Stages lang={visit.lang} stages={stages} />
+      {tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
     </>
   );
 }
@@ -360,23 +417,6 @@ function Header({ visit }: { visit: Visit }) {
         </div>
       </div>
     </header>
-  );
-}
-
-function Breadcrumb({ visit, crumbs, title }: { visit: Visit; crumbs: readonly Crumb[]; title: string }) {
-  return (
-    <nav class="breadcrumb" aria-label={inLang(frameWords, visit.lang).breadcrumb}>
-      <ol>
-        {crumbs
-          .filter((crumb) => isOffered(visit.site, crumb) && (visit.site.record?.opens(crumb.path) ?? true))
-          .map((crumb) => (
-            <li key={crumb.path}>
-              <a href={visit.href(crumb.path)}>{crumb.label}</a>
-            </li>
-          ))}
-        <li aria-current="page">{title}</li>
-      </ol>
-    </nav>
   );
 }
 

@@ -3,8 +3,9 @@ import { addressIn, inLang, type Lang } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
 import { type MenuEntry, type MenuLink, type WorkspaceMenu, waitingCountsPath } from '../http/workspace.ts';
-import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
-import { Icon } from './menu.tsx';
+import { iconOf } from './frame/section-icons.ts';
+import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { Icon, type IconName } from './icons/icon.tsx';
 import { organisationNameIn } from './organisation-name.ts';
 import { SiteSearch } from './site-search.tsx';
 
@@ -26,43 +27,52 @@ export function shellAttributes({ viewer }: Visit): { readonly class: string } {
   return { class: viewer.acting?.role === 'beneficiary' ? 'shell' : 'shell compact' };
 }
 
-/** The side menu and the top bar of a working page. */
+/** The side menu of a working page: the search, the entries and the account. */
 export function ShellHeader({ visit, menu }: Props): VNode {
-  const w = inLang(frameWords, visit.lang);
-  const { identity, example } = visit.site;
   return (
     <header class="shell-header">
-      <div class="shell-side">
-        <Brand visit={visit} path="/mon-espace" />
-        <button class="shell-menu-button" type="button" popovertarget="shell-menu">
-          Menu
-        </button>
-        {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
-        <div class="shell-menu" id="shell-menu" popover="auto">
-          <SideMenu visit={visit} entries={menu.entries} />
-          <ActingAs visit={visit} />
+      <Brand visit={visit} path="/mon-espace" />
+      <button class="shell-menu-button" type="button" popovertarget="shell-menu">
+        Menu
+      </button>
+      {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
+      <div class="shell-side" id="shell-menu" popover="auto">
+        <SiteSearch visit={visit} />
+        <SideMenu visit={visit} entries={menu.entries} />
+        <div class="shell-foot">
+          <a href={visit.href(visit.site.identity.home)}>
+            <Icon name="external" />
+            {frameWords.viewSite[visit.lang]}
+          </a>
+          <AccountMenu visit={visit} />
         </div>
       </div>
-      <div class="shell-bar">
-        <SiteSearch visit={visit} />
-        <a href={visit.href(identity.home)}>{w.viewSite}</a>
-        <LanguageSwitch visit={visit} />
-        <details class="account-menu">
-          <summary>{visit.viewer.name ?? w.account}</summary>
-          <div>
-            <a href={visit.href('/mon-compte')}>{w.account}</a>
-            <SignOut visit={visit} />
-            <hr />
-            {referencePages.map(([path, label]) => (
-              <a key={path} href={visit.href(path)}>
-                {label[visit.lang]}
-              </a>
-            ))}
-          </div>
-        </details>
-      </div>
-      {(example || visit.site.isCopy) && <DemoBanner visit={visit} />}
     </header>
+  );
+}
+
+function AccountMenu({ visit }: { visit: Visit }): VNode {
+  const w = inLang(frameWords, visit.lang);
+  return (
+    <details class="account-menu" name="menu">
+      <summary>
+        <Icon name="account" />
+        {visit.viewer.name ?? w.account}
+      </summary>
+      <div>
+        <ActingAs visit={visit} />
+        <a href={visit.href('/mon-compte')}>{w.account}</a>
+        <LanguageSwitch visit={visit} />
+        <SignOut visit={visit} />
+        <hr />
+        {referencePages.map(([path, label]) => (
+          <a key={path} href={visit.href(path)}>
+            {label[visit.lang]}
+          </a>
+        ))}
+        {visit.site.example && <p class="acting-as">{w.demo}</p>}
+      </div>
+    </details>
   );
 }
 
@@ -70,6 +80,7 @@ function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntr
   const { lang } = visit;
   return (
     <nav
+      class="shell-menu"
       aria-label={frameWords.workspaceNav[lang]}
       data-counts-from={waitingCountsPath}
       data-person={visit.viewer.personId}
@@ -81,7 +92,7 @@ function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntr
             {entry.group && entry.group !== entries[rank - 1]?.group && (
               <p class="shell-group">{entry.group[lang]}</p>
             )}
-            <MenuAnchor lang={lang} link={entry} owner={entry.owner} />
+            <MenuAnchor lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
           </li>
         ))}
       </ul>
@@ -89,13 +100,12 @@ function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntr
   );
 }
 
-/** The pages of the current menu entry, when it has several. */
-export function SectionTabs({ visit: { lang }, menu }: Props): VNode | null {
+/** The pages of the current menu entry. */
+export function SectionTabs({ visit: { lang }, menu }: Props): VNode {
   const { entries, tabs, rareTabs } = menu;
-  if (tabs.length + rareTabs.length < 2) return null;
   return (
     <nav class="shell-tabs" aria-label={entries.find((one) => one.current)?.label[lang]}>
-      <ul>
+      <ul class="view-tabs">
         {tabs.map((tab) => (
           <li key={tab.path}>
             <MenuAnchor lang={lang} link={tab} owner={null} />
@@ -124,10 +134,18 @@ function RareTabs({ lang, tabs }: { lang: Lang; tabs: readonly MenuLink[] }): VN
   );
 }
 
-function MenuAnchor({ lang, link, owner }: { lang: Lang; link: MenuLink; owner: string | null }): VNode {
+interface AnchorProps {
+  readonly lang: Lang;
+  readonly link: MenuLink;
+  readonly owner: string | null;
+  readonly icon?: IconName;
+}
+
+function MenuAnchor({ lang, link, owner, icon }: AnchorProps): VNode {
   const { path, label, counts, current } = link;
   return (
     <a href={addressIn(lang, path)} aria-current={current ? 'true' : undefined}>
+      {icon && <Icon name={icon} />}
       <span>
         {label[lang]} {owner && <small>{organisationNameIn(owner, lang)}</small>}
       </span>

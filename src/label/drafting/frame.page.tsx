@@ -9,7 +9,7 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { votedNotice } from '../council-note/awaited.component.tsx';
 import { draftingWords } from './messages.ts';
-import { DossierTabs, opensPage } from './tabs.component.tsx';
+import { dossierLinks, opensPage } from './tabs.component.tsx';
 
 const dossierPages = /^\/candidatures\/:slug\/(dossier|depots?|decision|externe|suivi)(\/[^.]*)?$/;
 
@@ -27,14 +27,19 @@ async function framed({ path }: Route, visit: Visit): Promise<Visit> {
   if (!candidature || candidature.organisationId !== viewer.acting?.organisationId) return visit;
   // The follow-up of a label of this site is a public page.
   if (path.includes('/suivi') && !candidature.isExternal) return visit;
-  const bar = (
-    <div class="dossier-bar no-print">
-      <DossierTabs visit={visit} candidature={candidature} />
-      {await deadlineLine(visit, candidature)}
-      {await votedNotice(visit, candidature)}
-    </div>
-  );
-  const record = { bar, opens: (crumb: string): boolean => opensPage(visit, crumb) };
+  const { tabs, pages } = dossierLinks(visit, candidature);
+  const deadline = await deadlineLine(visit, candidature);
+  const record = {
+    tabs,
+    notice: await votedNotice(visit, candidature),
+    side: (pages || deadline) && (
+      <div class="panel no-print">
+        {pages}
+        {deadline}
+      </div>
+    ),
+    opens: (crumb: string): boolean => opensPage(visit, crumb),
+  };
   return { ...visit, site: { ...visit.site, record } };
 }
 

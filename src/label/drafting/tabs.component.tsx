@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
-import type { Visit } from '#kit/http/visit.ts';
-import { Tabs } from '#kit/ui/page-head.tsx';
+import type { RecordTab, Visit } from '#kit/http/visit.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
 import { dossierNavWords } from '../core/dossier.messages.ts';
@@ -60,7 +59,13 @@ export function opensPage({ viewer }: Visit, path: string): boolean {
 }
 
 /** The dossier's tabs, then the pages of the current one. A tab with one page takes its name. */
-export function DossierTabs({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
+interface DossierLinks {
+  readonly tabs: readonly RecordTab[];
+  /** The pages of the current tab, when it has several. */
+  readonly pages: VNode | null;
+}
+
+export function dossierLinks(visit: Visit, candidature: Candidature): DossierLinks {
   const base = `/candidatures/${candidature.slug}/`;
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
   const isOpen = mayStillChange(candidature.state);
@@ -86,18 +91,15 @@ export function DossierTabs({ visit, candidature }: { visit: Visit; candidature:
       : [];
   });
   const siblings = groups.get(current) ?? [];
-  return (
-    <>
-      <Tabs visit={visit} tabs={tabs} />
-      {siblings.length > 1 && (
-        <nav class="dossier-pages" aria-label={label(current)}>
-          {siblings.map(({ name, path }) => (
-            <a key={name} href={visit.href(path)} aria-current={path === visit.path ? 'page' : undefined}>
-              {label(name)}
-            </a>
-          ))}
-        </nav>
-      )}
-    </>
+  if (siblings.length < 2) return { tabs, pages: null };
+  const links = (
+    <nav class="side-links dossier-pages" aria-label={label(current)}>
+      {siblings.map(({ name, path }) => (
+        <a key={name} href={visit.href(path)} aria-current={path === visit.path ? 'page' : undefined}>
+          {label(name)}
+        </a>
+      ))}
+    </nav>
   );
+  return { tabs, pages: links };
 }

@@ -103,6 +103,7 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
     subjects.some(({ section }) => section === 'directory') || subjects.length > sectionsWithoutGroups;
   const entries = (grouped ? inGroups(subjects) : subjects).map(
     ({ section, owner, tabs }): MenuEntry => ({
+      section,
       path: tabs[0]?.path ?? homePath,
       label:
         section === 'calls' && tabs.some((one) => one.section === 'ownApplications')
@@ -166,7 +167,15 @@ function subjectsOf(pages: readonly MenuPage[]): Subject[] {
 }
 
 function fixedEntry(path: string, label: Said, counts: readonly string[], current: boolean): MenuEntry {
-  return { path, label, counts, current, group: null, owner: null };
+  return {
+    section: path === homePath ? 'home' : 'settings',
+    path,
+    label,
+    counts,
+    current,
+    group: null,
+    owner: null,
+  };
 }
 
 function pathsOf(pages: readonly MenuPage[]): string[] {

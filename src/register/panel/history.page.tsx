@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { offered } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { Activity, type ActivityEntry } from '#kit/ui/record/activity.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { contactsOffered } from '../contacts/note-form.page.ts';
 import { type Contact, contactName, type Note, readNotes } from '../contacts/queries.ts';
@@ -75,19 +76,12 @@ export async function historyBlock(props: BlockProps, sources: readonly HistoryS
   const older = sameView(visit, { historique: String(withOlderEntries(count)) });
   return (
     <Block id="record-history" title={w.title} level={level}>
-      {entries.length > 0 && (
-        <ol class="record-rows" data-kind="history">
-          {entries.map((entry, rank) => (
-            <EntryRow
-              key={rank}
-              {...props}
-              entry={entry}
-              rank={rank}
-              author={authors.get(entry.mandateId ?? '')}
-            />
-          ))}
-        </ol>
-      )}
+      <Activity
+        lang={visit.lang}
+        entries={entries.map((entry, rank) =>
+          activityEntry({ ...props, entry, rank, author: authors.get(entry.mandateId ?? '') }),
+        )}
+      />
       {all.length > count && (
         <p class="record-links">
           <a href={`${visit.href(older)}#entree-${count}`}>{w.older}</a>
@@ -103,21 +97,19 @@ interface RowProps extends BlockProps {
   readonly author: string | undefined;
 }
 
-function EntryRow({ visit, record, entry, rank, author }: RowProps): VNode {
+function activityEntry({ visit, record, entry, rank, author }: RowProps): ActivityEntry {
   const { lang } = visit;
   const { kind, when, label, title, path, lines = [], details = [], edited } = entry;
   const day = typeof when === 'string' ? when : civilDay(when);
   const date = formatPartialDate(day, lang);
   const facts = [...details, author && historyWords.by[lang](author)].filter(Boolean);
-  return (
-    <li id={`entree-${rank}`} data-kind={kind}>
-      <div>
-        <p>
-          <strong>{label}</strong>{' '}
-          <time class="muted" datetime={day}>
-            {date}
-          </time>
-        </p>
+  return {
+    id: `entree-${rank}`,
+    kind,
+    day,
+    text: <strong>{label}</strong>,
+    details: (
+      <>
         {title && <p>{path ? <a href={visit.href(path)}>{title}</a> : <bdi>{title}</bdi>}</p>}
         {lines.map((line, at) => (
           <p key={at}>{line}</p>
@@ -125,15 +117,15 @@ function EntryRow({ visit, record, entry, rank, author }: RowProps): VNode {
         {edited && <TypedText text={edited.note.body} />}
         {facts.length > 0 && <p class="record-details">{facts.join(' · ')}</p>}
         {entry.copies?.[0] && <SentCopies copies={entry.copies} subject={title} lang={lang} />}
-      </div>
-      {edited && (
-        <noteForm.Form
-          visit={visit}
-          thing={{ actor: record, team: record.team, ...edited }}
-          folded={panelWords.edit[lang]}
-          about={`${label}, ${date}`}
-        />
-      )}
-    </li>
-  );
+      </>
+    ),
+    form: edited && (
+      <noteForm.Form
+        visit={visit}
+        thing={{ actor: record, team: record.team, ...edited }}
+        folded={panelWords.edit[lang]}
+        about={`${label}, ${date}`}
+      />
+    ),
+  };
 }

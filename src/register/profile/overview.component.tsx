@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import { acronymOf } from '../core/acronym.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
@@ -104,41 +105,15 @@ export function ProfileOverview({
           <ContactLinks visit={visit} actor={actor} takesRequests={takesRequests && ownPath === null} />
         </div>
       </div>
-      {figures.length > 0 && (
-        <ul class="key-figures" aria-label={overviewWords.keyFigures[lang]}>
-          {figures.map(({ label, value, detail, note, source, trend }) => (
-            <li key={label}>
-              <span>{label}</span>{' '}
-              <span>
-                <strong>{value}</strong> {detail}
-              </span>{' '}
-              <Trend shares={trend} />
-              <a
-                href={visit.href(`/acteurs/${actor.slug}${source}`)}
-                aria-label={`${note}, source (${label})`}
-              >
-                {note}, source
-              </a>
-            </li>
-          ))}
-        </ul>
-      )}
+      <FigureRow
+        label={overviewWords.keyFigures[lang]}
+        figures={figures.map(({ source, note, ...figure }) => ({
+          ...figure,
+          note: `${note}, source`,
+          href: visit.href(`/acteurs/${actor.slug}${source}`),
+        }))}
+      />
     </header>
-  );
-}
-
-/** Bars without numbers: the years' values are in the details. */
-function Trend({ shares }: { shares: KeyFigure['trend'] }): VNode | null {
-  if (shares.length === 0) return null;
-  return (
-    <svg class="key-trend" viewBox={`0 0 ${shares.length * 10} 30`} aria-hidden="true">
-      {shares.map((share, rank) => {
-        const height = Math.max(1, Math.round((share ?? 0) * 30));
-        return (
-          share !== null && <rect key={rank} x={rank * 10} y={30 - height} width={7} height={height} rx={1} />
-        );
-      })}
-    </svg>
   );
 }
 
