@@ -29,6 +29,8 @@ import { addRehearsalNote } from './council-note.example.ts';
 
 type Shipped<Image> = Omit<Image, 'sha256'> & { readonly file: string };
 
+export type Board = readonly Pick<SeatGroup, 'college' | 'seats' | 'holder' | 'presides'>[];
+
 /** The shape of `example/dossier.json`. */
 interface Content {
   readonly slug: string;
@@ -43,7 +45,7 @@ interface Content {
   readonly figures: Readonly<Record<string, 'companies' | 'jobs' | number>>;
   readonly perimeter: Said;
   readonly sources: Readonly<Record<'counted' | 'invented', Said>>;
-  readonly board: readonly Pick<SeatGroup, 'college' | 'seats' | 'holder' | 'presides'>[];
+  readonly board: Board;
   readonly pledges: readonly (Pick<CommitmentDraft, 'wording' | 'kind'> & { euros: number; years: number })[];
   readonly templateReason: string;
   readonly councilNote: string;
@@ -130,6 +132,27 @@ async function writeAnswers({ ctx, lead, candidature, content }: Draft): Promise
   }
 }
 
+export function exampleFigure(
+  given: Pick<Figure, 'id' | 'indicatorId' | 'value' | 'precision' | 'perimeter'>,
+  title: Said,
+  day: string,
+): Figure {
+  const { id } = given;
+  return {
+    ...given,
+    asOf: day,
+    source: { id, key: id, publisher: 'Totem', title, url: null, published: day, note: null },
+    mark: 'S',
+    standing: 'equal',
+    unit: null,
+    text: null,
+    unknownReason: null,
+    note: null,
+    replaces: null,
+    replacedBy: null,
+  };
+}
+
 /** They are kept with the dossier, and no public list of figures reads them. */
 async function enterFigures({ ctx, lead, candidature, content }: Draft): Promise<void> {
   const day = civilDay(ctx.now());
@@ -142,36 +165,19 @@ async function enterFigures({ ctx, lead, candidature, content }: Draft): Promise
     const id = exampleId(`figure/story/${asked.key}`);
     const indicator = citedIndicator(asked, ctx.now());
     const title = content.sources[isInvented ? 'invented' : 'counted'];
-    const figure: Figure = {
-      id,
-      indicatorId: indicator.id,
-      value,
-      precision,
-      perimeter: content.perimeter,
-      asOf: day,
-      source: { id, key: id, publisher: 'Totem', title, url: null, published: day, note: null },
-      mark: 'S',
-      standing: 'equal',
-      unit: null,
-      text: null,
-      unknownReason: null,
-      note: null,
-      replaces: null,
-      replacedBy: null,
-    };
+    const { perimeter } = content;
+    const figure = exampleFigure({ id, indicatorId: indicator.id, value, precision, perimeter }, title, day);
     const kept = { indicator, figure, presentedFor: asked.key };
     check(await enterFigure(ctx, lead, candidature.id, kept, `${once}/${asked.key}`));
   }
 }
 
+export function exampleSeats(board: Board): SeatGroup[] {
+  return board.map((one) => ({ ...one, capacity: '', name: null, laureates: null, byRight: null }));
+}
+
 async function composeBoard({ ctx, lead, candidature, content }: Draft): Promise<void> {
-  const seats = content.board.map((one) => ({
-    ...one,
-    capacity: '',
-    name: null,
-    laureates: null,
-    byRight: null,
-  }));
+  const seats = exampleSeats(content.board);
   const version = (await findGovernance(ctx, candidature.id))?.version ?? 0;
   check(await saveGovernance(ctx, lead, { slug: candidature.slug, content: { seats, means: {} }, version }));
 }

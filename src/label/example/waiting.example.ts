@@ -9,8 +9,9 @@ import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { findCandidature } from '../candidatures/queries.ts';
+import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { type OutsideOpinion, storeOutsideAdvice } from '../committee/advice.actions.ts';
 import { proposeCandidature } from '../committee/proposal.actions.ts';
 import { writeDecision } from '../decisions/draft.actions.ts';
@@ -24,23 +25,29 @@ import { fileRehearsal } from '../rehearsal/actions.ts';
 import { waveWords } from '../rehearsal/messages.ts';
 import { invitationsOf } from '../scoring/expertise.queries.ts';
 import { examplePerson } from './candidature.example.ts';
+import { bothLanguages } from './dossier.example.ts';
+import {
+  addMaterial,
+  championsBlockId,
+  type OwnMaterial,
+  type SharedMaterial,
+} from './waiting-material.example.ts';
 
 /** The shape of `example/waiting.json`. */
-interface Content {
+interface Content extends SharedMaterial {
   readonly call: string;
-  readonly about: Said;
   readonly basis: Said;
   readonly blank: string;
-  readonly applications: readonly {
+  readonly applications: readonly (OwnMaterial & {
     readonly slug: string;
-    readonly name: string;
+    readonly about: Said;
     readonly awaits: 'office' | 'expert' | 'authority';
-    readonly firstAnswer: string;
-  }[];
-  readonly otherAnswers: readonly string[];
+    readonly firstAnswer: Said;
+  })[];
+  readonly otherAnswers: readonly Said[];
   readonly assignment: Said;
-  readonly opinion: Omit<OutsideOpinion, 'held_on'>;
-  readonly reasons: readonly CriterionReason[];
+  readonly opinion: Omit<OutsideOpinion, 'held_on' | 'synthesis'> & { readonly synthesis: Said };
+  readonly reasons: readonly (Omit<CriterionReason, 'text'> & { readonly text: Said })[];
 }
 
 interface Application {
@@ -58,7 +65,11 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
   );
   const call = present(await lastEdition(ctx, content.call), 'the example has its call');
   const office = await examplePerson(ctx, 'programme-office');
-  for (const { slug, name, awaits, firstAnswer } of content.applications) {
+  for (const own of content.applications) {
+    const { slug, name, about, awaits } = own;
+    const [first, ...others] = [own.firstAnswer, ...content.otherAnswers].map((one) =>
+      bothLanguages(one, 'fr'),
+    );
     const title = { fr: waveWords.title.fr(name), en: waveWords.title.en(name) };
     const file = {
       ...content,
@@ -68,9 +79,13 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
       territory: `${name} (fictif)`,
       lead: `Porteur de ${name} (fictif)`,
       grantedBy: exampleId('mandate/programme-office'),
-      answers: [firstAnswer, ...content.otherAnswers],
+      about,
+      answers: [`${first}\n\n![](block:${championsBlockId})`, ...others],
+      syntax: 2,
+      complete: (tx: Tx, lead: Viewer, candidature: Candidature) =>
+        addMaterial({ tx, at: ctx.now(), lead, candidature, material: { ...content, ...own } }),
       rehearses: 'example',
-    };
+    } as const;
     await record<JournalEvent, never>(
       ctx,
       (filed) => filed,
@@ -117,11 +132,12 @@ async function assignToExpert({ ctx, office, content, slug }: Application): Prom
 
 async function prepareDecision({ ctx, office, content, slug, title }: Application): Promise<void> {
   const { id } = present(await findCandidature(ctx, slug), 'the application was filed');
-  const opinion = { ...content.opinion, held_on: civilDay(ctx.now()) };
+  const synthesis = twoParagraphs(content.opinion.synthesis);
+  const opinion = { ...content.opinion, synthesis, held_on: civilDay(ctx.now()) };
   await record(ctx, { event: 'advice.given', subject: `label/candidature/${id}` }, async (tx) =>
     ok(await storeOutsideAdvice(tx, ctx.now(), office, id, opinion)),
   );
-  const { reasons } = content;
+  const reasons = content.reasons.map((one) => ({ ...one, text: twoParagraphs(one.text) }));
   const text = {
     outcome: 'labelled',
     considerations: '',
@@ -136,6 +152,10 @@ async function prepareDecision({ ctx, office, content, slug, title }: Applicatio
   const issueAct = (): Promise<never> =>
     Promise.reject(new Error('The authority signs last, not the office'));
   check(await signDecision(ctx, office, approval, issueAct));
+}
+
+function twoParagraphs({ fr, en }: Said): string {
+  return `${fr}\n\n${en}`;
 }
 
 function check(done: Result<unknown, unknown>): void {

@@ -52,6 +52,10 @@ interface FictitiousApplication extends Pick<RehearsalDraft, 'slug' | 'title' | 
   readonly grantedBy: string;
   /** In the order of the call's questions. */
   readonly answers: readonly string[];
+  /** Given when the answers show blocks. */
+  readonly syntax?: 2;
+  /** Adds to the draft before it is filed. */
+  readonly complete?: (tx: Tx, lead: Viewer, candidature: Candidature) => Promise<void>;
   /** Why the rest is left blank. */
   readonly blank: string;
   /** For the journal. */
@@ -115,6 +119,7 @@ export async function fileRehearsal(ctx: Ctx, tx: Tx, file: FictitiousApplicatio
   await fillIn(tx, at, lead, { id, file, content: file.call.content });
   const held: Ctx = { ...ctx, db: readOnly(tx) };
   const candidature = present(await findCandidature(held, file.slug), 'just opened');
+  await file.complete?.(tx, lead, candidature);
   const content = depositOf((await readFiling(held, candidature)).toFreeze, 1, at, filingWords.attests.fr);
   const sha256 = await freezeDeposit(tx, at, lead, id, { content, basis: filingBasis(1) });
   return {
@@ -179,7 +184,8 @@ async function fillIn(
   const answers = questions.map(({ key }, rank) => {
     const text = file.answers[rank] ?? '';
     const blank = text === '' ? file.blank : null;
-    return { ...edited, question: key, text, blank_reason: blank, readiness: 'ready' as const };
+    const written = { text, ...(file.syntax && { syntax: file.syntax }) };
+    return { ...edited, ...written, question: key, blank_reason: blank, readiness: 'ready' as const };
   });
   await db.insertInto('label.answer').values(answers).execute();
   await db.insertInto('label.answer_revision').values(answers).execute();

@@ -180,7 +180,7 @@ interface KeptFigure extends CitedFigure {
   readonly presentedFor: string | null;
 }
 
-async function keepFigure(
+export async function keepFigure(
   tx: Tx,
   viewer: Viewer,
   at: Date,

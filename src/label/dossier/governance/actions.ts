@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
@@ -37,20 +38,32 @@ export async function saveGovernance(
     events: event,
     work: async (tx) => {
       await lockDraft(tx, id);
-      await tx
-        .withTables<CandidatureTables>()
-        .insertInto('label.governance')
-        .values({
-          ...{ candidature_id: id, version, content: JSON.stringify(input.content) },
-          edited_by: present(viewer.personId, 'a team member is a person'),
-          edited_at: ctx.now(),
-        })
-        .execute();
+      await storeGovernance(tx, viewer, ctx.now(), id, { version, content: input.content });
       return ok(null);
     },
     constraints: { governance_version: 'STALE' },
   });
   return saved.ok ? saved : refuse({ code: 'STALE', theirs: await findGovernance(ctx, id) });
+}
+
+export async function storeGovernance(
+  tx: Tx,
+  viewer: Viewer,
+  at: Date,
+  candidatureId: string,
+  { version, content }: Pick<SavedGovernance, 'version' | 'content'>,
+): Promise<void> {
+  await tx
+    .withTables<CandidatureTables>()
+    .insertInto('label.governance')
+    .values({
+      candidature_id: candidatureId,
+      version,
+      content: JSON.stringify(content),
+      edited_by: present(viewer.personId, 'a team member is a person'),
+      edited_at: at,
+    })
+    .execute();
 }
 
 const textOf = (content: GovernanceContent): string => canonicalJson(content as unknown as Json);

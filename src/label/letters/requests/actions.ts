@@ -30,7 +30,7 @@ interface Invitation extends Addressee {
   readonly lang: Lang;
 }
 
-async function storeInvitations(
+export async function storeInvitations(
   tx: Tx,
   viewer: Viewer,
   candidatureId: string,
