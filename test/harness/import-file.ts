@@ -7,6 +7,7 @@ import { planRows } from '#kit/imports/draft.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { headerOf, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
 import {
+  asksAllRefusals,
   asksAmountsField,
   asksChangesField,
   asksField,
@@ -51,8 +52,8 @@ export async function tryFile<Item>(
     [asksField]: 'yes',
     [asksAmountsField]: answers[asksField] ?? 'yes',
     [asksChangesField]: answers[asksChangesField] ?? answers[asksField] ?? 'yes',
-    [asksRefusalsField]: answers[asksField] ?? 'yes',
     [checksUnitsField]: answers[asksField] ?? 'yes',
+    [asksRefusalsField]: answers[asksField] ?? asksAllRefusals,
     ...answers,
   });
   for (;;) {

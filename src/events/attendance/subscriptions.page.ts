@@ -37,7 +37,6 @@ export async function withSubscriptions(
   if (agreeing.size === 0) return plan;
   const emails = [...agreeing.keys()];
   const leftOut = [
-    ...(await subscribedAmong(ctx, emails)).keys(),
     ...(await unsubscribedAmong(ctx, emails)),
     ...emails.filter(await readRemovedConsents(ctx)),
     ...file.rows.flatMap((row) => refusalsOfRow(row.texts, file.choices.columns).map((one) => one.email)),
@@ -50,9 +49,8 @@ export async function withSubscriptions(
     const subscriber = agreeing.get(row.email ?? '');
     return subscriber ? { ...row, subscriber } : row;
   });
-  return {
-    ...plan,
-    items,
-    notes: [...(plan.notes ?? []), attendanceWords.subscribing[file.lang](agreeing.size)],
-  };
+  // The yes of those who already subscribe is kept too, in case the import that gave them is undone.
+  const count = agreeing.size - (await subscribedAmong(ctx, [...agreeing.keys()])).size;
+  const notes = count > 0 ? [attendanceWords.subscribing[file.lang](count)] : [];
+  return { ...plan, items, notes: [...(plan.notes ?? []), ...notes] };
 }

@@ -194,6 +194,8 @@ export interface AddressMove {
   readonly territoryId: string | null;
   /** The person's names, if any is known. A record under another name does not move. */
   readonly names?: readonly string[];
+  /** Somebody else is listed under the former address, so what names nobody stays there. */
+  readonly isShared?: boolean;
 }
 
 export interface ErasedPerson {

@@ -15,6 +15,7 @@ import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import {
+  asksAllRefusals,
   asksAmountsField,
   asksChangesField,
   asksField,
@@ -77,7 +78,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
     ...props.form.hidden,
     [asksField]: 'yes',
     [asksAmountsField]: 'yes',
-    [asksRefusalsField]: 'yes',
+    [asksRefusalsField]: asksAllRefusals,
     [asksChangesField]: 'yes',
     [checksUnitsField]: 'yes',
     [shownField]: openFaults(review)

@@ -19,7 +19,7 @@ import {
 import type { StoredRows } from '../tables/stored-rows.ts';
 import { columnName } from './answers.ts';
 import { holdsFewWords, mostly, periodStart, testedMax } from './column-values.ts';
-import { mailRefusalField } from './mail-refusals/columns.ts';
+import { addressColumns, mailRefusalField } from './mail-refusals/columns.ts';
 import { questionWords } from './messages.ts';
 import { type Ask, questionName, type ValueOption } from './questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from './target.ts';
@@ -101,13 +101,15 @@ export function askUnreadColumns(
     ({ name, repeats }) => repeats || !columns.some((one) => one.field === name),
   );
   const open = free.filter((field) => field.decides);
+  const hasAddresses = addressColumns(target, columns).length > 0;
   const options: ValueOption[] = [
-    ...[...open, ...free.filter((field) => !field.decides && field !== mailRefusalField)].map(
-      ({ name, label }) => ({
-        value: name,
-        label,
-      }),
-    ),
+    ...[
+      ...open,
+      ...free.filter((field) => !field.decides && (field !== mailRefusalField || hasAddresses)),
+    ].map(({ name, label }) => ({
+      value: name,
+      label,
+    })),
     { value: ignored, label: questionWords.ignoreColumn },
   ];
   return mapWithPauses(columns, async (column) => {

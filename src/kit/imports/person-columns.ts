@@ -103,6 +103,15 @@ const payerHeading = /\b(?:payeur|acheteur|commande|facturation|buyer|payer|purc
 const otherPerson =
   /\b(?:parrain|referent|responsable|parent|invite par|referr\w+|invited by|organi[sz](?:er|ateur)|host)\b/;
 
+/** Whether a heading, in plain words, is about a buyer, a sponsor or whoever entered the row. */
+export function namesSomebodyElse(words: string): boolean {
+  return [
+    payerHeading,
+    otherPerson,
+    /\b(?:owner|proprietaire|manager|assistante?|sender|expediteur|par|by)\b/,
+  ].some((pattern) => pattern.test(words));
+}
+
 const thingHeading =
   /^(?:ticket name|nom du billet)$|\b(?:event|evenement|meeting|reunion|formule|tarif|product|produit|campagne|ville|city|town|commune|adresse|address|commentaires?|comments?|notes?|remarques?)\b/;
 

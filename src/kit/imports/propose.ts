@@ -1,5 +1,6 @@
 import { statedUnit } from '../base/currency.ts';
 import { memoize } from '../base/memoize.ts';
+import { bareAddress, holdsSeveralAddresses } from '../base/pasted-address.ts';
 import { recentResults } from '../base/recent-results.ts';
 import { plainWords, tidyValue } from '../base/text.ts';
 import { findHeader, knownCount } from '../tables/layout.ts';
@@ -56,7 +57,14 @@ export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: numb
       (mostly('website', [cell]) && mostly('website', samplesOf(below, index))),
   );
   const known = knownCount(cells, knownBy(target));
+  if (cells.some((cell) => isAddressCell(cell, known))) return noHeader;
   return (isData && known < 2) || (known === 0 && isLikeRows(cells, below)) ? noHeader : line;
+}
+
+/** A heading may quote an address as an example, but it is never one. `known` counts the row's known headings. */
+function isAddressCell(cell: string, known: number): boolean {
+  if (!/\S@\S/.test(cell)) return false;
+  return known === 0 || mostly('email', [bareAddress(cell)]) || holdsSeveralAddresses(cell);
 }
 
 /** Whether a row has a year or a date above others, or a word that comes again in its column. */

@@ -59,6 +59,8 @@ export const asksField = 'asks';
 export const asksAmountsField = 'asksAmounts';
 /** Sent by the forms that ask who refuses mail. */
 export const asksRefusalsField = 'asksRefusals';
+/** Its value in the forms that also ask about columns with an unknown heading. Release 0.9 sent `yes`. */
+export const asksAllRefusals = 'all';
 /** Sent by the forms that ask which list a file replaces, and about doubtful names, contradicting towns, closed companies and schools. */
 export const asksChangesField = 'asksChanges';
 /**
@@ -75,6 +77,10 @@ export const unanswered = '?';
 
 export function isFromProgram(form: Form | undefined): boolean {
   return form !== undefined && form.text(asksField) === '';
+}
+
+export function asksEveryRefusal(form: Form | undefined): boolean {
+  return form === undefined || form.text(asksRefusalsField) === asksAllRefusals;
 }
 
 /** A form field for a question about these rows or values, which keeps its name when rows move. */

@@ -17,13 +17,13 @@ import {
   doubleQuestion,
 } from './doubts.ts';
 import { guessFields } from './guess.ts';
-import { withMailRefusals } from './mail-refusals/columns.ts';
+import { mailRefusalField, withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
 import { markPacificFrancs } from './pacific-francs.ts';
 import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts';
 import { withoutImplausibleUnits } from './plausible-units.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
-import { asksRefusalsField, isFromProgram, Questions } from './questions.ts';
+import { asksEveryRefusal, asksRefusalsField, isFromProgram, Questions } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
 import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
@@ -101,11 +101,15 @@ async function settledFields(
     ask,
     rows,
   );
-  const withRefusals = await withMailRefusals(target, complete, rows, {
+  const asking = {
     ask: form?.text(asksRefusalsField) === '' || isFromProgram(form) ? null : ask,
-    isSuggested: (question) => !hasColumns(form) && answers[question] === undefined,
-  });
-  const named = await askUnreadColumns(target, withRefusals, rows, { ask, removed });
+    asksAll: asksEveryRefusal(form),
+    isSuggested: (question: string): boolean => !hasColumns(form) && answers[question] === undefined,
+  };
+  const withRefusals = await withMailRefusals(target, complete, rows, asking);
+  const answered = await askUnreadColumns(target, withRefusals, rows, { ask, removed });
+  const hasNewRefusals = answered.some((one) => one.field === mailRefusalField.name && !one.refusals);
+  const named = hasNewRefusals ? await withMailRefusals(target, answered, rows, asking) : answered;
   const isGuessed = ({ index, field }: ColumnChoice): boolean =>
     !isFromProgram(form) && (!hasColumns(form) || guessed[index] === field);
   const single = askDoubledColumns(target, named, ask, isGuessed);

@@ -108,6 +108,8 @@ export interface ImportTarget {
   readonly yearField?: string;
   /** It keeps only the text of its cells, so Pacific francs are written there in euros. */
   readonly needsEuros?: boolean;
+  /** Its rows become subscribers, so any column that may hold a refusal is asked about. */
+  readonly subscribes?: boolean;
   /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
   readonly fillers?: readonly string[];
   /** A standard's headings whose capitals mark their words, such as `nomBeneficiaire`. They are known in any letter case. */

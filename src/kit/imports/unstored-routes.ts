@@ -21,6 +21,7 @@ import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './d
 import { draftPage, withPlan } from './draft-page.tsx';
 import { importRefusals, uploadWords } from './messages.ts';
 import {
+  asksAllRefusals,
   asksAmountsField,
   asksChangesField,
   asksField,
@@ -132,7 +133,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
         hidden: {
           [asksField]: 'yes',
           [asksAmountsField]: 'yes',
-          [asksRefusalsField]: 'yes',
+          [asksRefusalsField]: asksAllRefusals,
           [asksChangesField]: 'yes',
           [checksUnitsField]: 'yes',
         },

@@ -26,12 +26,12 @@ export async function storeRecipient(tx: Tx, invitationId: string, email: string
 /** A link that has signed nothing is closed, since a mistyped address may be a stranger's. A signatory with another name does not move. */
 export async function moveLetters(tx: Tx, moves: readonly AddressMove[], at: Date): Promise<void> {
   if (moves.length === 0) return;
-  const given = sql`jsonb_to_recordset(${rowsAsJson(moves)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid, names jsonb)`;
+  const given = sql`jsonb_to_recordset(${rowsAsJson(moves)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid, names jsonb, "isShared" boolean)`;
   const isInScope = sql`candidature_id in (select id from label.candidature where organisation_id = coalesce("territoryId", organisation_id))`;
   const requests = await sql<{
     id: string;
   }>`update label.letter_invitation set recipient_email = "to" from ${given}
-    where recipient_email = "from" and ${isInScope} returning id`.execute(tx);
+    where recipient_email = "from" and "isShared" is not true and ${isInScope} returning id`.execute(tx);
   const unsigned = sql`invitation_id = any(${requests.rows.map((row) => row.id)}::uuid[])
     and invitation_id not in (select invitation_id from label.letter where added_by is null)`;
   await revokeLinksWhere(tx, letterLinkKind, unsigned, at);

@@ -45,13 +45,15 @@ interface SamePerson {
   readonly names: readonly string[];
   /** Whether mail and registrations follow, as well as refusals. */
   readonly movesRecords: boolean;
+  /** Somebody else is listed under the former address. */
+  readonly isShared: boolean;
 }
 
 /** For a new address that the person or the team gave as theirs, so that nothing is left to ask. */
 export async function recordSamePerson(tx: Tx, move: SamePerson, revocation: Revocation): Promise<void> {
-  const { recordId, territoryId, from, to, names, movesRecords } = move;
+  const { recordId, territoryId, from, to, names, movesRecords, isShared } = move;
   const follows = movesRecords ? 'everything' : 'refusals';
-  await changeAddresses(tx, [{ from, to, territoryId, names, follows }], revocation);
+  await changeAddresses(tx, [{ from, to, territoryId, names, follows, isShared }], revocation);
   const name = names[0] ?? null;
   const change = {
     recordId,
@@ -81,9 +83,9 @@ async function reverseMoves(tx: Tx, changes: readonly Change[], revocation: Revo
 async function insertChanges(tx: Tx, changes: readonly Change[], at: Date): Promise<void> {
   if (changes.length === 0) return;
   const rows = changes.map((one) => {
-    const hashOf = (email: string | null): string | null =>
-      one.state === 'asked' && email !== null ? hashedAddress(email).mailboxHash : null;
-    return { ...one, id: newId(at), formerHash: hashOf(one.formerEmail), hash: hashOf(one.email) };
+    const hashOf = (email: string | null): string | null => email && hashedAddress(email).mailboxHash;
+    const formerHash = one.state === 'asked' ? hashOf(one.formerEmail) : null;
+    return { ...one, id: newId(at), formerHash, hash: hashOf(one.email) };
   });
   const asked = sql`select from people.address_change where state = 'asked' and mailbox_hash = hash`;
   await sql`insert into people.address_change (id, record_id, organisation_id, state, former_name, former_email, name, email,
@@ -148,6 +150,6 @@ export async function answerAddressQuestion(
     from people.address_change as answered where answered.id = ${question.id} and other.mailbox_hash = answered.mailbox_hash`.execute(
     tx,
   );
-  await sql`update people.address_change set state = 'confirmed', former_mailbox_hash = null, mailbox_hash = null
+  await sql`update people.address_change set state = 'confirmed', former_mailbox_hash = null
     where id = ${question.id}`.execute(tx);
 }

@@ -11,6 +11,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { hashColumn } from '../links/rules.ts';
 import { revokeLinksWhere } from '../links/writes.ts';
+import { refusalsAfterMoves } from '../mail-status/restore.writes.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { eraseSubject } from './actions.ts';
 import { privacyPermissions } from './permissions.ts';
@@ -185,6 +186,7 @@ export const peopleObligations: readonly Obligation[] = [
     'organisation_id, address_hash, status, mailbox_hash, since, source',
     'organisation_id in (select id from people.organisation)',
   ),
+  refusalsAfterMoves,
   ...['api_token', 'session', 'passkey', 'oidc_identity', 'webhook_endpoint'].map((table) =>
     staysDeleted('access', `people.${table}`),
   ),

@@ -20,7 +20,8 @@ import { holdValues } from '../actors/values.queries.ts';
 import { clearInherited } from '../contacts/successor.actions.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { storeImportedSubscribers, undoImportedSubscribers } from '../subscribers/imported.writes.ts';
-import { type SubscriberValues, subscribersSubject } from '../subscribers/rules.ts';
+import { subscribersSubject } from '../subscribers/rules.ts';
+import type { ImportedPerson } from '../subscribers/statements.rules.ts';
 import { lockSubscribers } from '../subscribers/writes.ts';
 import type { StatusChange } from './rules.ts';
 
@@ -77,7 +78,7 @@ export function importPeople(ctx: Ctx, { once, work }: ImportWrite<never>): Impo
 }
 
 interface ImportedPeople {
-  readonly people: readonly SubscriberValues[];
+  readonly people: readonly ImportedPerson[];
   readonly refusals: readonly MailRefusal[];
 }
 

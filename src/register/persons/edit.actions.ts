@@ -9,6 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { isSamePerson } from '#kit/imports/person-names.ts';
 import { compareNames } from '#people/public.ts';
 import { recordAddresses } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -24,18 +25,18 @@ import {
   areTagsValid,
   isOwnConsent,
   newSubscriber,
-  type Subscriber,
   type SubscriberValues,
   subscribersSubject,
   withoutTags,
-  withTags,
 } from '../subscribers/rules.ts';
+import { withEntered } from '../subscribers/statements.rules.ts';
 import {
   deleteSubscribers,
   followPerson,
   lockSubscribers,
+  moveSubscribers,
   noteRemoved,
-  storeSubscribers,
+  storeEntered,
 } from '../subscribers/writes.ts';
 import { contactsById } from './card.queries.ts';
 import { readPeople } from './list.queries.ts';
@@ -82,14 +83,19 @@ export function addPerson(outer: Ctx, values: Omit<SubscriberValues, 'lang'>, on
     if ((await readSubscribers(ctx, [values.email])).size > 0)
       return refuse({ field: 'email', code: 'ALREADY_LISTED' });
     const tags = values.tags.map(await readTagSpelling(ctx));
-    const row = { ...newSubscriber(newId(ctx.now()), values.email), ...values, tags };
-    await storeSubscribers(tx, ctx, [row]);
+    const row = newSubscriber(newId(ctx.now()), values.email);
+    await storeEntered(tx, ctx, [{ row, entered: { ...values, tags } }]);
     return ok(row.id);
   });
 }
 
 function namesOf(rows: readonly PersonRow[]): string[] {
   return [...new Set(rows.flatMap((row) => row.name ?? []))];
+}
+
+/** Leaves out the records of other people who share the address. */
+function underNames(rows: readonly PersonRow[], names: readonly string[]): PersonRow[] {
+  return rows.filter((row) => names.length === 0 || names.some((name) => isSamePerson(name, row.name)));
 }
 
 /** An address that is listed under a like name, or under none, is the same person's: the two become one. */
@@ -107,7 +113,7 @@ async function isSomebodyElses(
   );
 }
 
-/** In all of the person's records. Their access to a company's pages ends, as when a contact's address is edited. */
+/** In these records, which are the person's own. Their access to a company's pages ends, as when a contact's address is edited. */
 async function changeAddress(
   { tx, ctx, events }: Work,
   rows: readonly PersonRow[],
@@ -123,10 +129,12 @@ async function changeAddress(
     );
     events.push(...(await endAddresses(tx, [{ actorId, contactId: id, email }], revocation)));
   }
-  await sql`update register.membership set email = ${to} where ${owned(ctx)} and email = ${email}`.execute(
+  await sql`update register.membership set email = ${to} where ${owned(ctx)} and id = any(${ids}::uuid[])`.execute(
     tx,
   );
-  await followPerson(tx, ctx, { recordId, from: found(email), to, names: namesOf(rows) });
+  const move = { from: found(email), to, names: namesOf(rows) };
+  await moveSubscribers(tx, [{ ...move, territoryId: found(ctx.territory).id }], ctx.now());
+  await followPerson(tx, ctx, { ...move, recordId });
   await recordAddresses(
     tx,
     ids.map((id) => ({ id, before: null })),
@@ -162,14 +170,23 @@ export function savePerson(
     if (Object.keys(changes).length > 0) {
       const held =
         (await readSubscribers(ctx, [former])).get(former) ?? newSubscriber(newId(ctx.now()), former);
-      const row = { ...held, ...changes, ...(isOwnConsent(held.consent) && { consent: held.consent }) };
-      if (held.consent && !row.consent) await noteRemoved(tx, ctx, 'consent', [...new Set([former, email])]);
-      await storeSubscribers(tx, ctx, [
-        { ...row, tags: row.tags.map(await readTagSpelling(ctx)), imported: null },
-      ]);
+      const { tags, consent, ...details } = changes;
+      const takesConsent = consent !== undefined && !isOwnConsent(held.consent);
+      if (takesConsent && held.consent && !consent)
+        await noteRemoved(tx, ctx, 'consent', [...new Set([former, email])]);
+      const entered = {
+        ...details,
+        ...(takesConsent && { consent }),
+        tags: withoutTags(tags ?? [], held.tags).map(await readTagSpelling(ctx)),
+        removedTags: withoutTags(held.tags, tags ?? held.tags),
+      };
+      await storeEntered(tx, ctx, [{ row: held, entered }]);
     }
-    if (former !== email)
-      await changeAddress(work, await readPerson({ ...ctx, areasOff: [] }, registrants, id), email);
+    if (former !== email) {
+      const own = [...namesOf(rows).slice(0, 1), ...(changes.name ? [changes.name] : [])];
+      const saved = await readPerson({ ...ctx, areasOff: [] }, registrants, id);
+      await changeAddress(work, underNames(saved, own), email);
+    }
     return ok(found((await readPeople(ctx, registrants, [email]))[0]).id);
   });
 }
@@ -217,9 +234,12 @@ export function moveContact(
   return change(outer, 'subscribers.moved', once, async (work) => {
     const { tx, ctx, events } = work;
     const former = found((await contactsById(ctx, [contactId]))[0]);
-    const names = namesOf(await readPerson({ ...ctx, areasOff: [] }, registrants, contactId));
+    const rows = await readPerson({ ...ctx, areasOff: [] }, registrants, contactId);
+    const subscriber = rows.find((row) => row.kind === 'subscriber');
+    const own = former.name ?? subscriber?.name;
+    const names = own ? namesOf(underNames(rows, [own])) : [];
     const to = move.email === former.email ? null : move.email;
-    if (to && (await isSomebodyElses(ctx, registrants, to, names)))
+    if (to && (await isSomebodyElses(ctx, registrants, to, own ? names : namesOf(rows))))
       return refuse({ field: 'email', code: 'ADDRESS_TAKEN' });
     const id = await joinOrganisation(work, former, move);
     await sql`update register.note set contact_id = ${id} where contact_id = ${contactId}`.execute(tx);
@@ -251,14 +271,19 @@ export function changeTags(
   return change(outer, 'subscribers.saved', once, async ({ tx, ctx }) => {
     const held = await readSubscribers(ctx, emails);
     const spelt = added.map(await readTagSpelling(ctx));
-    const rows = emails.flatMap((email): Subscriber | [] => {
-      const row = held.get(email) ?? newSubscriber(newId(ctx.now()), email);
-      const tags = withTags(withoutTags(row.tags, removed), spelt);
-      return tags.join() === row.tags.join() ? [] : { ...row, tags };
-    });
-    if (!rows.every((row) => areTagsValid(row.tags))) return refuse({ field: 'added', code: 'TAGS_INVALID' });
-    await storeSubscribers(tx, ctx, rows);
-    return ok(rows.length);
+    const entered = { tags: spelt, removedTags: removed };
+    const rows = emails.flatMap(
+      (email) => held.get(email) ?? (spelt.length > 0 ? newSubscriber(newId(ctx.now()), email) : []),
+    );
+    const changed = rows.filter((row) => withEntered(row, entered).tags.join() !== row.tags.join());
+    if (!changed.every((row) => areTagsValid(withEntered(row, entered).tags)))
+      return refuse({ field: 'added', code: 'TAGS_INVALID' });
+    await storeEntered(
+      tx,
+      ctx,
+      rows.map((row) => ({ row, entered })),
+    );
+    return ok(changed.length);
   });
 }
 

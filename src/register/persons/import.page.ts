@@ -2,11 +2,11 @@
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
+import { quoteAddressLines, withAddressColumns } from '#kit/imports/address-lines.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
-import { addressesIn, type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
-import { personFields } from '#kit/imports/person-columns.ts';
+import { type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { isFromProgram } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
@@ -19,13 +19,15 @@ import { contactWords } from '../contacts/messages.ts';
 import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
 import { importRefusals } from './actions.ts';
 import { personWords, statusWords as w } from './messages.ts';
+import { addressesOfRow, peopleTarget } from './people-import.rules.ts';
 
 const target: ImportTarget = {
   name: 'mail-refusals',
   label: refusalWords.field,
   rowsMax: 20_000,
   required: [['email']],
-  fields: [...personFields.filter(({ name }) => name === 'email'), mailRefusalField],
+  fields: [...peopleTarget.fields.filter(({ name }) => name === 'email'), mailRefusalField],
+  review: withAddressColumns,
 };
 
 /** For each row. Tools also export their unsubscribed addresses alone, without a status. */
@@ -38,23 +40,29 @@ function refusalsOf({ rows, choices, ask, has }: ImportFile): MailRefusal[][] {
   const answer = ask({ name: 'all', label: w.wholeFile, options });
   const status = options.find((one) => one.value === answer)?.value;
   if (!status) return [];
-  return rows.map((row) => addressesIn(row.cell('email')).map((email) => ({ email, status, since: null })));
+  return rows.map((row) => addressesOfRow(row).map((email) => ({ email, status, since: null })));
 }
 
 async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<MailRefusal>> {
   const byRow = refusalsOf(file);
   const unrecorded = new Set(await unrecordedRefusals(ctx, byRow.flat()));
-  const rows = file.rows.map((row, at): PreviewRow => {
-    const [named, own] = [{ line: row.line, name: row.cell('email') }, byRow[at] ?? []];
-    const added = own.find((one) => unrecorded.has(one));
-    if (added) return { ...named, outcome: 'added', detail: refusalWords[added.status][file.lang] };
-    if (addressesIn(named.name).length === 0)
-      return { ...named, outcome: 'skipped', detail: w.noAddress[file.lang] };
-    return {
-      ...named,
-      outcome: own.length > 0 ? 'unchanged' : 'empty',
-      detail: (own.length > 0 ? w.known : refusalWords.allowed)[file.lang],
-    };
+  const rows = file.rows.flatMap((row, at): PreviewRow[] => {
+    const emails = addressesOfRow(row);
+    if (emails.length === 0)
+      return [
+        { line: row.line, name: row.cell('email'), outcome: 'skipped', detail: w.noAddress[file.lang] },
+      ];
+    const byAddress = Map.groupBy(byRow[at] ?? [], (one) => one.email);
+    return emails.map((email) => {
+      const [named, own] = [{ line: row.line, name: email }, byAddress.get(email) ?? []];
+      const added = own.find((one) => unrecorded.has(one));
+      if (added) return { ...named, outcome: 'added', detail: refusalWords[added.status][file.lang] };
+      return {
+        ...named,
+        outcome: own.length > 0 ? 'unchanged' : 'empty',
+        detail: (own.length > 0 ? w.known : refusalWords.allowed)[file.lang],
+      };
+    });
   });
   return { items: unrecorded.size > 0 ? byRow.flat() : [], rows };
 }
@@ -74,8 +82,10 @@ export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
   owner: (_, territoryId) => territoryId,
   target: () => target,
   // A program of an earlier release names the sheet that it wants.
-  reduce: async (_visit, _place, bytes, sent) =>
-    ok(isFromProgram(sent) || sent.text('feuille') ? bytes : await joinAddressLists(target, bytes)),
+  reduce: async (_visit, _place, whole, sent) => {
+    const bytes = await quoteAddressLines(whole);
+    return ok(isFromProgram(sent) || sent.text('feuille') ? bytes : await joinAddressLists(target, bytes));
+  },
   plan: ({ ctx }, _, file) => planRefusals(ctx, file),
   write: ({ ctx }, write) => importRefusals(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {

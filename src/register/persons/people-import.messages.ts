@@ -38,9 +38,28 @@ export const peopleImportWords = {
     en: 'This person asked for their data to be erased.',
   },
   moved: { fr: 'A changé d’adresse depuis', en: 'Has changed address since' },
-  severalAddresses: {
-    fr: 'Plusieurs adresses : mettez-en une par ligne.',
-    en: 'Several addresses: put one on each row.',
+  otherEmails: {
+    fr: (emails: string) => `autres adresses non enregistrées\u00a0: ${emails}`,
+    en: (emails: string) => `other addresses not saved: ${emails}`,
+  },
+  notTaken: {
+    fr: (values: string) => `non repris du fichier\u00a0: ${values}`,
+    en: (values: string) => `not taken from the file: ${values}`,
+  },
+  replaced: {
+    fr: (values: string) => `à la place de\u00a0: ${values}`,
+    en: (values: string) => `instead of: ${values}`,
+  },
+  languages: { fr: { fr: 'français', en: 'French' }, en: { fr: 'anglais', en: 'English' } },
+  differs: {
+    fr: 'Ce fichier donne un autre nom, une autre organisation ou une autre langue à des personnes de la liste. Lesquels garder ?',
+    en: 'This file gives another name, organisation or language to people in the list. Which ones should be kept?',
+  },
+  keepStored: { fr: 'Ceux de la liste', en: 'Those in the list' },
+  takeFile: { fr: 'Ceux du fichier', en: 'Those in the file' },
+  onlyConfirms: {
+    fr: 'Ce fichier ne change rien aujourd’hui. Si vous l’importez, ces personnes resteront dans la liste même si vous annulez un import précédent.',
+    en: 'This file changes nothing today. If you import it, these people will stay in the list even if you undo an earlier import.',
   },
   tagsLeftOut: {
     fr: 'étiquettes trop longues ou trop nombreuses écartées',
@@ -51,8 +70,8 @@ export const peopleImportWords = {
     en: (email: string) => `Former address of ${email}, under another name`,
   },
   undoIntro: {
-    fr: 'Les accords et les étiquettes de ce fichier sont retirés, ainsi que les personnes qu’il a ajoutées, sauf celles qui ont été étiquetées ou modifiées depuis. Ses refus restent en vigueur.',
-    en: 'This file’s consents and tags are removed, and so are the people it added, unless they were tagged or edited since. Its refusals stay in force.',
+    fr: 'Les personnes, les accords et les étiquettes que seul ce fichier a donnés sont retirés. Ce qui vient d’un autre fichier, de votre équipe ou de la personne reste. Ses refus restent en vigueur.',
+    en: 'The people, consents and tags that only this file gave are removed. What came from another file, your team or the person stays. Its refusals stay in force.',
   },
   liftRefusals: { fr: 'Retirer aussi ses refus', en: 'Also remove its refusals' },
   liftHint: {

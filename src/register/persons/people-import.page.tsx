@@ -5,8 +5,10 @@ import { ok } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { quoteAddressLines } from '#kit/imports/address-lines.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
+import { asksEveryRefusal } from '#kit/imports/questions.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { personsPath } from '../contacts/paths.rules.ts';
@@ -43,8 +45,11 @@ function EarlierImports({ visit, imports }: { visit: Visit; imports: readonly Pe
 }
 
 function buttonLabel(lang: Lang, items: readonly PeopleItem[]): string {
-  const { size } = new Set(items.flatMap((one) => ('person' in one ? one.person.email : [])));
-  return size > 0 ? w.apply[lang](size) : refusalWords.record[lang];
+  const people = items.flatMap((one) => ('person' in one ? one : []));
+  const changed = people.filter((one) => one.stored !== null).length;
+  if (changed > 0) return w.apply[lang](changed);
+  const hasRefusals = items.some((one) => 'refusal' in one && one.isNew);
+  return hasRefusals ? refusalWords.record[lang] : w.apply[lang](people.length);
 }
 
 export const peopleImport: UnstoredImportSpec<Place, PeopleItem, never> = {
@@ -67,8 +72,11 @@ export const peopleImport: UnstoredImportSpec<Place, PeopleItem, never> = {
   }),
   owner: (_, { territoryId }) => territoryId,
   target: () => peopleTarget,
-  reduce: async (_visit, _place, bytes) => ok(await joinAddressLists(peopleTarget, bytes, statusOfList)),
-  plan: ({ ctx }, _, file) => planPeople(ctx, file),
+  reduce: async (_visit, _place, bytes) =>
+    ok(await joinAddressLists(peopleTarget, await quoteAddressLines(bytes), statusOfList)),
+  // A form of release 0.9 is not asked for the consent of people who already subscribe.
+  plan: ({ ctx }, { sent }, file) =>
+    planPeople(ctx, file, asksEveryRefusal(sent) || sent.text('agreed') !== ''),
   write: ({ ctx }, write) => importPeople(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {
     const people = items.flatMap((one) => ('person' in one ? one.person : []));

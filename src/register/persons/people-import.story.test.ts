@@ -158,7 +158,7 @@ onPeople('an import is undone alone, and spares somebody who has confirmed since
   await upload(`Email;Nom;Tags\n${at('a')};Anne Aubel;mentor\n${at('e')};Éric Eymar;Mentor\n`, 'unknown');
   await join(world, { email: at('b') });
   const undone = await team.send(first.form(w.confirmUndo), { liftsRefusals: true });
-  undone.shows((lang) => w.undone[lang](3, 1));
+  undone.shows((lang) => w.undone[lang](4, 1));
   const left = async (): Promise<string[]> =>
     (await storedRows(world, table))
       .map((row) => `${row['email']} ${row['tags']} ${row['consent_source']}`)

@@ -1,6 +1,8 @@
-// What an import of people would do with each row. It only adds: a file never replaces a detail, and never lifts a refusal.
+// What an import of people would do with each row. A file replaces a detail only if the team says so, and never lifts a refusal.
+import { isDeepStrictEqual } from 'node:util';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { mayHaveAgreed, settledRefusals } from '#kit/imports/mail-refusals/consent.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
@@ -19,14 +21,34 @@ import {
   unrecordedRefusals,
 } from '#people/public.ts';
 import { subscribedAmong } from '../contacts/subscribed.queries.ts';
-import { withImported } from '../subscribers/imported.rules.ts';
 import { readRemovedConsents, readSubscribers, readTagSpelling } from '../subscribers/queries.ts';
-import { areTagsValid, type Consent, type Subscriber, type SubscriberValues } from '../subscribers/rules.ts';
+import {
+  type Consent,
+  isOwnConsent,
+  newSubscriber,
+  type Subscriber,
+  type SubscriberValues,
+} from '../subscribers/rules.ts';
+import { countImported, withStatements } from '../subscribers/statements.queries.ts';
+import {
+  contradicted,
+  type ImportedPerson,
+  importsThatSaid,
+  withFileValues,
+} from '../subscribers/statements.rules.ts';
 import { statusWords } from './messages.ts';
 import { consentPlaces, peopleImportWords as w } from './people-import.messages.ts';
-import { type RowPerson, rowPerson } from './people-import.rules.ts';
+import { addressesOfRow, type RowPerson, rowPeople } from './people-import.rules.ts';
+import { describePerson } from './people-preview.rules.ts';
 
-export type PeopleItem = { readonly person: SubscriberValues } | { readonly refusal: MailRefusal };
+interface PersonItem {
+  /** What the file says, from all of its rows with this address. */
+  readonly person: ImportedPerson;
+  /** What the list will hold. Null if that does not change. */
+  readonly stored: SubscriberValues | null;
+}
+
+export type PeopleItem = PersonItem | { readonly refusal: MailRefusal; readonly isNew: boolean };
 
 const places = ['site', 'event', 'direct'] as const;
 const refusing = ['objected', 'dead'] as const;
@@ -59,7 +81,7 @@ async function readRefusals(
   const answer = hasStatuses(file) ? null : askAgreement(file);
   const status = refusing.find((one) => one === answer);
   const refusals = status
-    ? rows.flatMap((row) => addressesIn(row.cell('email')).map((email) => ({ email, status, since: null })))
+    ? rows.flatMap((row) => addressesOfRow(row).map((email) => ({ email, status, since: null })))
     : await settledRefusals(
         rows.map((row) => row.texts),
         file,
@@ -72,24 +94,23 @@ async function readRefusals(
 }
 
 interface Known {
-  /** As they will be after the rows so far. */
-  readonly held: Map<string, Subscriber>;
+  readonly held: ReadonlyMap<string, Subscriber>;
   readonly recorded: ReadonlyMap<string, MailStatus>;
   /** The file's. */
   readonly refused: ReadonlyMap<string, MailRefusal>;
   readonly later: ReadonlyMap<string, LaterAddress>;
+  /** Whether to ask for the consent of somebody whom another file subscribed. */
+  readonly asksAgain: boolean;
   isErased(email: string): boolean;
   lostConsent(email: string): boolean;
 }
 
-type Outcome = Pick<PreviewRow, 'outcome' | 'detail'> & { readonly person?: SubscriberValues };
+type Outcome = Pick<PreviewRow, 'outcome' | 'detail'>;
 
 /** For a row that adds nobody. */
 function leftOut(person: RowPerson, known: Known, { lang }: ImportFile): Outcome | null {
   const { email, name } = person;
-  const count = addressesIn(email).length;
-  if (count !== 1)
-    return { outcome: 'skipped', detail: (count > 1 ? w.severalAddresses : statusWords.noAddress)[lang] };
+  if (addressesIn(email).length === 0) return { outcome: 'skipped', detail: statusWords.noAddress[lang] };
   const fault = personFault(person);
   if (fault) return { outcome: 'skipped', detail: fault[lang] };
   // They may have signed up again since.
@@ -102,48 +123,101 @@ function leftOut(person: RowPerson, known: Known, { lang }: ImportFile): Outcome
   return { outcome: 'unchanged', detail: refusalWords[status === 'dead' ? 'dead' : 'objected'][lang] };
 }
 
+/** The file's own consent is kept beside another file's, so that it outlasts the undoing of that one. */
 function consentOf(
   row: ImportRow,
   { email, consentDay }: RowPerson,
   known: Known,
   file: ImportFile,
-): Consent | null {
-  if (known.refused.has(email) || known.recorded.has(email)) return null;
-  if (!mayHaveAgreed(row.texts, file.choices.columns)) return null;
+): Pick<ImportedPerson, 'consent' | 'consentDay'> {
+  if (known.refused.has(email) || known.recorded.has(email)) return { consent: null };
+  if (!mayHaveAgreed(row.texts, file.choices.columns)) return { consent: null };
   const held = known.held.get(email)?.consent;
-  if (held) return { ...held, on: consentDay };
-  if (known.lostConsent(email)) return null;
+  if (held && (held.source !== 'import' || !known.asksAgain)) return { consent: null, consentDay };
+  if (!held && known.lostConsent(email)) return { consent: null };
   const answer = askAgreement(file);
   const place = places.find((one) => one === answer);
-  return place ? { source: 'import', text: consentPlaces[place][file.lang], on: consentDay } : null;
+  const consent: Consent | undefined = place && {
+    source: 'import',
+    text: consentPlaces[place][file.lang],
+    on: consentDay,
+  };
+  return { consent: consent ?? null };
 }
 
-function planRow(row: ImportRow, read: RowPerson, known: Known, file: ImportFile): Outcome {
-  const { lang } = file;
-  const { consentDay: _day, ...values } = read;
-  const person = { ...values, consent: consentOf(row, read, known, file) };
-  const held = known.held.get(person.email);
-  const after = withImported(held, person, 'preview', '');
-  if (after) known.held.set(person.email, after);
-  const status = known.refused.get(person.email)?.status ?? known.recorded.get(person.email)?.status;
-  const agreement = (after ?? held)?.consent ? w.subscribes : w.noConsent;
-  const standing = status ? refusalWords[status === 'dead' ? 'dead' : 'objected'] : agreement;
-  const moved = held ? undefined : known.later.get(person.email);
-  const detail = [
-    standing[lang],
-    ...(areTagsValid(person.tags) ? person.tags : [w.tagsLeftOut[lang]]),
-    ...(moved ? [w.formerAddress[lang](moved.email)] : []),
-  ].join(', ');
-  if (!after) return { outcome: 'unchanged', detail };
-  return { outcome: held ? 'updated' : 'added', detail, person };
+/** What the person gave themselves is never replaced, so it is not asked about. */
+function withAnswer(said: ImportedPerson, held: Subscriber, file: ImportFile): ImportedPerson {
+  const keys = isOwnConsent(held.consent) ? [] : contradicted(held, said);
+  if (keys.length === 0) return said;
+  const options = [
+    { value: 'keep', label: w.keepStored },
+    { value: 'replace', label: w.takeFile },
+  ];
+  const example = keys.map((key) => `${held[key]} → ${said[key]}`).join(', ');
+  const answer = file.ask({ name: 'differs', label: w.differs, options, suggested: 'keep' }, example);
+  return answer === 'replace' ? { ...said, replaces: true } : said;
 }
 
-export async function planPeople(ctx: Ctx, file: ImportFile): Promise<ImportPlan<PeopleItem>> {
-  const [today, spell] = [civilDay(ctx.now()), await readTagSpelling(ctx)];
-  const read = file.rows.map((row) => {
-    const person = rowPerson(row, today);
-    return { row, person: { ...person, tags: person.tags.map(spell) } };
-  });
+interface Planned {
+  readonly people: ReadonlyMap<string, PersonItem>;
+  /** Some of them depend on an earlier import, and none gave exactly these people. */
+  readonly isNewStatement: boolean;
+}
+
+async function planChanges(
+  ctx: Ctx,
+  said: ReadonlyMap<string, ImportedPerson>,
+  known: Known,
+  file: ImportFile,
+): Promise<Planned> {
+  const people = new Map<string, PersonItem>();
+  for (const [email, person] of said)
+    people.set(email, { person, stored: withFileValues(newSubscriber('', email), person) });
+  let repeated: readonly string[] | undefined;
+  let wasImported = false;
+  const listed = [...said.keys()].flatMap((email) => known.held.get(email) ?? []);
+  for await (const { row, statements } of withStatements(ctx, listed)) {
+    const person = withAnswer(found(said.get(row.email)), row, file);
+    const earlier = importsThatSaid(statements, person);
+    const after = earlier.length > 0 ? row : withFileValues(row, person);
+    people.set(row.email, { person, stored: isDeepStrictEqual(after, row) ? null : after });
+    repeated = repeated?.filter((id) => earlier.includes(id)) ?? earlier;
+    wasImported ||= statements.length > 0;
+  }
+  const isRepeat = (await countImported(ctx, repeated ?? [])).includes(said.size);
+  return { people, isNewStatement: wasImported && !isRepeat };
+}
+
+interface ReadPerson {
+  readonly row: ImportRow;
+  readonly person: RowPerson;
+}
+
+/** By address, what the rows say together. */
+function statementsOf(
+  read: readonly ReadPerson[],
+  known: Known,
+  file: ImportFile,
+): Map<string, ImportedPerson> {
+  const said = new Map<string, ImportedPerson>();
+  for (const { row, person } of read) {
+    const { consentDay: _day, otherEmails: _others, ...values } = person;
+    const given = { ...values, ...consentOf(row, person, known, file) };
+    const earlier = said.get(person.email);
+    said.set(person.email, earlier ? withFileValues(earlier, given) : given);
+  }
+  return said;
+}
+
+export async function planPeople(
+  ctx: Ctx,
+  file: ImportFile,
+  asksAgain: boolean,
+): Promise<ImportPlan<PeopleItem>> {
+  const [today, spell, { lang }] = [civilDay(ctx.now()), await readTagSpelling(ctx), file];
+  const read = file.rows.flatMap((row) =>
+    rowPeople(row, today).map((person) => ({ row, person: { ...person, tags: person.tags.map(spell) } })),
+  );
   const emails = read.map(({ person }) => person.email);
   const later = await readLaterAddresses(ctx);
   const refusals = await readRefusals(ctx, file, later);
@@ -153,27 +227,43 @@ export async function planPeople(ctx: Ctx, file: ImportFile): Promise<ImportPlan
     recorded: await mailStatusesOf(ctx, emails),
     refused: new Map(refusals.map((one) => [one.email, one])),
     later,
+    asksAgain,
     isErased: await readErasedAddresses(ctx),
     lostConsent: await readRemovedConsents(ctx),
   };
-  const items: PeopleItem[] = [];
+  const left = new Map(read.map((one) => [one, leftOut(one.person, known, file)]));
+  const said = statementsOf(
+    read.filter((one) => !left.get(one)),
+    known,
+    file,
+  );
+  const { people, isNewStatement } = await planChanges(ctx, said, known, file);
   const firstLines = new Map<string, number>();
-  const rows = read.map(({ row, person: given }): PreviewRow => {
-    const named = { line: row.line, name: given.name ?? given.email };
-    const left = leftOut(given, known, file);
-    if (left) return { ...named, ...left };
-    const { person, outcome, detail } = planRow(row, given, known, file);
-    if (person) items.push({ person });
-    const firstLine = firstLines.get(given.email);
-    if (firstLine) return { ...named, outcome: 'merged', detail: rowWords.sameAsRow(firstLine)[file.lang] };
-    firstLines.set(given.email, row.line);
+  const rows = read.map((one): PreviewRow => {
+    const [{ line }, { email, name, otherEmails }] = [one.row, one.person];
+    const [why, firstLine] = [left.get(one), firstLines.get(email)];
+    if (why) return { line, name: name ?? (email || one.row.cell('email')), ...why };
+    if (firstLine)
+      return { line, name: name ?? email, outcome: 'merged', detail: rowWords.sameAsRow(firstLine)[lang] };
+    firstLines.set(email, line);
+    const [{ person, stored }, held] = [found(people.get(email)), known.held.get(email)];
+    const status = known.refused.get(email)?.status ?? known.recorded.get(email)?.status;
+    const after = found(stored ?? held);
+    const movedTo = held ? undefined : later.get(email)?.email;
+    const isChanged = stored !== null || unrecorded.has(email);
     return {
-      ...named,
-      outcome: outcome === 'unchanged' && unrecorded.has(given.email) ? 'updated' : outcome,
-      detail,
+      line,
+      name: after.name ?? email,
+      outcome: held ? (isChanged ? 'updated' : 'unchanged') : 'added',
+      detail: describePerson({ said: person, held, after, status, otherEmails, movedTo }, lang),
     };
   });
-  if (items.length === 0 && unrecorded.size === 0) return { items, rows };
-  const notes = unrecorded.size > 0 ? [refusalWords.note[file.lang](unrecorded.size)] : [];
-  return { items: [...items, ...refusals.map((refusal) => ({ refusal }))], rows, notes };
+  const changesNothing = unrecorded.size === 0 && [...people.values()].every((one) => one.stored === null);
+  if (changesNothing && !isNewStatement) return { items: [], rows };
+  const notes = [
+    ...(unrecorded.size > 0 ? [refusalWords.note[lang](unrecorded.size)] : []),
+    ...(changesNothing ? [w.onlyConfirms[lang]] : []),
+  ];
+  const refused = refusals.map((refusal) => ({ refusal, isNew: unrecorded.has(refusal.email) }));
+  return { items: [...people.values(), ...refused], rows, notes };
 }

@@ -33,8 +33,8 @@ import {
   moveSubscriber,
   noteRemoved,
   noteSubscriberActive,
+  storeEntered,
   storeOwnSubscription,
-  storeSubscribers,
   storeSubscriptionRequest,
   withReplacedAddresses,
 } from './writes.ts';
@@ -149,7 +149,7 @@ export function saveOwnDetails(
 ): Done {
   return change(ctx, 'subscription.corrected', null, async (tx) => {
     const row = found((await listedWhere(tx, sql`id = ${id}`))[0]);
-    await storeSubscribers(tx, ctx, [{ ...row, ...details, imported: null }]);
+    await storeEntered(tx, ctx, [{ row, entered: details }]);
     await noteSubscriberActive(tx, ctx, row.email);
     return ok(null);
   });

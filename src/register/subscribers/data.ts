@@ -31,6 +31,20 @@ export const subscribersData: DataDeclaration = {
         where: "state = 'listed'",
       },
     },
+    // Its rows are deleted with the subscriber's, also at the end of the retention period.
+    'register.subscriber_statement': {
+      plain: 'import_id',
+      personal: 'said',
+      people: {
+        subscriber_id: {
+          kind: 'contact',
+          erase: 'delete',
+          exported: 'rows',
+          through: ['register.subscriber', 'id', 'email'],
+        },
+      },
+      download: { none: 'History: the download has the current values' },
+    },
   },
   retention: [{ name: 'subscription-requests', run: (ctx) => deleteExpiredRequests(ctx) }],
   followAddresses: moveSubscribers,

@@ -71,15 +71,17 @@ export async function readRemovedConsents(ctx: Reader): Promise<(email: string) 
 export interface PeopleImport {
   readonly id: string;
   readonly at: Date;
-  /** The people whom undoing it would change. */
+  /** The people whom it gave, and who are still listed. */
   readonly count: number;
 }
 
 /** The last ten that can be undone. */
 export async function readPeopleImports(ctx: Reader): Promise<PeopleImport[]> {
-  const { rows } = await sql<Omit<PeopleImport, 'at'>>`select import.id, count(*)::int as count
-    from register.subscriber, jsonb_object_keys(imported) as import (id)
-    where ${owned(ctx)} group by import.id order by import.id desc limit 10`.execute(ctx.db);
+  const { rows } = await sql<Omit<PeopleImport, 'at'>>`select import_id as id, count(*)::int as count
+    from register.subscriber_statement join register.subscriber on id = subscriber_id
+    where ${owned(ctx)} and import_id is not null group by import_id order by import_id desc limit 10`.execute(
+    ctx.db,
+  );
   return rows.map((row) => ({ ...row, at: present(timeOfId(row.id), 'an import’s id has its time') }));
 }
 

@@ -50,17 +50,8 @@ export interface SubscriberValues extends SubscriberDetails {
   readonly consent: Consent | null;
 }
 
-/** What one import added to a person. */
-export interface ImportedPart {
-  readonly isNew: boolean;
-  readonly filled: readonly (keyof SubscriberDetails | 'lang' | 'consent' | 'consentDay')[];
-  readonly tags: readonly string[];
-}
-
 export interface Subscriber extends SubscriberValues {
   readonly id: string;
-  /** By the import's id. */
-  readonly imported: Readonly<Record<string, ImportedPart>> | null;
 }
 
 /** What somebody asks for in their own name. */
@@ -100,7 +91,7 @@ export function removalKey(removed: 'subscriber' | 'consent', territoryId: strin
 
 export function newSubscriber(id: string, email: string): Subscriber {
   const details = { name: null, firstName: null, organisation: null };
-  return { ...details, id, email, tags: [], lang: null, consent: null, imported: null };
+  return { ...details, id, email, tags: [], lang: null, consent: null };
 }
 
 /** The tags of a cell or a field, which may be quoted as in Mailchimp's exports. */
@@ -156,6 +147,5 @@ export function mergedSubscriber(kept: Subscriber, other: SubscriberValues): Sub
     tags: withTags(kept.tags, other.tags),
     lang: kept.lang ?? other.lang,
     consent: prefersOther ? other.consent : (kept.consent ?? other.consent),
-    imported: null,
   };
 }

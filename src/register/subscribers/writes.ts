@@ -9,7 +9,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import { found } from '#kit/http/stop.ts';
-import { isAnotherPerson } from '#kit/imports/person-names.ts';
+import { isAnotherPerson, isSamePerson, spellsName } from '#kit/imports/person-names.ts';
 import { readLaterAddresses } from '#people/public.ts';
 import {
   aboutLink,
@@ -30,8 +30,9 @@ import {
   removalKey,
   type Subscriber,
   subscribePath,
-  withTags,
 } from './rules.ts';
+import { type EnteredValues, withEntered } from './statements.rules.ts';
+import { addEntered, mergeStatements } from './statements.writes.ts';
 import { subscriberColumns } from './tables.ts';
 
 type Writer = Pick<Ctx, 'territory' | 'now' | 'data'>;
@@ -58,19 +59,19 @@ async function upsertSubscribers(
 ): Promise<void> {
   if (rows.length === 0) return;
   await sql`insert into register.subscriber as held (id, territory_id, state, email, name, first_name, organisation, tags, lang,
-      consent_source, consent_text, consented_on, created_at, active_at, imported)
+      consent_source, consent_text, consented_on, created_at, active_at)
     select id, ${territoryId}::uuid, 'listed', email, name, "firstName", organisation, tags, lang,
-      consent ->> 'source', consent ->> 'text', (consent ->> 'on')::date, ${at}::timestamptz, ${at}::timestamptz, imported
+      consent ->> 'source', consent ->> 'text', (consent ->> 'on')::date, ${at}::timestamptz, ${at}::timestamptz
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given
-      (id uuid, email text, name text, "firstName" text, organisation text, tags text[], lang text, consent jsonb, imported jsonb)
+      (id uuid, email text, name text, "firstName" text, organisation text, tags text[], lang text, consent jsonb)
     on conflict (id) do update set email = excluded.email, name = excluded.name, first_name = excluded.first_name,
       organisation = excluded.organisation, tags = excluded.tags, lang = excluded.lang, consent_source = excluded.consent_source,
-      consent_text = excluded.consent_text, consented_on = excluded.consented_on, imported = excluded.imported,
+      consent_text = excluded.consent_text, consented_on = excluded.consented_on,
       active_at = case when held.consent_source is null and excluded.consent_source is not null
         then excluded.active_at else held.active_at end`.execute(tx);
 }
 
-/** For the team: adds these people, or replaces those who have their ids. It changes no address and lifts no refusal. */
+/** Adds these people, or replaces those who have their ids. It changes no address and lifts no refusal. Outside an import, call `storeEntered`. */
 export async function storeSubscribers(tx: Tx, ctx: Writer, rows: readonly Subscriber[]): Promise<void> {
   const at = ctx.now();
   const { rows: held } = await sql<{ id: string }>`select id from register.subscriber where ${among(
@@ -81,6 +82,25 @@ export async function storeSubscribers(tx: Tx, ctx: Writer, rows: readonly Subsc
   await upsertSubscribers(tx, found(ctx.territory).id, rows, at);
   const added = rows.flatMap(({ id }) => (heldIds.has(id) ? [] : { id, before: null }));
   await recordAddresses(tx, added, { at, data: ctx.data });
+}
+
+export interface Entry {
+  /** As stored, or from `newSubscriber`. */
+  readonly row: Subscriber;
+  readonly entered: EnteredValues;
+}
+
+/** Stores what the team or the person entered. Undoing an import leaves it, even where the file said the same. */
+export async function storeEntered(tx: Tx, ctx: Writer, entries: readonly Entry[]): Promise<void> {
+  await storeSubscribers(
+    tx,
+    ctx,
+    entries.map(({ row, entered }) => withEntered(row, entered)),
+  );
+  await addEntered(
+    tx,
+    entries.map(({ row, entered }) => ({ id: row.id, importId: null, said: entered })),
+  );
 }
 
 export async function deleteSubscribers(tx: Tx, ids: readonly string[]): Promise<void> {
@@ -131,18 +151,19 @@ export async function storeOwnSubscription(tx: Tx, ctx: Writer, given: OwnSubscr
     tx,
     sql`territory_id = ${territoryId} and email = ${email}`,
   );
-  const keepsFirstName = !isAnotherPerson(held.name, given.name ?? null);
-  const row: Subscriber = {
-    ...held,
-    name: given.name ?? held.name,
-    firstName: given.firstName ?? (keepsFirstName ? held.firstName : null),
-    organisation: given.organisation ?? held.organisation,
-    tags: withTags(held.tags, given.tags ?? []),
+  const { name, firstName, organisation } = given;
+  const entered: EnteredValues = {
+    ...(name && { name }),
+    ...(isAnotherPerson(held.name, name ?? null) && { firstName: null }),
+    ...(firstName && { firstName }),
+    ...(organisation && { organisation }),
+    tags: given.tags ?? [],
     lang: given.lang,
     consent: { source: given.source, text: given.wording, on: civilDay(at) },
-    imported: null,
   };
+  const row = withEntered(held, entered);
   await upsertSubscribers(tx, territoryId, [row], at);
+  await addEntered(tx, [{ id: row.id, importId: null, said: entered }]);
   await noteSubscriberActive(tx, ctx, email);
   await liftRefusals(tx, territoryId, email);
   return row.id;
@@ -208,15 +229,18 @@ export async function moveSubscriber(tx: Tx, { id, email }: Subscriber, to: stri
   const [row] = await listedWhere(tx, sql`id = ${id} and email = ${email}`);
   if (!row || email === to) return;
   const [there] = await listedWhere(tx, sql`territory_id = ${row.territoryId} and email = ${to}`);
-  if (there) await passAddressChanges(tx, there.id, id);
+  const prefersThere = there && isOwnConsent(there.consent) && !isOwnConsent(row.consent);
+  const [kept, other] = prefersThere ? [there, row] : [row, there ?? row];
+  if (there) {
+    await passAddressChanges(tx, there.id, id);
+    await mergeStatements(tx, id, kept, other);
+  }
   const {
     rows: [gone],
   } = await sql<{ activeAt: Date; hash: string | null; expiresAt: Date | null }>`
     delete from register.subscriber where id = ${there?.id ?? null}
     returning active_at as "activeAt", token_hash as hash, expires_at as "expiresAt"`.execute(tx);
-  const prefersThere = there && isOwnConsent(there.consent) && !isOwnConsent(row.consent);
-  const merged = prefersThere ? mergedSubscriber(there, row) : mergedSubscriber(row, there ?? row);
-  await upsertSubscribers(tx, row.territoryId, [{ ...merged, id, email: to }], at);
+  await upsertSubscribers(tx, row.territoryId, [{ ...mergedSubscriber(kept, other), id, email: to }], at);
   await sql`update register.subscriber
     set token_hash = ${gone?.hash ?? null}, expires_at = ${gone?.expiresAt ?? null},
       active_at = greatest(active_at, ${gone?.activeAt ?? null}::timestamptz)
@@ -231,17 +255,36 @@ interface PersonMove {
   readonly names: readonly string[];
 }
 
-/** Moves a person's refusals to their new address. Their history and own memberships follow too, unless a contact keeps the former one. */
+interface NamedRecord {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string | null;
+}
+
+/** Somebody who gave no name has the one that their address spells. */
+function namesAmong(records: readonly NamedRecord[], { from, to, names }: PersonMove): readonly string[] {
+  if (names.length > 0) return names;
+  return records.flatMap(({ name }) =>
+    name && (spellsName(from, name) || spellsName(to, name)) ? name : [],
+  );
+}
+
+/**
+ * Moves a person's refusals to their new address. Their history and own memberships follow too, unless a contact keeps the former
+ * one. A mailbox may be shared: what is under another name stays, and so does an organisation's membership that names nobody.
+ */
 export async function followPerson(tx: Tx, ctx: Writer, move: PersonMove): Promise<void> {
   const territoryId = found(ctx.territory).id;
-  const { rows: contacts } =
-    await sql`select 1 from register.contact as c join register.actor as a on a.id = c.actor_id
-    where c.email = ${move.from} and c.deleted_at is null and a.territory_id = ${territoryId} limit 1`.execute(
-      tx,
-    );
-  const movesRecords = contacts.length === 0;
+  const { rows: records } = await sql<NamedRecord>`select id, kind, name from ${listedPeople(ctx)}
+    where "territoryId" = ${territoryId} and email = ${move.from} order by id`.execute(tx);
+  const names = namesAmong(records, move);
+  const theirs = records.filter(({ name }) => name === null || names.some((own) => isSamePerson(own, name)));
+  const isShared = theirs.length < records.length;
+  const movesRecords = !records.some(({ kind }) => kind === 'contact') && (names.length > 0 || !isShared);
   if (movesRecords)
     await sql`update register.membership set email = ${move.to}
-      where territory_id = ${territoryId} and email = ${move.from} and actor_id is null`.execute(tx);
-  await recordSamePerson(tx, { ...move, territoryId, movesRecords }, { at: ctx.now(), data: ctx.data });
+      where id = any(${theirs.map((one) => one.id)}::uuid[]) and actor_id is null
+        and (name is not null or organisation is null)`.execute(tx);
+  const moved = { ...move, names, territoryId, movesRecords, isShared };
+  await recordSamePerson(tx, moved, { at: ctx.now(), data: ctx.data });
 }

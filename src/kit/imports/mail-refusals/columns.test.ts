@@ -13,9 +13,14 @@ function plan({ rows, choices }: ImportFile) {
 }
 
 /** The open questions; else, for each cell, the first letter of its status and its day, or a dash. */
-async function read(heading: string, cells: string, answers = {}): Promise<string> {
+async function read(heading: string, cells: string, answers = {}, subscribes = false): Promise<string> {
   const rows = cells.split('|').map((cell, rank) => `Ana Roy;a${rank}@exemple.invalid;${cell}`);
-  const { open, items } = await tryFile(target, [`Nom;Email;${heading}`, ...rows].join('\n'), plan, answers);
+  const { open, items } = await tryFile(
+    { ...target, subscribes },
+    [`Nom;Email;${heading}`, ...rows].join('\n'),
+    plan,
+    answers,
+  );
   return open.join(' ') || items.map((one) => (one ? `${one.status[0]}${one.since ?? ''}` : '-')).join('');
 }
 
@@ -35,6 +40,7 @@ test('a column that clearly says who refuses mail is applied', async () => {
     ['Accepts Email Marketing', 'yes|no', '-o'],
     ['J’accepte de recevoir la lettre d’information', 'VRAI|FAUX', '-o'],
     ['Newsletter', 'inscrit|désinscrit', '-o'],
+    ['email_disabled', 'false|true', '-o'],
     ['NPAI', '|oui', '-d'],
     ['UNSUB_TIME', '2025-03-04 10:12:00|', 'o2025-03-04-'],
     ['CLEAN_TIME', '2025-03-04', 'd2025-03-04'],
@@ -71,6 +77,53 @@ test('an unknown word, in the heading or in a cell, is asked about', async () =>
   assert.equal(await read('Consentement RGPD', 'oui|non', { refusal: 'no' }), '--');
   assert.equal(await read('Remarque', 'Ne plus contacter svp|', yes), 'o-');
   assert.equal(await read('Newsletter', '0|1|1'), 'o--');
+});
+
+test('answers under a heading that may be about news are asked about', async () => {
+  for (const [heading = '', cells = ''] of [
+    ['Je souhaite recevoir les actualités de Val Tech', 'Non|Oui'],
+    ['Souhaitez-vous être tenu informé ?', 'Non merci|Oui, volontiers'],
+    ['Keep me updated on more events from this organizer', 'No|No'],
+    ['Pouvons-nous vous recontacter ?', 'non|oui'],
+    ['Newsletter et SMS', 'non|oui'],
+    ['J’accepte', 'FALSE|TRUE'],
+    ['Cases à cocher', 'Je souhaite recevoir vos actualités|'],
+  ]) {
+    assert.equal(await read(heading, cells), 'refusal', heading);
+    assert.equal(await read(heading, cells, { asksRefusals: 'yes' }), '--', heading);
+  }
+  assert.equal(await read('Je souhaite recevoir vos actualités', 'Non|Oui', { refusal: 'yes' }), 'o-');
+  assert.equal(
+    await read('Je souhaite ne plus recevoir vos actualités', 'Non|Oui', { refusal: 'yes' }),
+    'refusal-value refusal-value',
+  );
+  assert.equal(
+    await read('Choix', 'Je souhaite recevoir vos actus|', { refusal: 'yes' }),
+    'refusal-value refusal-value',
+  );
+  assert.equal(await read('J’accepte les statuts', 'oui|oui'), '--');
+});
+
+test('a file of subscribers is asked about any answers, any leaving and any remark that may refuse', async () => {
+  const remarks = Array.from({ length: 20 }, (_, rank) => `Vue au salon ${'x'.repeat(rank + 2)}`).join('|');
+  for (const [heading = '', cells = ''] of [
+    ['Q4', 'Non|Oui'],
+    ['Actualités', 'Volontiers|Pas intéressé'],
+    ['', 'true|false'],
+    ['status', 'active|cancelled'],
+    ['deleted_at', '|2025-03-04'],
+    ['Notes', `${remarks}|Ne plus contacter`],
+  ]) {
+    assert.equal(await read(heading, cells, {}, true), 'refusal', heading);
+    assert.match(await read(heading, cells), /^-+$/, heading);
+  }
+  for (const [heading = '', cells = ''] of [
+    ['active_subscription', 'false|true'],
+    ['MEMBER_RATING', '1|1'],
+    ['Adhérent', 'oui|non'],
+    ['Statut', 'Étudiant|Salarié'],
+  ])
+    assert.equal(await read(heading, cells, {}, true), '--', heading);
 });
 
 test('a form of an earlier release is asked nothing, and still keeps the certain refusals', async () => {

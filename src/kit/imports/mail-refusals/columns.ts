@@ -8,6 +8,7 @@ import { questionWords } from '../messages.ts';
 import { type Ask, questionName } from '../questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from '../target.ts';
 import { refusalWords as w } from './messages.ts';
+import { mayBeAboutNews, mayHoldRefusals } from './possible.ts';
 import { otherKinds } from './rows.ts';
 import {
   cellKind,
@@ -25,6 +26,8 @@ export const mailRefusalField: TargetField = { name: 'mail_refusal', label: w.fi
 interface Asking {
   /** Null for a form of an earlier release: what is certain is applied, and nothing is asked. */
   readonly ask: Ask | null;
+  /** False for a form of release 0.9, which is asked only about the headings that it knew. */
+  readonly asksAll: boolean;
   /** Whether this column's field is only a suggestion so far. */
   isSuggested(question: string): boolean;
 }
@@ -47,7 +50,9 @@ async function examplesOf(cells: Iterable<string>): Promise<Examples> {
   return examples;
 }
 
-function certaintyOf(sense: HeadingSense, examples: Examples): 'sure' | 'maybe' | null {
+type Certainty = 'sure' | 'maybe' | null;
+
+function certaintyOf(sense: HeadingSense, examples: Examples): Certainty {
   const filled = [...examples.keys()].filter(Boolean);
   const isOptOut = sense.yes === 'objected' || sense.yes === 'dead';
   // The day of an opt-in is often not known, and « Abonnés » may be a count.
@@ -81,12 +86,23 @@ function meaningsOf(column: ColumnChoice, examples: Examples, ask: Ask | null): 
     });
     return meaningOptions.find((one) => one.value === answer)?.value ?? 'allowed';
   };
-  return Object.fromEntries(
-    [...examples].map(([kind, text]) => [kind, meaningOf(kind, sense, kinds) ?? asked(kind, text)]),
-  );
+  // In free text, the remarks that do not look like a refusal share one question.
+  const isRemark = (kind: string): boolean =>
+    sense.subject === null && kinds.has(otherKinds) && !kind.startsWith('#') && !mayRefuse(kind);
+  // A form's ticked box repeats its label, so a blank beside one text may be a no.
+  const isBox =
+    sense.subject === null &&
+    kinds.size === 2 &&
+    [...kinds].every((kind) => !kind.startsWith('#') && !mayRefuse(kind));
+  const meaning = (kind: string, text: string): Meaning =>
+    (kind === '' && isBox ? null : meaningOf(kind, sense, kinds)) ??
+    asked(kind !== '' && isRemark(kind) ? otherKinds : kind, text);
+  return Object.fromEntries([...examples].map(([kind, text]) => [kind, meaning(kind, text)]));
 }
 
 function addressesOf(column: ColumnChoice, emails: readonly ColumnChoice[], ask: Ask | null): number[] {
+  // These are all one person's addresses.
+  if (emails.every((one) => one.field === 'email')) return emails.map((one) => one.index);
   if (emails.length === 1 || !ask) return emails.slice(0, 1).map((one) => one.index);
   const answer = ask({
     name: questionName('refusal-address', plainWords(column.heading) || column.index),
@@ -118,15 +134,23 @@ function isWorthReading(
   );
 }
 
+/** The same for the questions that release 0.9 did not ask. */
+function isWorthAsking(target: ImportTarget, column: ColumnChoice, cells: Iterable<string>): boolean {
+  const field = fieldOf(target, column);
+  if (field && !field.creates && !(field.repeats && target.subscribes)) return false;
+  const first = firstDistinct(cells, kindsMax + 1);
+  if (mostly('email', first) || mostly('website', first)) return false;
+  return target.subscribes === true || first.length <= kindsMax || mayBeAboutNews(column.heading);
+}
+
 /** The column's field if it does say who refuses mail; else null. */
 function confirmedField(
   target: ImportTarget,
   column: ColumnChoice,
-  examples: Examples,
+  { examples, certainty }: { readonly examples: Examples; readonly certainty: Certainty },
   { ask, isSuggested }: Asking,
 ): string | null {
   if (column.field === mailRefusalField.name) return column.field;
-  const certainty = certaintyOf(readHeading(column.heading), examples);
   const field = fieldOf(target, column);
   // Under a registration's status, « Désinscrit » is about the event.
   const isExplained =
@@ -150,6 +174,10 @@ function confirmedField(
   return answer === 'yes' ? kept : null;
 }
 
+export function addressColumns(target: ImportTarget, columns: readonly ColumnChoice[]): ColumnChoice[] {
+  return columns.filter((one) => fieldOf(target, one)?.holds === 'email' || one.field === 'payerEmail');
+}
+
 /** Gives `refusals` to each such column. One that also fills another field, such as a column of the team's, keeps it. */
 export async function withMailRefusals(
   target: ImportTarget,
@@ -158,17 +186,19 @@ export async function withMailRefusals(
   asking: Asking,
 ): Promise<readonly ColumnChoice[]> {
   if (!target.fields.includes(mailRefusalField)) return columns;
-  const emails = columns.filter(
-    (one) => fieldOf(target, one)?.holds === 'email' || one.field === 'payerEmail',
-  );
+  const emails = addressColumns(target, columns);
   if (emails.length === 0) return columns;
   return mapWithPauses(columns, async ({ refusals: _earlier, ...column }): Promise<ColumnChoice> => {
     const { index, heading } = column;
     const field = fieldOf(target, column);
-    if (field !== mailRefusalField && !isWorthReading(readHeading(heading), field, rows.filled(index)))
-      return column;
+    const sense = readHeading(heading);
+    const isRead = field === mailRefusalField || isWorthReading(sense, field, rows.filled(index));
+    const isAsked = asking.asksAll && isWorthAsking(target, column, rows.filled(index));
+    if (!isRead && !isAsked) return column;
     const examples = await examplesOf(rows.column(index));
-    const confirmed = confirmedField(target, column, examples, asking);
+    const isPossible = isAsked && mayHoldRefusals(heading, [...examples.keys()], target.subscribes === true);
+    const certainty = (isRead ? certaintyOf(sense, examples) : null) ?? (isPossible ? 'maybe' : null);
+    const confirmed = confirmedField(target, column, { examples, certainty }, asking);
     if (confirmed === null) return column;
     const meanings = meaningsOf(column, examples, asking.ask);
     const refusesSome = Object.values(meanings).some((one) => one !== 'allowed');

@@ -9,11 +9,15 @@ import { refusalWords as w } from './messages.ts';
 import { type MailRefusal, refusalsOfRow } from './rows.ts';
 import { cellKind, isAgreement, readHeading } from './words.ts';
 
-/** Without those such as « Désabonné », under which yes is a refusal. */
+/** Without those such as « Désabonné », under which yes is a refusal, and remarks, in which nobody agrees. */
 function optInColumns(columns: readonly ColumnChoice[]): ColumnChoice[] {
-  return columns.filter(
-    ({ heading, refusals }) => refusals && (readHeading(heading).yes ?? 'allowed') === 'allowed',
-  );
+  return columns.filter((column) => {
+    const { subject, yes } = readHeading(column.heading);
+    const meanings = column.refusals?.meanings;
+    if (!meanings || [yes, meanings['#yes'], meanings['#date']].some((one) => one && one !== 'allowed'))
+      return false;
+    return subject !== null || yes !== null || Object.keys(meanings).some((kind) => agrees(column, kind));
+  });
 }
 
 const optInColumnsOf = memoize(optInColumns);

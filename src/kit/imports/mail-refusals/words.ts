@@ -19,7 +19,7 @@ const refusing = anyOf(
 /** These refuse mail only where the heading or another value speaks of mail. */
 const declining = anyOf(
   'desinscri\\w+, refus\\w*, stop, blocked, bloquee?s?, exclue?s?, exclusion, excluded, declined, denied, revoked, withdrawn',
-  'non inscrite?s?, junk, plainte, transactional',
+  'non inscrite?s?, junk, plainte, transactional, disabled, desactivee?s?',
 );
 const bouncing = anyOf(
   '(?:hard ?)?bounce[ds]?, cleaned, nettoyee?s?, npai, undeliverable, non distribuable, rebond\\w*(?: definitif| permanent)?',
@@ -83,6 +83,43 @@ const value = {
   ),
 };
 
+const wish = {
+  start: new RegExp(
+    `^${anyOf(
+      '(?:oui |yes )?(?:je (?:souhaite|veux|desire|consens|m abonne|m inscris)|j (?:accepte|autorise|aimerais))',
+      '(?:souhaitez|voulez|acceptez|desirez|aimeriez) vous, tenez moi, recevoir',
+      '(?:oui |yes )?(?:i (?:want|wish|would like|d like|agree|consent)|keep me|send me|sign me up|subscribe me)',
+      'would you like, do you (?:want|wish|agree), receive',
+    )}\\b`,
+  ),
+  subject: within(
+    mailing,
+    anyOf('recevoir, receiv\\w+, inform\\w+, updated?s?, news, actualites, abonne\\w*, (?:re)?contacte\\w*'),
+  ),
+  reversed: within(
+    refusing,
+    declining,
+    anyOf(
+      'ne, n, pas, plus, sans, aucune?, moins, arret\\w*, retir\\w*, supprim\\w*, no, not, never, fewer, less, remov\\w*, delet\\w*',
+    ),
+  ),
+};
+
+/** Whether these plain words ask for something to be sent, as « Je souhaite recevoir… » does. They may be about anything. */
+export function isWish(words: string): boolean {
+  return wish.start.test(words) && wish.subject.test(words) && !wish.reversed.test(words);
+}
+
+/** The yes or the no of a cell, by its `cellKind`: also « Oui, avec plaisir », « Non merci » and "Declined". */
+export function answerIn(kind: string): '#yes' | '#no' | null {
+  if (kind === '#yes' || /^(?:oui|yes|ja|si|j accepte|accepted|agreed?|i agree)\b/.test(kind)) return '#yes';
+  const isNo =
+    /^(?:non|no) (?:merci|thanks?|je|j|i|pas|not)\b|^(?:non$|no$|nein|je refuse|declined|pas maintenant)\b/.test(
+      kind,
+    );
+  return kind === '#no' || isNo ? '#no' : null;
+}
+
 export interface HeadingSense {
   /** `status`: of anything. `other`: another channel, or a detail of a refusal. */
   readonly subject: 'mail' | 'maybe' | 'status' | 'other' | null;
@@ -95,11 +132,12 @@ export function readHeading(text: string): HeadingSense {
   const namesMail = heading.nearMail.test(words);
   if (heading.otherSubject.test(words) && !namesMail) return { subject: 'other', yes: null };
   const isMail = heading.aboutMail.test(words) || (namesMail && heading.decides.test(words));
+  const wished = isWish(words) ? 'allowed' : null;
   if (!isMail && !heading.mayBe.test(words))
-    return { subject: heading.status.test(words) ? 'status' : null, yes: null };
+    return { subject: heading.status.test(words) ? 'status' : null, yes: wished };
   const isKnown = words.replace(heading.known, '').trim() === '';
   // « E-mail confirmé » and « Statut de l'e-mail » say nothing of what its owner wants.
-  if (!isKnown || /\b(?:valid|confirm|acti[fv])/.test(words)) return { subject: 'maybe', yes: null };
+  if (!isKnown || /\b(?:valid|confirm|acti[fv])/.test(words)) return { subject: 'maybe', yes: wished };
   const subject = isMail ? 'mail' : 'maybe';
   if (heading.bounces.test(words)) return { subject, yes: 'dead' };
   if (heading.refuses.test(words)) return { subject, yes: 'objected' };
@@ -126,7 +164,8 @@ export function ownMeaning(kind: string): Meaning | null {
 /** For a cell that is no refusal: whether it also says that the person wants mail. */
 export function isAgreement(kind: string): boolean {
   if (channels.test(kind)) return kind.includes('email');
-  return kind === '#yes' || kind === '#date' || value.subscribed.test(kind) || value.agreed.test(kind);
+  if (answerIn(kind) === '#yes' || isWish(kind)) return true;
+  return kind === '#date' || value.subscribed.test(kind) || value.agreed.test(kind);
 }
 
 export function mayRefuse(kind: string): boolean {
