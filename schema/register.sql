@@ -1118,6 +1118,7 @@ CREATE TABLE register.introduction (
   mission text,
   reminded_at timestamptz,
   closed_at timestamptz,
+  first_mission text,
   PRIMARY KEY (id),
   CONSTRAINT introduction_company_once UNIQUE (request_id, actor_id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),

@@ -52,6 +52,7 @@ export {
   corrected,
   correctedContent,
   correctionDates,
+  correctionsOf,
   correctionsOn,
   isWithdrawn,
   withdrawalsOf,

@@ -168,6 +168,9 @@ onEmpty('two missions of one trip become one, and the other’s address leads to
   (await world.visitor().get(printed)).shows('Armor à Lisbonne');
 
   assert.equal((await correct(office, `${lisbon}/annulation`, 'restore')).path, lisbon);
+  for (const table of ['outreach.call', 'register.introduction'])
+    assert.equal((await storedRow(world, table))['mission'], 'salon-de-lisbonne');
+  (await holder.get(own)).shows('Libra').lacks('Brassik', funder);
   assert.deepEqual(
     (await findFundedMissions(world.ctx, awardId)).flatMap((one) => one.results['planned'] ?? []),
     [6_100_000],

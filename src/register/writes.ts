@@ -56,7 +56,14 @@ export async function storeTerritoryAbroad(
 
 /** For two missions that become one. */
 export async function moveIntroductions(tx: Tx, from: string, to: string): Promise<void> {
-  await sql`update register.introduction set mission = ${to} where mission = ${from}`.execute(tx);
+  await sql`update register.introduction set mission = ${to}, first_mission = coalesce(first_mission, mission)
+    where mission = ${from}`.execute(tx);
+}
+
+/** Gives a restored mission the requests that were first made for one of `origins`. */
+export async function returnIntroductions(tx: Tx, origins: readonly string[], to: string): Promise<void> {
+  await sql`update register.introduction set mission = ${to}, first_mission = nullif(first_mission, ${to})
+    where first_mission = any(${origins}::text[])`.execute(tx);
 }
 
 export { addViews, storeViewCounting } from './page-views/writes.ts';

@@ -6,7 +6,7 @@ export const callsData: DataWithFiles = {
   tables: {
     'outreach.call': {
       page: "'/places/' || slug",
-      plain: 'slug prize mission state added_kind closes_at',
+      plain: 'slug prize mission first_mission state added_kind closes_at',
       text: 'title text cancel_reason working_copy starting_grid',
     },
     'outreach.call_version': { text: 'questionnaire' },

@@ -160,6 +160,7 @@ export interface MissionPlan extends PlaceAbroad, Presentation {
 }
 
 export interface Mission extends MissionPlan {
+  readonly award_id: string | null;
   readonly award: Award | null;
   /** The territory that announced it. */
   readonly announcerId: string | null;
@@ -198,6 +199,8 @@ export interface MissionResult {
   /** For a total of the delegates' answers: how many gave one, and how many there were. */
   readonly answered: number | null;
   readonly delegates: number | null;
+  /** A merge had copied it from a mission that was restored since. */
+  readonly isGivenBack?: true;
 }
 
 /** The latest of each measure. `all` is in the order of entry. */

@@ -45,7 +45,9 @@ export function totalsOf(respondents: readonly Respondent[], recorded: readonly 
       answer?.[measure] === undefined ? [] : { actorId: key, value: BigInt(answer[measure]) },
     );
     const total = { measure, value: sumOf(values), answered: values.length };
-    const result = recorded.find((one) => one.measure === measure && one.answered !== null);
+    const result = recorded.find(
+      (one) => one.measure === measure && one.answered !== null && !one.isGivenBack,
+    );
     if (result) return { ...total, state: 'published', resultId: result.id };
     return { ...total, state: releaseSum(values).verdict === 'included' ? 'ready' : 'withheld' };
   });

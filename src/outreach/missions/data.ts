@@ -10,7 +10,7 @@ export const missionsData: DataWithFiles = {
     'outreach.delegate_turn': { plain: 'mission actor', merge: { actor: 'survivor' } },
     'outreach.mission': { plain: 'slug standing' },
     'outreach.mission_plan': {
-      plain: 'mission country requests_to checked_english',
+      plain: 'mission country requests_to checked_english merged_mission',
       text: 'name city intro picture stands',
       files: {
         key: 'seq',

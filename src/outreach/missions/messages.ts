@@ -44,8 +44,8 @@ export const missionWords = {
   },
   merge: { fr: 'Fusionner avec une autre mission', en: 'Merge with another mission' },
   mergeLead: {
-    fr: 'Cette page garde son nom, son lieu et ses dates. Elle reçoit l’aide, la délégation, les appels, les demandes de rendez-vous et les réponses de l’autre, dont l’adresse mènera ici. De deux résultats, le plus récent est gardé : ils ne sont pas additionnés. L’autre page peut être rétablie, mais ses appels et ses demandes restent ici.',
-    en: 'This page keeps its name, place and dates. It receives the other’s award, delegation, calls, meeting requests and answers, and the other’s address will lead here. Of two results, the later is kept: they are not added up. The other page can be restored, but its calls and requests stay here.',
+    fr: 'Cette page garde son nom, son lieu et ses dates. Elle reçoit l’aide, la délégation, les appels, les demandes de rendez-vous et les réponses de l’autre, dont l’adresse mènera ici. De deux résultats, le plus récent est gardé : ils ne sont pas additionnés. Si l’autre page est rétablie, elle reprend ce qu’elle a apporté.',
+    en: 'This page keeps its name, place and dates. It receives the other’s award, delegation, calls, meeting requests and answers, and the other’s address will lead here. Of two results, the later is kept: they are not added up. If the other page is restored, it takes back what it brought.',
   },
   otherMission: { fr: 'Mission à fusionner dans celle-ci', en: 'Mission to merge into this one' },
   chooseMission: { fr: 'Choisissez une mission', en: 'Choose a mission' },

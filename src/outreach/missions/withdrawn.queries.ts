@@ -31,10 +31,31 @@ export async function findWithdrawal({ db }: Pick<Ctx, 'db'>, slug: string): Pro
   return rows[0] ?? null;
 }
 
+/** The mission that this one was merged into, then the one that this other was merged into, and so on. */
+export async function receivingSlugs(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string[]> {
+  const next = (await findWithdrawal(ctx, slug))?.mergedInto;
+  return next ? [next, ...(await receivingSlugs(ctx, next))] : [];
+}
+
 /** The slug of the mission that stands for this one after merges. */
 export async function survivingSlug(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string> {
-  const next = (await findWithdrawal(ctx, slug))?.mergedInto;
-  return next ? survivingSlug(ctx, next) : slug;
+  return (await receivingSlugs(ctx, slug)).at(-1) ?? slug;
+}
+
+/** The missions that are merged directly into this one, the earliest first. */
+export async function mergedSlugs({ db }: Pick<Ctx, 'db'>, slug: string): Promise<string[]> {
+  const { rows } = await sql<{ slug: string }>`select record_id as slug from evidence.latest_correction
+    where kind = 'outreach/mission' and action = 'withdrawn' and content ->> 'mergedInto' = ${slug} order by at, record_id`.execute(
+    db,
+  );
+  return rows.map((row) => row.slug);
+}
+
+/** This mission and all those that lead to it. */
+export async function withMergedSlugs(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string[]> {
+  const all = [slug];
+  for (const one of await mergedSlugs(ctx, slug)) all.push(...(await withMergedSlugs(ctx, one)));
+  return all;
 }
 
 export interface Trip extends MissionPlan {

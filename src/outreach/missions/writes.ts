@@ -11,11 +11,17 @@ export interface Traveller {
   readonly teamId?: string | null;
 }
 
-/** Whoever is already where they should be is left as they are. A profile counts with those merged into it. */
+export type Change = Readonly<Record<'joining' | 'leaving', readonly Traveller[]>>;
+
+/**
+ * Whoever is already where they should be is left as they are. A profile counts with those merged into it. With `isCopy`, they
+ * come from a merged mission, and will leave with it unless they also join in their own right.
+ */
 export async function changeDelegation(
   tx: Tx | Tx<OutreachTables>,
   mission: string,
-  { joining, leaving }: Readonly<Record<'joining' | 'leaving', readonly Traveller[]>>,
+  { joining, leaving }: Change,
+  isCopy = false,
 ): Promise<void> {
   const slugsOf = (all: readonly Traveller[]): string[] => [...new Set(all.flatMap((one) => one.slug ?? []))];
   await sql`insert into outreach.delegate_turn (mission, actor, turn)
@@ -31,14 +37,18 @@ export async function changeDelegation(
       select distinct on (siren) * from outreach.company_turn
       where mission = ${mission} and siren = any(${sirens}::text[]) order by siren, turn desc) as latest
     where turn % 2 = 1`.execute(tx);
-  await sql`insert into outreach.delegate_turn (mission, actor, turn)
-    select ${mission}::text, slug, coalesce(max(turn), 0) + 1 from unnest(${slugsOf(joining)}::text[]) as slug
-    left join outreach.delegate_turn on mission = ${mission} and actor = slug
-    group by slug having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
+  const nextOddTurn = sql`coalesce(turn + 1 + turn % 2, 1)`;
+  const isNeeded = sql`(turn is null or turn % 2 = 0 or is_copy and not ${isCopy}::boolean)`;
+  await sql`insert into outreach.delegate_turn (mission, actor, turn, is_copy)
+    select ${mission}::text, slug, ${nextOddTurn}, ${isCopy || null}::boolean from unnest(${slugsOf(joining)}::text[]) as slug
+    left join lateral (select turn, is_copy from outreach.delegate_turn
+      where mission = ${mission} and actor = slug order by turn desc limit 1) as latest on true
+    where ${isNeeded}`.execute(tx);
   const companies = joining.filter((one) => !one.slug && one.siren);
-  await sql`insert into outreach.company_turn (mission, siren, turn, name, team_id)
-    select ${mission}::text, given.siren, coalesce(max(turn), 0) + 1, min(given.name), min(given."teamId")::uuid
+  await sql`insert into outreach.company_turn (mission, siren, turn, name, team_id, is_copy)
+    select ${mission}::text, given.siren, ${nextOddTurn}, min(given.name), min(given."teamId")::uuid, ${isCopy || null}::boolean
     from jsonb_to_recordset(${JSON.stringify(companies)}::jsonb) as given (siren text, name text, "teamId" text)
-    left join outreach.company_turn as known on mission = ${mission} and known.siren = given.siren
-    group by given.siren having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
+    left join lateral (select turn, is_copy from outreach.company_turn as known
+      where mission = ${mission} and known.siren = given.siren order by turn desc limit 1) as latest on true
+    where ${isNeeded} group by given.siren, turn`.execute(tx);
 }

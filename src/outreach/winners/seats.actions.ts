@@ -9,8 +9,8 @@ import { type Application, sirenOf } from '../calls/application.rules.ts';
 import { callPath, hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { watchDelegation } from '../missions/news.actions.ts';
-import { findTrip } from '../missions/withdrawn.queries.ts';
-import { changeDelegation, type Traveller } from '../missions/writes.ts';
+import { findTrip, receivingSlugs } from '../missions/withdrawn.queries.ts';
+import { type Change, changeDelegation, type Traveller } from '../missions/writes.ts';
 import { cohortWithdrawal } from './messages.ts';
 
 /** A cohort takes only organisations of the register; a delegation also takes a company by its SIREN. */
@@ -25,6 +25,16 @@ function seatDue(call: PlaceCall, application: Application): string | null {
 function traveller(application: Application, seat: string): Traveller {
   const [, siren] = seat.split(':');
   return { slug: siren ? null : seat, siren: siren ?? sirenOf(application), name: application.name };
+}
+
+/** The winners of a call that a merge moved also join its first mission, and so go back with it. */
+async function changeSeats(tx: Tx, callId: string, mission: string, change: Change): Promise<void> {
+  const { rows } = await sql<{ first: string }>`
+    select coalesce(first_mission, mission) as first from outreach.call where id = ${callId}`.execute(tx);
+  const first = rows[0]?.first ?? mission;
+  const receivers = await receivingSlugs({ db: readOnly(tx) }, first);
+  const missions = receivers.includes(mission) ? [first, ...receivers] : [mission];
+  for (const [rank, slug] of missions.entries()) await changeDelegation(tx, slug, change, rank > 0);
 }
 
 /**
@@ -61,7 +71,7 @@ export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<Jo
   const teamId = trip?.holderId === call.owner.id ? call.owner.id : null;
   const joining = changed.flatMap((one) => (one.due ? { ...traveller(one, one.due), teamId } : []));
   const leaving = changed.flatMap((one) => (one.seat && !kept.has(one.seat) ? traveller(one, one.seat) : []));
-  await changeDelegation(tx, call.mission, { joining, leaving });
+  await changeSeats(tx, call.id, call.mission, { joining, leaving });
   const event = joining.length > 0 ? 'mission.joined' : 'mission.left';
   return [{ event, subject: `outreach/mission/${call.mission}` }];
 }

@@ -9,7 +9,8 @@ export const introductionsData: DataDeclaration = {
   download: 'mises-en-relation.xlsx',
   tables: {
     'register.introduction': {
-      plain: 'lang state request_id held answer visitor_outcome company_outcome team_outcome mission',
+      plain:
+        'lang state request_id held answer visitor_outcome company_outcome team_outcome mission first_mission',
       text: 'decision',
       personal: 'name organisation message',
       people: {
