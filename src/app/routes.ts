@@ -50,7 +50,7 @@ import { guarded } from '#label/candidatures/route-guards.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
 import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
-import { agendaCandidatures, papersSentTo, publicSupporters, withheldSupporters } from '#label/public.ts';
+import { agendaCandidatures, papersSentTo, publicSlideNames, withheldSupporters } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
 import { networkSupport } from '#network/from-office/accelerator.page.tsx';
@@ -148,7 +148,7 @@ const fixedRoutes: readonly Route[] = [
   ...councilRoutes({
     dossiers: agendaCandidatures,
     papers: papersSentTo,
-    publicNames: publicSupporters,
+    publicNames: publicSlideNames,
     withheldNames: withheldSupporters,
     mayOpenSubject,
     recount: whyVoteApprovesNothing,

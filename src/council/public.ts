@@ -19,6 +19,7 @@ export { minutesToday } from './minutes/queries.ts';
 export type { CitedDeliberation, Deliberation } from './model/deliberation.rules.ts';
 export { takingPath, waitingPapers } from './papers/queries.ts';
 export type { ItemPapers, SentPapers } from './papers/rules.ts';
+export type { NamesToShow } from './papers/slides.rules.ts';
 export { citedDeliberations, outsideVotes } from './past-votes/outside.queries.ts';
 export { citedOutsideVote, type OutsideVote, readOutsideVote } from './past-votes/outside.rules.ts';
 export { type RecordedVotes, recordedVotes, voteChangesSince } from './past-votes/recorded.queries.ts';

@@ -18,7 +18,7 @@ export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { isWriterPage } from './candidatures/writer-pages.rules.ts';
 export { examinerPermissions } from './core/permissions.ts';
 export { papersSentTo, withheldSupporters } from './council-note/queries.ts';
-export { publicSupporters } from './council-note/slides/queries.ts';
+export { publicSlideNames } from './council-note/slides/queries.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { type CallWinners, callWinners, type Winner } from './decisions/winners/queries.ts';

@@ -19,10 +19,10 @@ import type { SittingNow } from '../model/sitting.rules.ts';
 import { loadText, preparedSitting } from '../publication/text.page.tsx';
 import { changeSlidesVisibility } from './actions.ts';
 import { papersDate, type ReadItem, readableItem } from './request.page.ts';
-import { currentDeck } from './slides.rules.ts';
+import { currentDeck, type NamesToShow } from './slides.rules.ts';
 
 /** The organisations that a subject's slides may name today. The routes supply it, since the council does not import the label. */
-export type PublicNames = (ctx: Ctx, subject: string) => Promise<readonly string[]>;
+export type PublicNames = (ctx: Ctx, subject: string) => Promise<NamesToShow>;
 
 /** Null unless the item has slides, and the clerk made them public. */
 export async function publicDeck(

@@ -14,17 +14,24 @@ function articleSlides(articles: string): Slide[] {
   }));
 }
 
-/** Leaves out the names that may no longer be public. Articles that the clerk changed take the place of the team's request. */
+/** By kind of slide: the organisations that may still be public. */
+export type NamesToShow = Readonly<Record<'names' | 'profiles', readonly string[]>>;
+
+function withPublicItems(slide: Slide, { names, profiles }: NamesToShow): Slide[] {
+  if (slide.kind === 'names')
+    return [{ ...slide, items: slide.items.filter((name) => names.includes(name)) }];
+  if (slide.kind !== 'profiles') return [slide];
+  const items = slide.items.filter(({ name }) => profiles.includes(name));
+  return items.length > 0 ? [{ ...slide, items }] : [];
+}
+
+/** Leaves out the names and cards that may no longer be public. Articles that the clerk changed take the place of the team's request. */
 export function currentDeck(
   sent: ItemSlides,
-  publicNames: readonly string[],
+  shown: NamesToShow,
   articles: string = sent.articles,
 ): SlideDeck {
-  const slides = sent.deck.slides.map((slide) =>
-    slide.kind === 'names'
-      ? { ...slide, items: slide.items.filter((name) => publicNames.includes(name)) }
-      : slide,
-  );
+  const slides = sent.deck.slides.flatMap((slide) => withPublicItems(slide, shown));
   if (articles === sent.articles) return { ...sent.deck, slides };
   return {
     ...sent.deck,

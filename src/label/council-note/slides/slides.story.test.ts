@@ -4,6 +4,7 @@ import { itemPapersWords as w } from '#council/agenda/papers.messages.ts';
 import { papersWords } from '#council/papers/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { convene, draftSitting } from '../../../../test/harness/convocation-steps.ts';
+import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { accepted, laterOn } from '../../../../test/harness/own-council.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import { lawful, sevenMembers } from '../../../../test/harness/seven-members.ts';
@@ -127,3 +128,18 @@ for (const isPublic of [true, false])
       assert.equal((await visitor.raw(`${second}/points/1/diapositives/2`)).status, isPublic ? 200 : 404);
     },
   );
+
+story('slides drop the card of a champion that is hidden after they were sent', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const { clerk, base } = await taken(world, lead, true);
+  const { deck } = await storedRow(world, 'council.item_slides');
+  const rank = deck.slides.findIndex((one) => one.kind === 'profiles');
+  const [hidden, other] = deck.slides[rank].items.map((one) => one.name);
+  await sqlOn(world, `update register.actor set visibility = 'team' where name = $1`, [hidden]);
+  await convene(clerk, base);
+  const file = await world.visitor().download(`${base}/points/1/diapositives.pdf`);
+  assert.deepEqual(
+    [hidden, other].map((name) => pdfText(file).includes(name)),
+    [false, true],
+  );
+});
