@@ -260,6 +260,8 @@ export interface Declaration<Ctx> {
   readonly numbers?: readonly NumberSeries[];
   /** What a table's `expires` cannot say. */
   readonly retention?: readonly Step<Ctx>[];
+  /** First in the erasure's transaction, while the person's links and rows are still there. */
+  readonly beforeErasure?: (tx: Tx, person: ErasedPerson) => Promise<void>;
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */
   readonly erase?: (tx: Tx, person: ErasedPerson, ctx: Ctx) => Promise<void>;
   /** What a person signed. The erasure page lists each one before it goes. */

@@ -3,6 +3,7 @@ import { countSubscribers } from '#register/public.ts';
 import { finishRestore } from '#site/restore/finish.actions.ts';
 import { readObligations } from '#site/restore/queries.ts';
 import { neverRestored } from '#site/restore/rules.ts';
+import { eraseAddress } from '../../../test/harness/community-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
 import { previewAnnouncement, startExternal } from '../../../test/harness/support-steps.ts';
@@ -41,6 +42,11 @@ onPeople('people support in their own name, and are counted once and never named
     page.shows(w.count.fr(2));
     page.lacks('Zqmark');
   }
+
+  await eraseAddress(world, 'zoe@exemple.invalid');
+  assert.equal(await count(), 1);
+  await confirm(await ask('zoe@exemple.invalid'));
+  assert.equal(await count(), 2);
 
   await sqlOn(world, 'delete from label.letter_offer');
   const block = await countedBlock(world.ctx, { id }, 'community');

@@ -8,7 +8,7 @@ import { hiddenSupporters } from './listing.actions.ts';
 import { copyTopic, letterTopic } from './mail-topic.queries.ts';
 import { deleteUnconfirmedOffers } from './offers/actions.ts';
 import { offerWords } from './offers/messages.ts';
-import { withdrawnSupports } from './offers/personal.actions.ts';
+import { withdrawErasedSupports, withdrawnSupports } from './offers/personal.actions.ts';
 import { offerLimits, offerLinkKind } from './offers/rules.ts';
 import { moveLetters } from './recipient.actions.ts';
 import { declinedRequests } from './refusals/actions.ts';
@@ -65,6 +65,7 @@ export const lettersData: DataDeclaration = {
   },
   links: [letterLinkKind, offerLinkKind],
   signedDocuments: { find: findSignedLetters, erase: eraseLetters },
+  beforeErasure: withdrawErasedSupports,
   afterErasure: removeUnusedPdfs,
   followAddresses: moveLetters,
   obligations: [erasedSignatories, hiddenSupporters, declinedRequests, withdrawnSupports],

@@ -86,6 +86,7 @@ export async function eraseSubject(
   const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
   const person = await readErasedPerson(reader, subject);
   const keys = await keysOf(reader, subject, person.addresses);
+  for (const { beforeErasure } of ctx.data) await beforeErasure?.(tx, person);
   const links = declaredLinks(ctx.data);
   await revokeLinksOf(tx, { personId: subject.personId }, at, links);
   for (const email of person.addresses) await revokeLinksOf(tx, { email }, at, links);

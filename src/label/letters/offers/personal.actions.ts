@@ -1,11 +1,12 @@
 // Support in a person's own name. The journal's entries name nobody.
 
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { changedRows, type Obligation } from '#kit/context/obligations.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
@@ -112,6 +113,19 @@ export async function confirmSupport(ctx: Ctx, support: PersonalSupport): Done {
   });
 }
 
+async function deleteSupports(tx: Tx, which: RawBuilder<unknown>): Promise<void> {
+  const { rows } = await sql<Pick<PersonalSupport, 'state' | 'candidatureId'>>`
+    delete from label.letter_offer where supporter_hash is not null and ${which}
+    returning state, candidature_id as "candidatureId"`.execute(tx);
+  for (const { state, candidatureId } of rows)
+    if (state === 'counted') await addToCount(tx, candidatureId, -1);
+}
+
+/** Otherwise the person would count twice on supporting again. */
+export function withdrawErasedSupports(tx: Tx, { addresses }: ErasedPerson): Promise<void> {
+  return deleteSupports(tx, sql`email = any(${addresses}::text[])`);
+}
+
 /** It leaves a subscription as it is. A version that was filed keeps the count that it printed. */
 export function withdrawSupport(ctx: Ctx, support: PersonalSupport): Done {
   const { id, candidatureId } = support;
@@ -121,9 +135,7 @@ export function withdrawSupport(ctx: Ctx, support: PersonalSupport): Done {
     events: { event: 'personal_support.withdrawn', subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
       await holdCandidature(tx, candidatureId);
-      const { rows } = await sql<Pick<PersonalSupport, 'state'>>`
-        delete from label.letter_offer where id = ${id} returning state`.execute(tx);
-      if (rows[0]?.state === 'counted') await addToCount(tx, candidatureId, -1);
+      await deleteSupports(tx, sql`id = ${id}`);
       return ok(null);
     },
   });
