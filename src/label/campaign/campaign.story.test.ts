@@ -9,8 +9,10 @@ import { signPledge } from '../../../test/harness/dossier-steps.ts';
 import { rehearsal } from '../../../test/harness/letter-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { waitAMinute } from '../../../test/harness/publishing-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import type { Answers } from '../../../test/harness/seen-form.ts';
+import { answerAllPairs } from '../../../test/harness/signatory-steps.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import {
@@ -34,6 +36,7 @@ import { listingWords } from '../letters/listing.messages.ts';
 import { letterWords } from '../letters/messages.ts';
 import { modelWords } from '../letters/model/messages.ts';
 import { offerWords } from '../letters/offers/messages.ts';
+import { pairWords } from '../letters/pairs/messages.ts';
 import { requestRefusals, requestWords } from '../letters/requests/messages.ts';
 import { letterSigningWords } from '../letters/signing.messages.ts';
 import { caseWords } from '../overview/case.messages.ts';
@@ -328,3 +331,27 @@ story(
     filed.lacks('Discrète');
   },
 );
+
+for (const [structure, choice, kept] of [
+  ['Atelier 1 SAS', 'first', 1],
+  ['Atelier 2', 'different', 2],
+] as const)
+  onPeople(`a signatory who also uses the public form is a likely duplicate: ${structure}`, async (world) => {
+    const { lead, dossier, letters } = await started(world);
+    await importWorkshops(lead, 2);
+    await announce(lead, dossier);
+    const visitor = world.visitor();
+    await lead.send((await lead.get(letters)).form(letterWords.invite), {
+      structure: 'Atelier 1',
+      email: contactAddress(1),
+    });
+    await signPledge(visitor, await visitor.get(await mailedLink(world, contactAddress(1))), signer);
+    waitAMinute(world);
+    await offer(visitor, dossier, { structure });
+    await visitor.send((await visitor.get(await offerLink(world))).form(offerWords.confirm));
+    const offers = (await lead.get(`${letters}/propositions`)).shows(pairWords.likelyDuplicate);
+    const list = (await lead.send(offers.form(offerWords.accept))).shows(pairWords.title);
+    (await answerAllPairs(lead, list, choice))
+      .shows(filled(requestWords.received, kept))
+      .lacks(pairWords.title);
+  });

@@ -9,6 +9,7 @@ import { mailConditions } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { uninvitableAmong } from '#people/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -18,8 +19,12 @@ import { pdfResponse } from '../files/page.tsx';
 import { letterFile } from '../files/rules.ts';
 import { LetterSheet } from '../letter.component.tsx';
 import { listingWords } from '../listing.messages.ts';
+import { pairWords } from '../pairs/messages.ts';
+import { repeatedLetter } from '../pairs/rules.ts';
 import { lettersPath, offersPath, privateHeaders } from '../paths.rules.ts';
 import { requestRefusals, requestWords } from '../requests/messages.ts';
+import { storedRequests } from '../requests/queries.ts';
+import type { TeamLetter } from '../requests/rules.ts';
 import { decideOffers } from './decision.actions.ts';
 import { offerWords } from './messages.ts';
 import { countWaitingOffers, offerPdf, openOffers } from './queries.ts';
@@ -28,9 +33,11 @@ import { type Offer, offerKey } from './rules.ts';
 const shownMax = 50;
 const refusals = { ...requestRefusals, ...teamFileRefusals };
 
+type CheckedOffer = Offer & { readonly repeats: TeamLetter | undefined };
+
 interface Offers {
   readonly candidature: Candidature;
-  readonly offers: readonly Offer[];
+  readonly offers: readonly CheckedOffer[];
   /** For the buttons under one letter. */
   readonly only?: Offer;
 }
@@ -44,7 +51,12 @@ async function load(visit: Visit): Promise<Offers> {
       offers.map((one) => one.email),
     ),
   );
-  return { candidature, offers: offers.filter((one) => !hiddenFromDemo.has(one.email)) };
+  const requests = offers.length > 0 ? await storedRequests(visit.ctx, candidature.id) : [];
+  const checked = (one: Offer): CheckedOffer => ({
+    ...one,
+    repeats: repeatedLetter({ ...one.content, email: one.email, actorSlug: null }, requests),
+  });
+  return { candidature, offers: offers.filter((one) => !hiddenFromDemo.has(one.email)).map(checked) };
 }
 
 function buttons(lang: Lang, only: Offer | undefined): Button[] {
@@ -67,9 +79,9 @@ export const offerDecision: DeclaredForm<Offers> = fieldForm({
   load,
   fields: (_: Visit, { offers, only }: Offers) => ({
     offers: ask
-      .several(requestWords.organisations, offers, (one) => ({
+      .several(requestWords.organisations, offers, (one, lang) => ({
         value: offerKey(one),
-        label: one.content.structureName,
+        label: one.content.structureName + (one.repeats ? ` (${pairWords.likelyDuplicate[lang]})` : ''),
       }))
       .askedIf(!only),
     decision: ask
@@ -111,10 +123,10 @@ function OfferedLetter({
 }: {
   visit: Visit;
   candidature: Candidature;
-  offer: Offer;
+  offer: CheckedOffer;
 }): VNode {
   const w = inLang(offerWords, visit.lang);
-  const { id, content, email, at, confirmedAt } = offer;
+  const { id, content, email, at, confirmedAt, repeats } = offer;
   return (
     <section class="stack" data-gap="small">
       <h2>{content.structureName}</h2>
@@ -122,6 +134,13 @@ function OfferedLetter({
         {email} ({confirmedAt ? w.confirmedAddress : <strong>{w.uncheckedAddress}</strong>}).{' '}
         {listingWords[content.isListed ? 'listed' : 'unlisted'][visit.lang]}
       </p>
+      {repeats && (
+        <Notice
+          kind="warning"
+          title={pairWords.likelyDuplicate[visit.lang]}
+          text={pairWords.alreadySigned[visit.lang](repeats.signatoryName, repeats.structureName)}
+        />
+      )}
       <LetterSheet
         visit={visit}
         letter={{ ...content, signedAt: confirmedAt ?? at }}
@@ -137,7 +156,9 @@ export const showOffers: Screen = async (visit) => {
   const { candidature, offers } = await load(visit);
   const waiting = offers.filter((one) => one.state === 'waiting').slice(0, shownMax);
   const declined = offers.filter((one) => one.state === 'declined').slice(-shownMax);
-  const draw = (offer: Offer): VNode => <OfferedLetter key={offer.id} {...{ visit, candidature, offer }} />;
+  const draw = (offer: CheckedOffer): VNode => (
+    <OfferedLetter key={offer.id} {...{ visit, candidature, offer }} />
+  );
   return page(visit, {
     title: w.title,
     heading: {},

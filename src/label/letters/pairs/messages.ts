@@ -17,6 +17,13 @@ export const pairWords = {
     en: (who: string | null, organisation: string) =>
       `${who ?? 'Somebody'} has already signed for “${organisation}”. Which letter do you want to keep?`,
   },
+  likelyDuplicate: { fr: 'Doublon probable', en: 'Likely duplicate' },
+  alreadySigned: {
+    fr: (who: string | null, organisation: string) =>
+      `${who ?? 'Quelqu’un'} a déjà signé pour « ${organisation} ». Si vous acceptez cette lettre, le dossier contiendra les deux jusqu’à ce que vous en retiriez une.`,
+    en: (who: string | null, organisation: string) =>
+      `${who ?? 'Somebody'} has already signed for “${organisation}”. If you accept this letter, the application will have both until you withdraw one.`,
+  },
   keepHint: {
     fr: 'La lettre que vous ne gardez pas est retirée définitivement, avec son engagement.',
     en: 'The letter that you do not keep is withdrawn for good, with its commitment.',

@@ -38,6 +38,20 @@ function shareSignatory(a: TeamLetter, b: TeamLetter): boolean {
   );
 }
 
+/** Its signatory came by the public form. */
+function isOffered({ isUnasked, addedBy }: TeamLetter): boolean {
+  return isUnasked && !addedBy;
+}
+
+/** The letter that an offer's signatory has already signed, or else one that came from the same address. */
+export function repeatedLetter(offer: Sender, requests: readonly TeamLetter[]): TeamLetter | undefined {
+  const signed = requests.filter(({ state }) => state === 'signed');
+  const own = signed.filter((one) => one.signatoryName !== null && sharePerson(one, offer));
+  return (
+    own.find((one) => isSameSupporter(one, offer)) ?? own[0] ?? signed.find((one) => shareAddress(one, offer))
+  );
+}
+
 /** The requests to the sender's organisation. Its name alone does not choose between two profiles that have it. */
 function ownRequests(sender: Sender, requests: readonly TeamLetter[]): TeamLetter[] {
   const same = requests.filter((one) => isSameSupporter(one, sender));
@@ -71,7 +85,8 @@ export function pairsOf(requests: readonly TeamLetter[]): Pair[] {
       Object.values(letter.sameAs ?? {}).includes(true) ||
       ownRequests(letter, open).length > 0;
     const isDoubtful = (one: TeamLetter): boolean =>
-      !isPlaced && (letter.isUnasked || one.isUnasked) && mayBeSame(one, letter);
+      (!isPlaced && (letter.isUnasked || one.isUnasked) && mayBeSame(one, letter)) ||
+      (!twin && [one, letter].some(isOffered) && shareSignatory(one, letter));
     return [...open, ...earlier]
       .filter((one) => one === twin || teamAnswer(one, letter) !== undefined || isDoubtful(one))
       .map((first) => ({ first, letter, answer: teamAnswer(first, letter) }));
@@ -104,7 +119,8 @@ export type PairChoice = 'same' | 'different' | 'first' | 'second';
 
 export function choicesFor({ first, letter }: Pair): PairChoice[] {
   if (isUnsigned(first)) return ['same', 'different'];
-  const isCertain = teamAnswer(first, letter) === undefined && first.actorSlug && letter.actorSlug;
+  const isCertain =
+    teamAnswer(first, letter) === undefined && first.actorSlug && first.actorSlug === letter.actorSlug;
   return isCertain ? ['first', 'second', 'same'] : ['first', 'second', 'same', 'different'];
 }
 
