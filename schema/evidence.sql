@@ -29,6 +29,7 @@ CREATE TABLE evidence.commitment (
   added_at timestamptz NOT NULL,
   added_by text NOT NULL,
   target jsonb,
+  imported_as_proposed boolean,
   PRIMARY KEY (id),
   UNIQUE (key),
   FOREIGN KEY (source_id) REFERENCES evidence.source(id),

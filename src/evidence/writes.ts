@@ -84,6 +84,7 @@ export interface NewCommitment {
   /** Cents; null = unknown. Only money and in-kind commitments may carry one. */
   readonly amountCents: bigint | null;
   readonly target?: Target | null | undefined;
+  readonly importedAsProposed?: boolean;
   readonly amountReason?: Said | null;
   readonly due: PartialDate | null;
   readonly dueMark?: Mark | null;
@@ -116,6 +117,7 @@ export async function addCommitment(tx: Tx, made: NewCommitment): Promise<void> 
       kind: made.kind,
       amount_cents: made.amountCents,
       target: made.target ? sql<Target>`${JSON.stringify(made.target)}::jsonb` : null,
+      imported_as_proposed: made.importedAsProposed || null,
       amount_reason_fr: made.amountReason?.fr ?? null,
       amount_reason_en: made.amountReason?.en ?? null,
       due: made.due,

@@ -101,6 +101,7 @@ async function read(
       ...(reported && { reported }),
       ...(row.terms && { votedTerms: row.terms }),
       ...(row.answered_id !== null && { resolutionId: row.resolution_id }),
+      ...(row.imported_as_proposed && { importedAsProposed: true as const }),
     };
   });
 }

@@ -98,6 +98,8 @@ export type Commitment = CommitmentMade & {
   /** The resolution that voted it. Null if none did, and absent until somebody has said. */
   readonly resolutionId?: string | null;
   readonly votedTerms?: VotedTerms;
+  /** Its dossier file said that it was only proposed to a council. */
+  readonly importedAsProposed?: true;
 };
 
 /**

@@ -90,6 +90,7 @@ export type EvidenceTables = {
     owner: string;
     kind: CommitmentKind;
     target: Target | null;
+    imported_as_proposed: boolean | null;
     amount_cents: bigint | null;
     amount_reason_fr: string | null;
     amount_reason_en: string | null;

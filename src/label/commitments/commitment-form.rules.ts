@@ -34,6 +34,8 @@ export interface CommitmentDraft {
   readonly due: PartialDate | null;
   /** A correction keeps the target when this is undefined, and removes it when it is null. */
   readonly target?: Target | null | undefined;
+  /** Only a dossier file sets or clears it. */
+  readonly importedAsProposed?: boolean;
 }
 
 /** What happened to a commitment, dated; the first wording stays. */

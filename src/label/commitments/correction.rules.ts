@@ -47,5 +47,6 @@ export function correctedColumns({ now, events }: Commitment, typed: CommitmentD
     ...((typed.amountCents !== now.amountCents || !isMoney) && amount),
     ...(typed.due !== now.due && due),
     ...(typed.target !== undefined && { target: typed.target }),
+    ...(typed.importedAsProposed !== undefined && { imported_as_proposed: typed.importedAsProposed }),
   };
 }

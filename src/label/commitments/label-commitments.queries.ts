@@ -1,8 +1,8 @@
 // The commitments of a granted renewal are published and followed with those of its label.
 import { sql } from 'kysely';
-import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
+import { type DossierCommitment, dossierCommitments } from './status.queries.ts';
 
 export interface GrantedRenewal {
   readonly id: string;
@@ -28,9 +28,9 @@ export async function grantedRenewals(
 export async function commitmentsWithRenewals(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
-): Promise<Commitment[]> {
-  const commitments = await commitmentsOf(ctx, `label/candidature/${candidatureId}`);
+): Promise<DossierCommitment[]> {
+  const commitments = await dossierCommitments(ctx, candidatureId);
   for (const { id } of await grantedRenewals(ctx, candidatureId))
-    commitments.push(...(await commitmentsOf(ctx, `label/candidature/${id}`)));
+    commitments.push(...(await dossierCommitments(ctx, id)));
   return commitments;
 }

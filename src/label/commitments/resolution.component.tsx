@@ -8,6 +8,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
 import type { DepositVote } from '../model/deposit-content.rules.ts';
 import { resolutionWords as w } from './resolution.messages.ts';
+import type { DossierCommitment, Reservation } from './status.queries.ts';
 
 export function resolutionName({ number, assembly, date }: DepositVote, lang: Lang): string {
   const name = number ? w.numbered[lang](number.text) : w.resolution[lang];
@@ -68,4 +69,40 @@ export function VotedBadge({ lang }: { readonly lang: Lang }): VNode {
       {w.voted[lang]}
     </span>
   );
+}
+
+/** Takes the place of the badge that says « Promis ». */
+export function ReservationBadge({
+  lang,
+  reservation,
+}: {
+  readonly lang: Lang;
+  readonly reservation: Reservation;
+}): VNode {
+  return (
+    <span class="badge" data-tone="warning">
+      {w[reservation === 'awaited' ? 'proposedBadge' : 'notVotedBadge'][lang]}
+    </span>
+  );
+}
+
+export function ReservationLine({
+  lang,
+  commitment,
+}: {
+  readonly lang: Lang;
+  readonly commitment: DossierCommitment;
+}): VNode | null {
+  if (!commitment.reservation) return null;
+  return (
+    <p>
+      <strong>{w[commitment.reservation][lang]}</strong>
+    </p>
+  );
+}
+
+/** For a box to tick. */
+export function commitmentLabel({ wording, owner, reservation }: DossierCommitment, lang: Lang): string {
+  const label = `${wording[lang] ?? wording.fr} (${owner})`;
+  return reservation ? `${label}. ${w[reservation][lang]}` : label;
 }

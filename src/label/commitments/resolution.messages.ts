@@ -15,6 +15,12 @@ export const resolutionWords = {
     en: 'Proposed to the council, vote not confirmed',
   },
   notVoted: { fr: 'Non voté : ni compté, ni déposé', en: 'Not voted: neither counted nor submitted' },
+  rejected: {
+    fr: 'Délibération rejetée par l’assemblée',
+    en: 'The council rejected the resolution',
+  },
+  proposedBadge: { fr: 'Proposé', en: 'Proposed' },
+  notVotedBadge: { fr: 'Non voté', en: 'Not voted' },
   unconfirmed: {
     fr: (councils: string) =>
       `Des engagements ont été proposés à ces collectivités, sans vote favorable confirmé : ${councils}.`,

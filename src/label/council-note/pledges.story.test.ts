@@ -276,3 +276,22 @@ story('a pledge that changes after its vote no longer reads as voted', async (wo
   const printed = pdfText(await team.download(`${base}/dossier.pdf`));
   assert.match(printed, new RegExp(`${resolutionWords.changed.fr}.{0,100}50\\s?000`));
 });
+
+story('a proposed or rejected pledge says so on every page of its team', async (world) => {
+  const { subject } = await addLabelled(world, 'essai');
+  const [lead, dossier] = [await world.enter('mandate/essai-lead'), '/candidatures/essai'];
+  await lead.send((await lead.get(notePath('essai'))).form(w.create), {
+    council,
+    project: 'Une halle.',
+    ...row(1, post.wording, '41000'),
+  });
+  const pages = ['dossier/engagements', 'suivi', 'engagements', 'fil'].map((page) => `${dossier}/${page}`);
+  for (const path of pages) (await lead.get(path)).shows(resolutionWords.awaited);
+
+  await addPromise(world, subject, { key: 'Prêter une salle', owner: council, cents: 100 });
+  await recordResolution(lead, dossier, { assembly: council, number: 'D-1', outcome: 'rejected' });
+  for (const path of pages)
+    (await lead.get(path))
+      .shows(resolutionWords.notVoted, resolutionWords.rejected)
+      .lacks(resolutionWords.awaited);
+});

@@ -3,8 +3,6 @@ import { CommitmentCard, CorrectionLink, Corrections, Mark, MarksKey, SourceLine
 import {
   type Commitment,
   type CommitmentEvent,
-  commitmentsOf,
-  findCommitment,
   pledgedAmount,
   type Sum,
   sumByBook,
@@ -13,7 +11,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -26,10 +24,15 @@ import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
-import { countedPledges, type Proposed, proposedPledges } from '../commitments/proposed.queries.ts';
-import { isVoted, ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
-import { resolutionWords } from '../commitments/resolution.messages.ts';
+import {
+  isVoted,
+  ReservationBadge,
+  ReservationLine,
+  ResolutionLine,
+  VotedBadge,
+} from '../commitments/resolution.component.tsx';
 import { adoptedVotes, citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
+import { type DossierCommitment, dossierCommitments, isCounted } from '../commitments/status.queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
 import { pledgesForm } from '../letters/pledge.page.ts';
@@ -40,29 +43,31 @@ import { lowTargetWarnings } from './low-targets.component.tsx';
 
 interface CardProps {
   readonly visit: Visit;
-  readonly commitment: Commitment;
+  readonly commitment: DossierCommitment;
   readonly resolutions: Resolutions | undefined;
-  readonly proposed?: Proposed | undefined;
   readonly level?: 2;
 }
 
-function CardWithResolution({ resolutions, proposed, ...card }: CardProps): VNode {
+function CardWithResolution({ resolutions, ...card }: CardProps): VNode {
   const { visit, commitment } = card;
   const resolution = resolutions?.get(commitment.id);
-  const proposal = proposed?.get(commitment.id);
+  const { reservation } = commitment;
   const showsVoted = isVoted(resolution) && commitment.now.state === 'pledged';
+  const voted = showsVoted ? <VotedBadge lang={visit.lang} /> : undefined;
   return (
     <CommitmentCard
       {...card}
       linked={false}
-      badge={showsVoted ? <VotedBadge lang={visit.lang} /> : undefined}
+      badge={
+        reservation && commitment.now.state === 'pledged' ? (
+          <ReservationBadge lang={visit.lang} reservation={reservation} />
+        ) : (
+          voted
+        )
+      }
     >
       <ResolutionLine visit={visit} resolution={resolution} />
-      {proposal && (
-        <p>
-          <strong>{resolutionWords[proposal][visit.lang]}</strong>
-        </p>
-      )}
+      <ReservationLine lang={visit.lang} commitment={commitment} />
     </CommitmentCard>
   );
 }
@@ -74,26 +79,19 @@ export function CommitmentList({
   path,
   mayCorrect,
   resolutions,
-  proposed,
 }: {
   visit: Visit;
-  commitments: readonly Commitment[];
+  commitments: readonly DossierCommitment[];
   path: string | null;
   mayCorrect?: (commitment: Commitment) => boolean;
   resolutions?: Resolutions;
-  proposed?: Proposed;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
     <div class="columns">
       {commitments.map((commitment) => (
         <div class="stack" data-gap="small" key={commitment.id}>
-          <CardWithResolution
-            visit={visit}
-            commitment={commitment}
-            resolutions={resolutions}
-            proposed={proposed}
-          />
+          <CardWithResolution visit={visit} commitment={commitment} resolutions={resolutions} />
           {path !== null && (
             <p class="row">
               <a href={visit.href(`${path}/${commitment.id}`)}>
@@ -172,8 +170,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const slug = visit.params['slug'] ?? '';
   const own = await candidatureFor(ctx, visit.viewer, 'commitment.manage', slug);
   const candidature = found(await findCandidature(ctx, slug));
-  const commitments = await commitmentsOf(ctx, `label/candidature/${own.id}`);
-  const proposed = await proposedPledges(ctx, candidature, commitments);
+  const commitments = await dossierCommitments(ctx, own.id);
   const promising = await uncountedPledges(ctx, own.id);
   const path = commitmentsPath(slug);
   const mayCorrect = (one: Commitment): boolean => mayCorrectCommitment(candidature, one);
@@ -192,13 +189,12 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         ) : (
           <>
             {await lowTargetWarnings(visit, candidature, commitments)}
-            <CommitmentTotals visit={visit} commitments={countedPledges(commitments, proposed)} />
+            <CommitmentTotals visit={visit} commitments={commitments.filter(isCounted)} />
             <CommitmentList
               visit={visit}
               commitments={commitments}
               path={path}
               mayCorrect={mayCorrect}
-              proposed={proposed}
               resolutions={await citedResolutions(ctx, candidature, commitments)}
             />
             <MarksKey visit={visit} />
@@ -245,8 +241,9 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
   const w = inLang(commitmentWords, lang);
   const slug = visit.params['slug'] ?? '';
   const own = await candidatureFor(ctx, visit.viewer, 'commitment.manage', slug);
-  const commitment = found(await findCommitment(ctx, visit.params['id'] ?? ''));
-  if (commitment.subject !== `label/candidature/${own.id}`) throw new Stop('NOT_FOUND');
+  const commitment = found(
+    (await dossierCommitments(ctx, own.id)).find(({ id }) => id === visit.params['id']),
+  );
   const candidature = found(await findCandidature(ctx, slug));
   const resolutions = await citedResolutions(ctx, candidature, [commitment]);
   const list = commitmentsPath(slug);
@@ -257,13 +254,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     heading: { kicker: w.title, text: w.followTitle },
     body: (
       <>
-        <CardWithResolution
-          visit={visit}
-          commitment={commitment}
-          level={2}
-          proposed={await proposedPledges(ctx, candidature, [commitment])}
-          resolutions={resolutions}
-        />
+        <CardWithResolution visit={visit} commitment={commitment} level={2} resolutions={resolutions} />
         {mayCorrectCommitment(candidature, commitment) && (
           <p>
             <CorrectionLink

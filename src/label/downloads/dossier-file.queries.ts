@@ -63,10 +63,11 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     ],
     questionnaire: await readQuestionnaire(ctx, dossier),
     governance: content.governance ? { ...content.governance, seats: [...content.governance.seats] } : null,
-    commitments: content.commitments.map(({ votes: _, ...one }) => ({
+    commitments: content.commitments.map(({ votes, ...one }) => ({
       ...one,
       kind: one.kind as CommitmentKind,
       target: one.target ?? null,
+      ...(votes?.length === 0 && { isProposed: true as const }),
     })),
     letters: dossier.letters.map(letterOf),
     ...(await hiddenLetters(ctx, dossier)),

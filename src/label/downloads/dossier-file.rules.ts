@@ -108,6 +108,8 @@ const commitment = z
         isLocal: z.literal(true).optional(),
       })
       .nullable(),
+    // It was proposed to a council, and no vote in favour is confirmed.
+    isProposed: z.literal(true).exactOptional(),
   })
   .refine((one) => one.amountCents === null || one.kind === 'cash' || one.kind === 'in_kind');
 

@@ -3,6 +3,8 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
+import { isCounted } from '../commitments/status.queries.ts';
 import { officeFindings } from '../follow-up/own-site.queries.ts';
 import { commitmentOn, followedOf, hadHappened } from '../follow-up/progress.rules.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
@@ -19,6 +21,8 @@ export interface TerritoryCommitment {
   readonly amountCents: bigint | null;
   readonly due: PartialDate | null;
   readonly standing: CommitmentStanding;
+  /** Says that its council has not voted it. */
+  readonly reservation: Said | null;
   /** False for an external call: the commitment and its `path` are for the team only. */
   readonly isPublic: boolean;
   readonly path: string;
@@ -48,6 +52,7 @@ export async function territoryCommitments(
     for (const { commitment, deliveries } of await readFollowUp(ctx, id, isExternal)) {
       // A team may type the commitments of an external call long after it made them.
       if (!isExternal && !hadHappened(commitment.asOf, day)) continue;
+      if (!isCounted(commitment)) continue;
       const then = commitmentOn(commitment, day);
       const outcomes = deliveries.filter((one) => hadHappened(one.happened, day));
       commitments.push({
@@ -59,6 +64,7 @@ export async function territoryCommitments(
         amountCents: pledgedAmount(then),
         due: then.now.due,
         standing: findings.get(commitment.id) ?? commitmentStanding(followedOf(then, outcomes), day),
+        reservation: commitment.reservation ? resolutionWords[commitment.reservation] : null,
         isPublic: !isExternal,
         path: `/candidatures/${slug}/suivi#engagement-${commitment.id}`,
       });

@@ -5,6 +5,7 @@ import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { shortcut, type Task, type Tool, tab } from '#kit/http/workspace.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
+import { isCounted } from '../commitments/status.queries.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { sharingWords } from '../follow-up/sharing.messages.ts';
 import { isFiledAtOffice } from '../model/office-application.rules.ts';
@@ -50,7 +51,8 @@ export async function externalTasks(ctx: Ctx, organisationId: string, role: Role
       add(sharingWords.task, one.title, 'suivi#transmis', null);
     for (const { commitment, standing } of followed) {
       const { id, wording, now } = commitment;
-      if (now.due === null || ['kept', 'not_kept', 'void'].includes(standing)) continue;
+      if (now.due === null || !isCounted(commitment) || ['kept', 'not_kept', 'void'].includes(standing))
+        continue;
       add(externalWords.commitment, { fr: wording.fr, en: wording.en ?? wording.fr }, `suivi/${id}`, now.due);
     }
     // A renewal has the dates of its label, which gives the reminder.

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   type CitedFigure,
   type Commitment,
-  commitmentsOf,
   figuresOf,
   findFigures,
   type IndicatorFigures,
@@ -17,8 +16,8 @@ import { territoryNames } from '../candidatures/corrections.queries.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
-import { countedPledges, proposedPledges } from '../commitments/proposed.queries.ts';
 import { citedResolutions } from '../commitments/resolutions.queries.ts';
+import { dossierCommitments, isCounted } from '../commitments/status.queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
@@ -157,16 +156,15 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
 }
 
 async function filedCommitments(ctx: Ctx, candidature: Candidature): Promise<DepositCommitment[]> {
-  const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
-  const proposed = await proposedPledges(ctx, candidature, commitments);
+  const commitments = await dossierCommitments(ctx, candidature.id);
   const resolutions = await citedResolutions(
     ctx,
     candidature,
     commitments.filter((one) => [one, ...one.events].some(({ resolutionId }) => resolutionId)),
   );
-  return countedPledges(commitments, proposed).map((one) => {
+  return commitments.filter(isCounted).map((one) => {
     const frozen = frozenCommitment(one);
-    if (proposed.has(one.id)) return { ...frozen, votes: [] };
+    if (one.reservation) return { ...frozen, votes: [] };
     // An amount that was set later may have its own resolution.
     const amount = one.events.findLast(({ kind }) => kind === 'amount_set');
     const own = resolutions.get(one.id);

@@ -6,11 +6,18 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
-import { isVoted, ResolutionLine, VotedBadge } from '../commitments/resolution.component.tsx';
+import {
+  isVoted,
+  ReservationBadge,
+  ReservationLine,
+  ResolutionLine,
+  VotedBadge,
+} from '../commitments/resolution.component.tsx';
+import type { Reservation } from '../commitments/status.queries.ts';
 import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { filingWords } from '../filing/messages.ts';
-import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
+import { type CommitmentStanding, outcomes, type Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
 import { engagementWords, followUpWords, standingNames, standingTones } from './messages.ts';
 import { hasFinding } from './progress.rules.ts';
@@ -46,9 +53,10 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3, isTea
       </Heading>
       <p class="row">
         <StandingOf visit={visit} standing={shownStanding(followed)} />{' '}
-        {slippage !== null && slipSaid(visit, slippage)}
+        {slippage !== null && !commitment.reservation && slipSaid(visit, slippage)}
         {isTeamOnly && <span class="badge">{w.unpublished}</span>}
       </p>
+      <ReservationLine lang={lang} commitment={commitment} />
       {commitment.target && <p>{targetText(commitment.target, lang)}</p>}
       <CommitmentTerms visit={visit} followed={followed} />
       <ResolutionLine visit={visit} resolution={resolutions?.get(commitment.id)} />
@@ -121,10 +129,11 @@ function CommitmentTerms({ visit, followed }: Pick<FollowedCardProps, 'visit' | 
   );
 }
 
-type ShownStanding = CommitmentStanding | 'voted';
+type ShownStanding = CommitmentStanding | Reservation | 'voted';
 
 /** On a page, a commitment that a resolution confirms is voted rather than announced or valued. Files keep the released standings. */
 export function shownStanding({ commitment, standing, resolutions }: Followed): ShownStanding {
+  if (commitment.reservation && !outcomes.some((one) => one === standing)) return commitment.reservation;
   const isPending = standing === 'announced' || standing === 'valued';
   return isPending && isVoted(resolutions?.get(commitment.id)) ? 'voted' : standing;
 }
@@ -132,6 +141,8 @@ export function shownStanding({ commitment, standing, resolutions }: Followed): 
 /** Where a commitment stands, as a badge. */
 export function StandingOf({ visit, standing }: { visit: Visit; standing: ShownStanding }) {
   if (standing === 'voted') return <VotedBadge lang={visit.lang} />;
+  if (standing === 'awaited' || standing === 'notVoted' || standing === 'rejected')
+    return <ReservationBadge lang={visit.lang} reservation={standing} />;
   const name = standingNames[standing][visit.lang];
   return (
     <span class="badge" data-tone={standingTones[standing]}>

@@ -23,6 +23,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
 import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
+import { commitmentLabel, ReservationLine } from '../commitments/resolution.component.tsx';
 import { sectionButtonWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
@@ -54,6 +55,7 @@ export function EngagementTable({ visit, commitments, caption }: Props) {
             <>
               <Worded wording={one.wording} lang={lang} />
               {one.target && <p>{targetText(one.target, lang)}</p>}
+              <ReservationLine lang={lang} commitment={one} />
               {one.source !== null && (
                 <p class="muted">
                   <small>
@@ -113,7 +115,7 @@ async function publicationOf({ ctx, viewer }: Visit, candidature: Candidature): 
   const all = await commitmentsWithRenewals(ctx, id);
   const isLead = may(viewer, labelPermissions, 'candidature.file', organisationId);
   const waiting = all.filter((one) => isLead && one.publishedAt === null);
-  return { slug, all, ...(await withheldByDefault(ctx, candidature, waiting)) };
+  return { slug, all, ...(await withheldByDefault(ctx, waiting)) };
 }
 
 function withheldField(
@@ -124,7 +126,7 @@ function withheldField(
   return ask.several(
     pledgeWords.withheld,
     among,
-    ({ id, wording, owner }) => ({ value: id, label: `${wording[lang] ?? wording.fr} (${owner})` }),
+    (one) => ({ value: one.id, label: commitmentLabel(one, lang) }),
     { hint },
   );
 }

@@ -1,7 +1,9 @@
 // On a territory's own site: what it tells the office of its commitments, and what the office has recorded of them.
+
 import { sql } from 'kysely';
 import { matchReports } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isCounted } from '../commitments/status.queries.ts';
 import type { Outcome } from '../model/commitment-standing.rules.ts';
 import type { OfficeCommitment, OfficeRecord } from '../model/office-application.rules.ts';
 import { hadHappened } from './progress.rules.ts';
@@ -30,16 +32,20 @@ async function readBothRecords(ctx: Reader, territoryId: string, day: string): P
     where c.organisation_id = ${territoryId} and x.decision = 'awarded' and x.office_record is not null
     order by c.added_at, c.id`.execute(ctx.db);
   const own: PublicCommitment[] = [];
+  const sharedIds = new Set<string>();
   const atOffice = new Map<string, AtOffice>();
-  for (const { id, record } of rows) {
+  for (const { id, record, shared } of rows) {
     const { slug, renews, decidedOn, commitments = [] } = record.application;
     for (const sent of commitments)
       atOffice.set(sent.id, { sent, labelSlug: renews ?? slug, office: record.office });
     if (renews !== null && !hadHappened(decidedOn, day)) continue;
-    for (const { commitment, deliveries } of await readFollowUp(ctx, id, true))
+    for (const { commitment, deliveries } of await readFollowUp(ctx, id, true)) {
       own.push({ ...publicCommitment(slug, commitment, deliveries, day), said: null, path: null });
+      // A report has no word for a pledge that was not voted, unless the team has recorded how it ended.
+      const isOpenAndRefused = !isCounted(commitment) && deliveries.length === 0;
+      if (shared?.includes(commitment.id) && !isOpenAndRefused) sharedIds.add(commitment.id);
+    }
   }
-  const sharedIds = new Set(rows.flatMap((one) => one.shared ?? []));
   return { own, shared: own.filter((one) => sharedIds.has(one.id)), atOffice: [...atOffice.values()] };
 }
 

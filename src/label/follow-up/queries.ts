@@ -4,6 +4,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
 import { citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
+import type { DossierCommitment } from '../commitments/status.queries.ts';
 import {
   type CommitmentStanding,
   commitmentStanding,
@@ -17,7 +18,7 @@ import { followedOf } from './progress.rules.ts';
 
 /** A published commitment with everything that followed. */
 export interface Followed {
-  readonly commitment: Commitment;
+  readonly commitment: DossierCommitment;
   readonly deliveries: readonly Delivery[];
   readonly standing: CommitmentStanding;
   readonly slippage: Slippage | null;

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { type Commitment, commitmentsOf } from '#evidence/public.ts';
+import type { Commitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -9,6 +9,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { commitmentLabel } from '../commitments/resolution.component.tsx';
+import { dossierCommitments } from '../commitments/status.queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { shareCommitments } from './sharing.actions.ts';
 import { sharingWords } from './sharing.messages.ts';
@@ -25,12 +27,12 @@ interface Sharing extends Withheld {
 async function sharingOf({ ctx }: Visit, candidature: Candidature): Promise<Sharing | null> {
   const record = candidature.isExternal ? await externalCall(ctx, candidature.id) : null;
   if (!record?.office_record || record.decision !== 'awarded') return null;
-  const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
+  const commitments = await dossierCommitments(ctx, candidature.id);
   const ids = record.shared_commitments;
   return {
     candidature,
     commitments,
-    ...(await withheldByDefault(ctx, candidature, commitments)),
+    ...(await withheldByDefault(ctx, commitments)),
     shared: ids && commitments.filter((one) => ids.includes(one.id)),
   };
 }
@@ -42,7 +44,7 @@ export const sharingForm = fieldForm({
       .several(
         sharingWords.field,
         commitments,
-        ({ id, wording, owner }, lang) => ({ value: id, label: `${wording[lang] ?? wording.fr} (${owner})` }),
+        (one, lang) => ({ value: one.id, label: commitmentLabel(one, lang) }),
         { hint: sharingWords.hint },
       )
       .ifBlank<readonly Commitment[]>([]),

@@ -1,9 +1,8 @@
 import type { Commitment } from '#evidence/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Candidature } from '../candidatures/queries.ts';
-import { proposedPledges } from '../commitments/proposed.queries.ts';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
+import type { DossierCommitment } from '../commitments/status.queries.ts';
 import { pledgeWords } from '../letters/pledge.messages.ts';
 import { unnamedPledges } from '../letters/pledge.queries.ts';
 
@@ -19,12 +18,10 @@ function ownersOf(commitments: readonly Commitment[]): string {
 /** Those that a form offers to leave unpublished: their supporter has not agreed to be named, or no vote of their council is confirmed. */
 export async function withheldByDefault(
   ctx: Ctx,
-  candidature: Candidature,
-  commitments: readonly Commitment[],
+  commitments: readonly DossierCommitment[],
 ): Promise<Withheld> {
   const unnamed = await unnamedPledges(ctx, commitments);
-  const proposed = await proposedPledges(ctx, candidature, commitments);
-  const unconfirmed = commitments.filter(({ id }) => proposed.has(id));
+  const unconfirmed = commitments.filter((one) => one.reservation);
   const reason = (lang: Lang): string =>
     [
       unnamed.length > 0 && pledgeWords.unnamed[lang](ownersOf(unnamed)),

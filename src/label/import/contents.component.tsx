@@ -20,7 +20,10 @@ export function FileContents({ file, lang }: { readonly file: DossierFile; reado
     [w.figures]: file.figures.map((one) => ({ name: one.name[lang], text: fileFigureText(one, lang) })),
     [w.governance]: file.governance ? seatLines(file.governance, lang) : [],
     [w.commitments]: file.commitments.map((one) =>
-      commitmentLine({ ...one, amountCents: centsOf(one.amountCents) }, lang),
+      commitmentLine(
+        { ...one, amountCents: centsOf(one.amountCents), importedAsProposed: one.isProposed ?? false },
+        lang,
+      ),
     ),
     [w.letters]: file.letters.map((one) => ({
       name: one.structureName,

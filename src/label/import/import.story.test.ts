@@ -39,9 +39,13 @@ import { openingWords } from '../candidatures/messages.ts';
 import { externalCallsPath, importPath } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { homeCommitmentIds } from '../commitments/origin.queries.ts';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
+import { dossierCommitments } from '../commitments/status.queries.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
+import { noteWords } from '../council-note/messages.ts';
+import { notePath } from '../council-note/rules.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
 import { externalWords } from '../external/messages.ts';
@@ -466,4 +470,44 @@ atOffice(
     });
   },
   { call: threeLabels },
+);
+
+atOffice(
+  'a proposed pledge stays so at the office, until a later file confirms it',
+  async (world, home, sites) => {
+    const { applicant, lead, office, dossier } = sites;
+    await lead.send((await lead.get(notePath(dossier.split('/')[2]))).form(noteWords.create), {
+      council: 'Pays du Trégor',
+      project: 'Une halle.',
+      'pledges-1-wording': 'Financer le poste',
+      'pledges-1-kind': 'cash',
+      'pledges-1-amount': '41000',
+    });
+    const zip = await writeDossier(home, sites);
+    const preview = await uploadZip(applicant, zip);
+    assert.ok(preview.body.includes(resolutionWords.awaited.fr));
+    const filing = await applicant.send(preview.form(w.confirm), place);
+    (await applicant.get(`${imported}/dossier/engagements`)).shows(resolutionWords.awaited);
+    (await uploadZip(applicant, zip)).shows(w.unchanged);
+
+    const { id } = await candidatureAt(world, imported);
+    const reservations = async () =>
+      (await dossierCommitments(world.ctx, id)).flatMap((one) => one.reservation ?? []);
+    const confirmed = await signedAgain(home, zip, (file) => ({
+      exportedAt: '2026-12-01T00:00:00.000Z',
+      commitments: file.commitments.map(({ isProposed: _, ...one }) => one),
+    }));
+    for (const [file, expected] of [
+      [confirmed, []],
+      [zip, ['awaited']],
+    ]) {
+      world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
+      await applicant.send((await uploadZip(applicant, file)).form(w.confirm));
+      assert.deepEqual(await reservations(), expected);
+    }
+    const { path } = await applicant.send((await applicant.get(filing.path)).form(filingWords.button), {
+      attests: true,
+    });
+    (await office.get(path)).shows(resolutionWords.awaited);
+  },
 );

@@ -12,6 +12,7 @@ import { followVersion, formerKeys, formerName } from '#kit/questionnaire/versio
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { figureText, type SaidFigure } from '../dossier/figures/figure.component.tsx';
 import type { DossierFile } from '../downloads/dossier-file.rules.ts';
@@ -43,7 +44,7 @@ export function fileFigureText({ values, blankReason }: DossierFile['figures'][n
 }
 
 export function commitmentLine(
-  { owner, wording, amountCents, due, target }: CommitmentDraft,
+  { owner, wording, amountCents, due, target, importedAsProposed }: CommitmentDraft,
   lang: Lang,
 ): ReportLine {
   const amount = amountCents !== null && formatAmount(amountCents, lang);
@@ -54,6 +55,7 @@ export function commitmentLine(
       amount,
       due && formatPartialDate(due, lang),
       target && targetText(target, lang),
+      importedAsProposed === true && resolutionWords.awaited[lang],
     ),
   };
 }

@@ -138,15 +138,16 @@ async function commitmentChanges(
   const indicators = new Map(fit.figures.placed.map(({ given, place }) => [given.key, place.key]));
   const changes: CommitmentChange[] = [];
   const inFile: CommitmentDraft[] = [];
-  for (const { id: homeId, amountCents, target, ...given } of file.commitments) {
+  for (const { id: homeId, amountCents, target, isProposed = false, ...given } of file.commitments) {
     const key = importedKey(candidatureId, homeId);
     const id = localIds.get(homeId) ?? nameBasedId(key);
+    const before = unmatched.get(id);
     const draft = {
       ...given,
       amountCents: centsOf(amountCents),
       target: target && { ...target, indicator: indicators.get(target.indicator) ?? target.indicator },
+      ...((isProposed || before?.importedAsProposed) && { importedAsProposed: isProposed }),
     };
-    const before = unmatched.get(id);
     unmatched.delete(id);
     inFile.push(draft);
     if (!before || !isUnchangedBy(before, draft)) changes.push({ id, key, draft, before });

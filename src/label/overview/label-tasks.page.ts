@@ -13,6 +13,7 @@ import type { FileNow } from '../candidatures/progress.queries.ts';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import { lastLabelDay, standingOn } from '../candidatures/shown-state.rules.ts';
 import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
+import { isCounted } from '../commitments/status.queries.ts';
 import { deadlineNames } from '../deadlines/messages.ts';
 import { listDeadlines, type OpenDeadline } from '../deadlines/queries.ts';
 import { reportsOf } from '../decisions/queries.ts';
@@ -96,7 +97,7 @@ async function pastLabelReviews(ctx: Ctx, today: string): Promise<LabelTask[]> {
 }
 
 async function commitmentTasks(ctx: Ctx, role: Role, file: FileNow): Promise<LabelTask[]> {
-  const commitments = await commitmentsWithRenewals(ctx, file.id);
+  const commitments = (await commitmentsWithRenewals(ctx, file.id)).filter(isCounted);
   const isFirstPeriod = file.state === 'labelled_trial' || file.state === 'in_audit';
   const task = (what: Said, page: string): LabelTask => ({
     what,

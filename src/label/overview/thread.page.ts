@@ -7,6 +7,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { actorNames, eventNames } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
@@ -37,14 +38,18 @@ export async function candidatureThread(visit: Visit): Promise<CandidatureThread
   const candidature = await knownCandidature(visit);
   if (candidature.isExternal) throw new Stop('NOT_FOUND');
   const ours = mayWithAny(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
+  const followed = await followUpWithResolutions(visit.ctx, candidature, ours);
   return {
     candidature,
     ours,
     file: await readableFile(visit, candidature, ours),
     decisions: await decisionsOf(visit, candidature),
-    votedIds: (await followUpWithResolutions(visit.ctx, candidature))
-      .filter((one) => shownStanding(one) === 'voted')
-      .map((one) => one.commitment.id),
+    votedIds: followed.filter((one) => shownStanding(one) === 'voted').map((one) => one.commitment.id),
+    reservations: new Map(
+      followed.flatMap(({ commitment: { id, reservation } }) =>
+        reservation ? [[id, resolutionWords[reservation][visit.lang]]] : [],
+      ),
+    ),
   };
 }
 

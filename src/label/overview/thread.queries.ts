@@ -38,4 +38,6 @@ export interface CandidatureThread {
   readonly decisions: readonly ThreadDecision[];
   /** The ids of the commitments that a resolution confirms, and that are still to keep. */
   readonly votedIds: readonly string[];
+  /** For the team, by commitment: that its council has not voted it. */
+  readonly reservations: ReadonlyMap<string, string>;
 }

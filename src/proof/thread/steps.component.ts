@@ -148,9 +148,13 @@ function commitmentHref({ candidature }: Thread, { id, publishedAt }: Commitment
   );
 }
 
-function commitmentState({ votedIds }: Thread, { id, now, publishedAt }: Commitment, lang: Lang): string {
+function commitmentState(
+  { votedIds, reservations }: Thread,
+  { id, now, publishedAt }: Commitment,
+  lang: Lang,
+): string {
   const w = inLang(threadWords, lang);
-  if (publishedAt === null) return w.unpublished;
+  if (publishedAt === null) return reservations.get(id) ?? w.unpublished;
   if (now.state === 'pledged') return votedIds.includes(id) ? w.voted : w.pledged;
   return w.fulfilled(now.fulfilledAt ? formatPartialDate(now.fulfilledAt, lang) : w.dateUnknown);
 }
@@ -178,9 +182,11 @@ function eurosStep(thread: Thread, lang: Lang): Step {
     .map((one): Item => {
       const { amountCents } = one.now;
       const reason = amountCents === null ? one.amountReason?.[lang] : undefined;
+      const amount = formatAmount(amountCents, lang);
+      const title = thread.reservations.has(one.id) ? amount : w.amountPledged(amount);
       return {
         id: one.id,
-        title: amountCents === null ? w.amountUnknown : w.amountPledged(formatAmount(amountCents, lang)),
+        title: amountCents === null ? w.amountUnknown : title,
         value: reason ?? one.owner,
         details: [
           ...(reason ? [one.owner] : []),

@@ -146,7 +146,7 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
         both((lang) => one.wording[lang] ?? one.wording.fr),
         both((lang) => (one.amountCents === null ? '' : formatAmount(one.amountCents, lang))),
         both((lang) => (one.due === null ? '' : formatPartialDate(one.due, lang))),
-        both((lang) => w.standings[lang][one.standing]),
+        both((lang) => [w.standings[lang][one.standing], one.reservation?.[lang]].filter(Boolean).join('. ')),
       ]),
     }),
   ];
