@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { correct } from '../../../../test/harness/corrections.ts';
 import { fundPavilion } from '../../../../test/harness/mission-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
-import { missionPlan } from '../../../../test/harness/place-steps.ts';
+import { applyFor, decide, missionPlan, openPlaceCall } from '../../../../test/harness/place-steps.ts';
 import { waitAMinute } from '../../../../test/harness/publishing-steps.ts';
 import { onEmpty } from '../../../../test/harness/world.ts';
 import { readRespondents } from '../../mission-survey/queries.ts';
+import { winnerWords } from '../../winners/messages.ts';
 import { findMission } from '../queries.ts';
 
 const past = { ...missionPlan, startsOn: '2026-10-05', endsOn: '2026-10-08' };
@@ -128,4 +129,19 @@ onEmpty('a mission that release 0.9 merged is restored with its results', async 
     [(await state('beta')).results, await state('alpha')],
     [[5000], { isFunded: false, members: { Libra: '1' }, results: [] }],
   );
+});
+
+onEmpty('the winner of a call that a merge moved goes back with the call', async (world) => {
+  const { office, post, state, merge, restore } = await start(world);
+  for (const nameFr of ['alpha', 'beta'])
+    await post('/international/nouvelle-mission', { ...missionPlan, nameFr, tie: 'real' });
+  const call = await openPlaceCall(office, '/places', { prize: 'mission:beta', places: '1' });
+  const { id } = await applyFor(world, call, 1);
+  await merge('beta', 'alpha');
+  await decide(office, call, { [id]: 'chosen' });
+  await office.send((await office.get(call)).form(winnerWords.publish));
+  const size = async (slug: string) => Object.keys((await state(slug)).members).length;
+  assert.equal(await size('alpha'), 1);
+  await restore('beta');
+  assert.deepEqual([await size('alpha'), await size('beta')], [0, 1]);
 });
