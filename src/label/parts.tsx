@@ -1,6 +1,7 @@
 // The door of markup: what higher screens show of the label.
 
 export { StandingNotice } from './candidatures/status.component.tsx';
+export { reservationText } from './commitments/resolution.component.tsx';
 export { Cited } from './core/citation.component.tsx';
 export { Day } from './core/day.component.tsx';
 export { sentNote } from './council-note/documents.component.ts';

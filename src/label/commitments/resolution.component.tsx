@@ -71,6 +71,10 @@ export function VotedBadge({ lang }: { readonly lang: Lang }): VNode {
   );
 }
 
+export function reservationText(reservation: Reservation, lang: Lang): string {
+  return w[reservation][lang];
+}
+
 /** Takes the place of the badge that says « Promis ». */
 export function ReservationBadge({
   lang,

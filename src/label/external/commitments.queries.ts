@@ -3,8 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
-import { resolutionWords } from '../commitments/resolution.messages.ts';
-import { isCounted } from '../commitments/status.queries.ts';
+import { isCounted, type Reservation } from '../commitments/status.queries.ts';
 import { officeFindings } from '../follow-up/own-site.queries.ts';
 import { commitmentOn, followedOf, hadHappened } from '../follow-up/progress.rules.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
@@ -21,8 +20,7 @@ export interface TerritoryCommitment {
   readonly amountCents: bigint | null;
   readonly due: PartialDate | null;
   readonly standing: CommitmentStanding;
-  /** Says that its council has not voted it. */
-  readonly reservation: Said | null;
+  readonly reservation: Reservation | null;
   /** False for an external call: the commitment and its `path` are for the team only. */
   readonly isPublic: boolean;
   readonly path: string;
@@ -64,7 +62,7 @@ export async function territoryCommitments(
         amountCents: pledgedAmount(then),
         due: then.now.due,
         standing: findings.get(commitment.id) ?? commitmentStanding(followedOf(then, outcomes), day),
-        reservation: commitment.reservation ? resolutionWords[commitment.reservation] : null,
+        reservation: commitment.reservation ?? null,
         isPublic: !isExternal,
         path: `/candidatures/${slug}/suivi#engagement-${commitment.id}`,
       });

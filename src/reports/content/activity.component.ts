@@ -1,7 +1,9 @@
 // The team's own activity: members, events, goals and commitments.
+
 import { firstDayOf, publicPlace } from '#events/public.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { reservationText } from '#label/parts.tsx';
 import { both, type DatedItem, type Measure } from '../core/rules.ts';
 import { countChart, figure, measuresFrom, shortDay } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
@@ -146,7 +148,11 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
         both((lang) => one.wording[lang] ?? one.wording.fr),
         both((lang) => (one.amountCents === null ? '' : formatAmount(one.amountCents, lang))),
         both((lang) => (one.due === null ? '' : formatPartialDate(one.due, lang))),
-        both((lang) => [w.standings[lang][one.standing], one.reservation?.[lang]].filter(Boolean).join('. ')),
+        both((lang) =>
+          [w.standings[lang][one.standing], one.reservation && reservationText(one.reservation, lang)]
+            .filter(Boolean)
+            .join('. '),
+        ),
       ]),
     }),
   ];
