@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,6 +20,7 @@ import { importWords } from '#register/sources/messages.ts';
 import { countsText, tableWords } from '#register/table/messages.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
 import { shippedSectorsOf } from '../harness/laureate-sectors.ts';
+import { withoutCalc } from '../harness/libreoffice.ts';
 import { sharedData } from '../harness/shared-data.ts';
 import { chromiumWindow } from '../journey/chromium-window.ts';
 import { windowOf } from '../journey/in-process.ts';
@@ -31,9 +32,7 @@ import { startPeople } from './start-people.ts';
 
 type Row = Record<string, string>;
 const laureates = sharedData('ilab_laureats/ilab_laureats_sans_donnees_personnelles.csv');
-const skip =
-  (laureates === null && 'the i-Lab laureates are not here') ||
-  (spawnSync('soffice', ['--version']).status !== 0 && 'LibreOffice is not installed');
+const skip = (laureates === null && 'the i-Lab laureates are not here') || withoutCalc;
 const year = Number(civilDay(new Date()).slice(0, 4)) - 1;
 const headcount = `Effectif ${year}`;
 

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { withoutCalc } from '../../../test/harness/libreoffice.ts';
 import { rowsIn } from '../../../test/harness/list-steps.ts';
 import { sheetNames } from '../formats/xlsx.ts';
 import { exportList } from './export.ts';
@@ -39,9 +40,9 @@ test('an unknown value comes last in either order', async () => {
     assert.equal((await rowsIn(await file('xlsx', `tri=${order}`))).at(-1)?.[0], 'Inconnu', order);
 });
 
-const skip = spawnSync('soffice', ['--version']).status !== 0 && 'LibreOffice is not installed';
-
-test('LibreOffice reads numbers, dates and empty cells as such, and no formula', { skip }, async (t) => {
+test('LibreOffice reads numbers, dates and empty cells as such, and no formula', {
+  skip: withoutCalc,
+}, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'totem-export-'));
   t.after(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'book.xlsx'), await file('xlsx'));

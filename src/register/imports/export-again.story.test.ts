@@ -1,7 +1,7 @@
 // Whatever the list of organisations exports, importing it again changes nothing, even after a spreadsheet saved it.
 
 import assert from 'node:assert/strict';
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +11,7 @@ import fc from 'fast-check';
 import { toCsv } from '#kit/formats/csv.ts';
 import { canCheck } from '../../../test/current-test.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
+import { withoutCalc } from '../../../test/harness/libreoffice.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { countRemarks } from './changes/summary.queries.ts';
 
@@ -68,8 +69,7 @@ const columns: readonly (readonly [string, string, fc.Arbitrary<string>])[] = [
 async function savedByLibreOffice(
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<[string, Uint8Array<ArrayBuffer>][]> {
-  const isInstalled = spawnSync('sh', ['-c', 'command -v soffice']).status === 0;
-  if (!canCheck(!isInstalled && 'LibreOffice is not installed')) return [];
+  if (!canCheck(withoutCalc)) return [];
   const folder = mkdtempSync(join(tmpdir(), 'totem-export-again-'));
   try {
     for (const [name, bytes] of files) writeFileSync(join(folder, name), bytes);
