@@ -20,7 +20,7 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['7153cd828', 'dca61ab00'];
+const [previous, release] = ['dca61ab00', 'c2007be21'];
 
 /**
  * Story files under src/ or in test/stories/, and after `#` the rank of one story. With `!`, it must pass, and is kept whole.
@@ -28,14 +28,16 @@ const [previous, release] = ['7153cd828', 'dca61ab00'];
  */
 const storiesOf = {
   example: '',
-  'people-1': `other-steps#1! other-steps#2! label/drafting/writing-together#1 label/council-note/council-note#1
-    label/dossier/embeds/embeds#1 other-steps#3!`,
-  'people-2': `other-steps#4! council/minutes/signing#1!`,
-  'people-3': `label/campaign/campaign#4 events/time-zone#1 outreach/show#1 site/legal/legal#1
-    register/link-proposals/proposals#1 people-on-every-path#1`,
-  'people-4': `champions#1 register/imports/versions/second-list#3 funding/past/investments#1`,
-  'people-5': `network/history/history#1 site/health/restore#2`,
-  'people-6': `jury/setup/similar-names#1 outreach/show#3 other-steps#5!`,
+  'people-1': `label/council-note/pledges#5
+    label/dossier/word/word-import#1 label/follow-up/mission/mission#1 other-steps#2!`,
+  'people-2': `other-steps#3! other-steps#4! site/own-pages/documents#1 register/settings/layers#1
+    label/campaign/requests#1 other-steps#7!`,
+  'people-3': `label/campaign/requests#2 label/campaign/requests#4 other-steps#5!`,
+  'people-4': `label/campaign/personal#1 funding/payments/transfer-file#1`,
+  'people-5': `label/selection/labels#2 other-steps#6!`,
+  'people-6': `council/positions/positions#1 other-steps#8! other-steps#9!`,
+  'people-7': 'other-steps#1!',
+  'people-8': 'intake/drafts/drafts#3',
 };
 
 export type StoryInstance = keyof typeof storiesOf;
@@ -108,7 +110,9 @@ async function keepIfUseful(
       files: base.parts.files,
       data: base.ctx.data,
     };
-    isKept = (isWhole || best.length > 0) && (await verifyRecords(reader)).intact;
+    const { intact, faults } = await verifyRecords(reader);
+    if (!intact) process.stdout.write(`Not kept: ${JSON.stringify(faults).slice(0, 400)}\n`);
+    isKept = (isWhole || best.length > 0) && intact;
     assert.ok(isKept || !isWhole, `“${story.name}” breaks a seal`);
   } finally {
     await connection.exec(isKept ? 'commit' : 'rollback');
@@ -130,11 +134,11 @@ async function filledAmong(source: ConnectionSource, columns: readonly string[])
 
 /** The program inside a story's transaction, with the instance's files. */
 function worldIn(
-  { parts: { files, keyFile } }: World,
+  { parts: { files, keyFile, example } }: World,
   source: ConnectionSource,
   afterPost: () => Promise<void>,
 ): World {
-  const world = worldOn(source, { example: true });
+  const world = worldOn(source, { example });
   const parts = Object.assign(world.parts, { files, keyFile });
   const noting =
     (serve: ReturnType<typeof createApp>) =>

@@ -28,6 +28,9 @@ import { dump, filesIn, type Snapshot, select, type Table, writeSnapshot } from 
 
 type Instance = 'own' | StoryInstance;
 
+/** Their stories create their own people, so only the public reads them. */
+const startEmpty: readonly Instance[] = ['people-7', 'people-8'];
+
 const publicPaths =
   `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
   /appels /candidatures /labels.json /conseil /conseil/membres /conseil/seances /conseil/deliberations /conseil/deliberations.csv
@@ -38,9 +41,9 @@ const examplePaths =
   '/ /en /territoire /programme /engagements /labels /international /agenda /rapports-annuels /territoire/presse /financements/appels /places'.split(
     ' ',
   );
-const teamPaths = ['contacts', 'adherents', 'enquetes', 'colonnes', 'evenements'].map(
-  (one) => `/territoire/${one}`,
-);
+const teamPaths = 'contacts adherents adherents.csv personnes personnes.csv enquetes colonnes evenements'
+  .split(' ')
+  .map((one) => `/territoire/${one}`);
 
 /** Links that are followed, three of each kind at most. */
 const followed = [
@@ -65,6 +68,7 @@ const followed = [
   /^\/rapports-annuels\/\d+$/,
   /^\/financements\/appels\/[\w-]+$/,
   /^\/places\/(?!nouve)[\w-]+$/,
+  /^\/international\/missions\/[\w-]+$/,
 ];
 
 const [release, ...only] = process.argv.slice(2);
@@ -95,15 +99,16 @@ async function fill(world: World, instance: Instance): Promise<string[]> {
     return fillCompanies(world);
   }
   const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
-  const hasExample = instance === 'example' || instance === 'people-1';
-  await (hasExample ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
+  const hasExample = ['example', 'people-1', 'people-6'].includes(instance);
+  if (!startEmpty.includes(instance))
+    await (hasExample ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
   if (instance === 'example') await loadExampleYear(ctx);
   await fillFromStories(world, instance);
   return examplePaths;
 }
 
 async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
-  const example = instance !== 'own';
+  const example = instance !== 'own' && !startEmpty.includes(instance);
   const content = example ? 'example' : 'own';
   const source = await openPglite({
     folder: join(dataFolder, 'database'),
@@ -142,6 +147,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
       'programme-office': ['/instruction'],
       operator: ['/financements/dossiers', '/financements/paiements', '/financements/releves'],
     })) {
+      if (startEmpty.includes(instance)) break;
       await (example ? enter(`mandate/${key}`) : signIn(world, `${key}@exemple.invalid`));
       readers.set(lastCookie, paths);
     }
@@ -152,7 +158,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 8,
+      format: 9,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

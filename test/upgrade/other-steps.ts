@@ -1,65 +1,66 @@
 // Steps for the records that no story leaves on a shared instance. Runs in a checkout of the released version.
 import assert from 'node:assert/strict';
-import { record } from '#journal/record.ts';
-import { ok } from '#kit/base/result.ts';
-import { externalWords } from '#label/external/messages.ts';
-import { fileWords } from '#label/letters/files/messages.ts';
-import { requestWords } from '#label/letters/requests/messages.ts';
-import { finishRestore } from '#site/restore/finish.actions.ts';
-import {
-  adviceOf,
-  constitute,
-  openCommittee,
-  openSession,
-  plan,
-  sittingPath,
-} from '../harness/committee-steps.ts';
-import { signPledge } from '../harness/dossier-steps.ts';
+import { papersWords } from '#council/papers/messages.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { noteWords } from '#label/council-note/messages.ts';
+import { privacyWords } from '#people/privacy/messages.ts';
+import { memberWords } from '#register/memberships/messages.ts';
+import { membersPath } from '#register/memberships/rules.ts';
+import { personPaths } from '#register/persons/rules.ts';
+import { siteWords } from '#site/posts/messages.ts';
+import { saveForm } from '../harness/actor-steps.ts';
+import { apiAs } from '../harness/api-client.ts';
+import { convene, draftSitting } from '../harness/convocation-steps.ts';
+import { correct } from '../harness/corrections.ts';
+import { bringToAdvice, handOn } from '../harness/decision-steps.ts';
 import { addFact } from '../harness/fact-steps.ts';
 import { fileRehearsal } from '../harness/filed-candidature.ts';
 import { confirmImport, judgeList, someSource } from '../harness/import-steps.ts';
+import { storeIssuedDocuments } from '../harness/issued-files.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
+import { fundPavilion, lisbon } from '../harness/mission-steps.ts';
+import { addCandidature, addTerritory, sqlOn } from '../harness/other-file.ts';
+import { missionPlan } from '../harness/place-steps.ts';
 import {
   chooseOwnFigures,
   chooseSelectedFigures,
   twoCompanies,
   waitAMinute,
 } from '../harness/publishing-steps.ts';
-import { outbox, storedRow } from '../harness/stored.ts';
-import {
-  contactAddress,
-  externalDossier,
-  importWorkshops,
-  signedPdf,
-  signer,
-  startExternal,
-  uploadLetter,
-} from '../harness/support-steps.ts';
+import { runTask } from '../harness/scheduler.ts';
+import { openErasure, sendLetterPdf } from '../harness/signatory-steps.ts';
+import { storedRow, storedRows } from '../harness/stored.ts';
+import { applyPreview, join, uploadPeople } from '../harness/subscriber-steps.ts';
+import { uploadLetter } from '../harness/support-steps.ts';
+import { rowsOf, save } from '../harness/table-steps.ts';
 import type { Visitor } from '../harness/visitor.ts';
 import type { World } from '../harness/world.ts';
 import type { Story } from './stand-ins.ts';
 
-/** Atelier 1 signs by its link, 2 uploads a PDF by its link, the team adds the PDF of 3, and 4 does not answer. */
-async function fileExternalDossier(world: World): Promise<void> {
-  const lead = await world.enter('mandate/territory-lead');
-  const dossier = await startExternal(lead);
-  await importWorkshops(lead, 4);
-  const dossiers = await lead.get('/territoire/acteurs/selection/soutien?selection=tout&q=Atelier');
-  const request = await lead.follow(dossiers, externalDossier.title);
-  (await lead.send(request.form(requestWords.send), { summary: 'Un port.' })).withStatus(200);
-  const visitor = world.visitor();
-  const pageOf = async (number: number) => {
-    const [mail] = await outbox(world, { to: contactAddress(number) });
-    return visitor.get(/\/lettres\/[\w-]{43}/.exec(mail?.body ?? '')?.[0] ?? assert.fail('no link'));
+/** A funded mission is merged into one without funding. A third one is merged into it too, then restored. */
+async function mergeMissions(world: World): Promise<void> {
+  const { office, holder, awardId, ids } = await fundPavilion(world);
+  const territory = ids.get('armor') ?? '';
+  const post = async (who: Visitor, path: string, fields: Record<string, string>) =>
+    (await who.post(path, fields)).withStatus(200);
+  const announce = async (who: Visitor, nameFr: string, tie: string): Promise<string> => {
+    const plan = { ...missionPlan, startsOn: '2026-10-05', endsOn: '2026-10-08', nameFr, tie };
+    return (await post(who, '/international/nouvelle-mission', plan)).path;
   };
-  await signPledge(visitor, await pageOf(1), signer);
-  const upload = (await visitor.follow(await pageOf(2), fileWords.send)).form(fileWords.save);
-  const own = { name: 'Maël Fictif', capacity: 'Gérant', files: signedPdf('Atelier 2') };
-  (await visitor.send(upload, own)).withStatus(200);
-  (await uploadLetter(lead, dossier, 'Atelier 3', { name: 'Gaston Fictif' })).withStatus(200);
-  const bank = { name: 'Jean Martin (fictif)', email: 'jmartin@rive.invalid', listed: true };
-  (await uploadLetter(lead, dossier, 'Banque de la Rive', bank)).withStatus(200);
-  (await lead.send((await lead.get(`${dossier}/externe/depot`)).form(externalWords.save))).withStatus(200);
+  const addDelegate = async (who: Visitor, path: string, actor: string, siren: string, contacts: string) => {
+    await post(who, `${path}/ajout`, { actor, siren });
+    await post(who, `${path}/resultats?saisie=reponse&entreprise=siren:${siren}`, { contacts });
+  };
+  await announce(office, missionPlan.nameFr, awardId);
+  await addDelegate(holder, lisbon, 'Libra', '000000109', '41');
+  await post(holder, `${lisbon}/resultats`, { asOf: '2026-10-20', source: 'Bilan', contacts: '5000' });
+  const kept = await announce(holder, 'Pavillon commun', territory);
+  await addDelegate(holder, kept, 'Orvane', '000000117', '12');
+  const restored = await announce(holder, 'Stand voisin', territory);
+  await addDelegate(holder, restored, 'Tessalis', '000000125', '7');
+  for (const other of [lisbon, restored])
+    await post(holder, `${kept}/fusion`, { other: other.split('/').at(-1) ?? '' });
+  (await correct(holder, `${restored}/annulation`, 'restore')).withStatus(200);
 }
 
 async function fileWithReceipt(world: World): Promise<void> {
@@ -68,29 +69,83 @@ async function fileWithReceipt(world: World): Promise<void> {
   const lead = await world.enter('mandate/territory-lead');
   (await uploadLetter(lead, rehearsal, 'Groupe Muet (fictif)', { name: 'Yann Fictif' })).withStatus(200);
   await fileRehearsal(world);
+  await storeIssuedDocuments(world);
 }
 
-async function giveOpinion(world: World): Promise<void> {
-  // The harness writes the session in SQL, and a row is sealed only inside an action.
-  await record(world.ctx, { event: 'example.loaded', subject: 'people/test' }, async (tx) =>
-    ok(await openSession({ ...world, parts: { ...world.parts, database: tx } }, {})),
-  );
-  const office = await world.enter('mandate/programme-office');
-  (await constitute(office, 4)).withStatus(200);
-  (await office.submit(await office.get(sittingPath), 'Inscrire à la séance', plan)).withStatus(200);
-  const hall = await openCommittee(world, 4);
-  await hall.press('Ouvrir le point 1');
-  await hall.press('Prendre acte du point 1');
-  const keeper = await world.enter('mandate/programme-office');
-  const reasons = ['C1', 'C2', 'C3', 'C4', 'C5'].map((key) => [`Motifs, ${key}`, `Vu, ${key}.`]);
-  const opinion = {
-    Avis: 'favourable',
-    'Synthèse des débats': 'Un projet solide.',
-    ...Object.fromEntries(reasons),
+async function importFile(team: Visitor, path: string, lines: string[], answers = {}): Promise<void> {
+  const preview = await uploadPeople(team, path, lines.join('\n'), answers);
+  assert.ok(await applyPreview(team, preview), preview.text);
+}
+
+/** Dues that are unpaid, paid in part, paid at once, paid in two steps, paid without an amount, and imported. */
+async function recordDues(world: World): Promise<void> {
+  const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
+  const add = async (name: string, terms: object): Promise<string> => {
+    const { id: actorId } = await api.done('POST', '/actors', { name, kind: 'startup' });
+    const member = { actorId, year: 2026, duesCents: 30_000, notify: false, ...terms };
+    return `${membersPath}/${(await api.done('POST', '/memberships', member)).id}`;
   };
-  (await keeper.submit(await keeper.get(adviceOf('angers')), 'Rendre l’avis définitif', opinion)).withStatus(
-    200,
+  const issueReceipt = async (path: string) =>
+    (await team.send((await team.get(path)).form(memberWords.issueReceipt))).withStatus(200);
+  await add('Aubrane', { partPaidCents: 5000 });
+  await save(team, [(await rowsOf(team))[0], { dues_paid_2026: 'Oui' }]);
+  await add('Belcaire', {});
+  await issueReceipt(await add('Corvane', { partPaidCents: 10_000 }));
+  await issueReceipt(
+    await add('Dorlisse', { paid: true, paidOn: '2026-02-03', paymentReference: 'VIR 204' }),
   );
+  const inTwoSteps = await add('Estival', { duesCents: 60_000, partPaidCents: 25_000 });
+  await issueReceipt(inTwoSteps);
+  waitAMinute(world);
+  await saveForm(team, inTwoSteps, { partPaidCents: '600' });
+  await add('Fauvel', { duesCents: null, paid: true });
+  await add('Gardel', { partPaidCents: 12_050 });
+  await importFile(team, `${membersPath}/import`, [
+    'Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Email payeur;Tarif;Montant tarif',
+    '9001;14/01/2026 18:22;Validé;Fictive;Inès;ines@courrier.example;Étudiant;10,00',
+    '9002;20/01/2026 09:03;Validé;Fictif;Rémi;remi@courrier.example;Individuel;50,00',
+  ]);
+  await runTask(world, 'memberships');
+  await storeIssuedDocuments(world);
+}
+
+/** Two files give Ada and Bob. Cléo subscribed herself before them. */
+async function importPeople(world: World): Promise<void> {
+  const team = await world.enter('mandate/territory-lead');
+  await join(world, { email: 'cleo@courrier.example', lastName: 'Fictive' });
+  const heading = 'Email;Nom;Statut;Tags';
+  const ada = 'ada@courrier.example;Ada Fictive;subscribed;';
+  const bob = 'bob@courrier.example;Bob Fictif;subscribed;';
+  const others = [
+    'cleo@courrier.example;Cléo Fictive;subscribed;Jury',
+    'dan@courrier.example;Dan Fictif;unsubscribed;',
+  ];
+  await importFile(team, personPaths.import, [heading, ada, bob, ...others], { agreed: 'site' });
+  waitAMinute(world);
+  await importFile(team, personPaths.import, [heading, ada, `${bob}Mentor`], { agreed: 'event' });
+  waitAMinute(world);
+  await importFile(team, personPaths.import, ['Email;Nom', 'eve@courrier.example;Ève Fictive'], {
+    agreed: 'unknown',
+  });
+}
+
+/** One signatory is erased. Another letter is withdrawn, and its PDF is deleted when its period ends. */
+async function removeLetters(world: World): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  const [{ slug }] = await storedRows(world, 'label.candidature');
+  const letters = `/candidatures/${slug}/dossier/lettres`;
+  for (const [structure, name, email] of [
+    ['Club du Quai', 'Zoé Fictive', 'zoe@quai.invalid'],
+    ['Cercle Nord', 'Gaston Fictif', 'gaston@nord.invalid'],
+  ])
+    await sendLetterPdf(lead, `${letters}/ajout`, structure, { structure, name, email });
+  const administrator = await world.enter('mandate/administrator');
+  const erasure = await openErasure(administrator, 'zoe@quai.invalid');
+  (await administrator.send(erasure.form(privacyWords.erase), { confirm: true })).withStatus(200);
+  const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Cercle Nord' });
+  (await lead.post(`${letters}/${id}/revocation`, {})).withStatus(200);
+  world.at('2027-09-01T09:00:00Z');
+  await runTask(world, 'retention.letter-files');
 }
 
 async function defineIndicator(team: Visitor, nameFr: string, measure: string): Promise<void> {
@@ -142,14 +197,56 @@ async function hideFigures(world: World): Promise<void> {
   await figure('gravix', 'salaries-permanents', '130');
 }
 
+async function conveneWithSlides(world: World): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  const clerk = await world.enter('mandate/council-secretariat');
+  const sitting = await draftSitting(clerk, { day: '2026-12-10' });
+  const note = await lead.get(`${rehearsal}/dossier/notes/${exampleId('council-note')}`);
+  await lead.send(note.form(noteWords.send), { slides: true });
+  await clerk.send((await clerk.get(`${sitting}/preparation`)).form(papersWords.add), {});
+  (await convene(clerk, sitting)).withStatus(200);
+}
+
+async function announceLabel(world: World): Promise<void> {
+  const id = exampleId('candidature/lille');
+  await addTerritory(world, 'lille');
+  await addCandidature(world, { slug: 'lille', territory: 'lille', state: 'advised' });
+  await bringToAdvice(world);
+  await sqlOn(world, `update label.candidature set standing = 'real', edition_id = $2 where id = $1`, [
+    id,
+    exampleId('edition/lille'),
+  ]);
+  await sqlOn(
+    world,
+    `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
+     select $1, $1, 1, at, person_id, mandate_id, content, sha256, pieces from label.deposit where id = $2`,
+    [id, exampleId('deposit/advised')],
+  );
+  const { office } = await handOn(world, 'labelled', {}, '/decisions/lille');
+  const authority = await world.enter('mandate/deciding-authority');
+  await authority.submit(await authority.get('/decisions/lille'), 'Signer la décision');
+  const proposed = await office.get('/actualites/nouvelle/labels/appel-lille');
+  (await office.send(proposed.form(siteWords.publish))).withStatus(200);
+}
+
 const steps: Readonly<Record<string, Story['work']>> = {
-  'a dossier for another organiser is filed with letters': fileExternalDossier,
-  'the committee gives an opinion': giveOpinion,
+  'missions are merged': mergeMissions,
   'the rehearsal is filed with letters, and gets its receipt': fileWithReceipt,
+  'dues are recorded, and get their receipts': recordDues,
+  'files of people are imported': importPeople,
+  'letters are erased and withdrawn': removeLetters,
   'the team and a company hide figures': hideFigures,
-  'a restored site holds its mail': async ({ ctx }) => {
-    await finishRestore(ctx, { backupAt: ctx.now(), seq: 0, found: [], mode: null });
+  'an event takes its registrations elsewhere': async (world) => {
+    const event = { title: 'Apéro', state: 'published', startsAt: '2026-12-10T18:00:00Z', venue: 'online' };
+    const api = await apiAs(world, 'territory-lead');
+    await api.done('POST', '/events', {
+      ...event,
+      place: 'https://visio.example/salle',
+      registrationUrl: 'https://billets.example/apero',
+    });
   },
+  'a meeting is convened with slides and a draft resolution': conveneWithSlides,
+  'the office announces a label': announceLabel,
 };
 
 export const otherSteps: readonly Story[] = Object.entries(steps).map(([name, work]) => ({ name, work }));

@@ -19,7 +19,15 @@ import { fixture, lostRows, readSnapshot, type Snapshot } from './snapshot.ts';
 import { pageText, type TypedText, typedText } from './typed-texts.ts';
 import { upgraded } from './upgraded.ts';
 
-const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc', '99730aa7', '7153cd828', 'dca61ab00'];
+const markdownReleases = [
+  '27228120',
+  'b8768ae6',
+  'd53429cc',
+  '99730aa7',
+  '7153cd828',
+  'dca61ab00',
+  'c2007be21',
+];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
 function linesOf(text: string): string[] {
@@ -127,9 +135,9 @@ for (const release of ['2431bf4', 'bd009a60', ...markdownReleases])
     t.after(() => world.source.close());
     assert.deepEqual(await lostRows(world.source, snapshot), []);
     await assertAllShown(world, snapshot);
-    // Under 0.7 and 0.8, the form's first button saved the post as a draft: it must stay out of the feed.
+    // Since 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
     const posts = texts.filter(
-      (one) => one.kind === 'post' && !['7153cd828', 'dca61ab00'].includes(one.release),
+      (one) => one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21'].includes(one.release),
     );
     await assertExcerpts(world.visitor(), posts);
 
@@ -163,3 +171,4 @@ testBackup('d53429cc-texts', 'server', assertAllShown);
 testBackup('99730aa7-texts', 'server', assertAllShown);
 testBackup('7153cd828-texts', 'server', assertAllShown);
 testBackup('dca61ab00-texts', 'server', assertAllShown);
+testBackup('c2007be21-texts', 'server', assertAllShown);
