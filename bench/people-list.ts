@@ -45,6 +45,8 @@ async function addPeople(database: Database, count: number): Promise<void> {
     select gen_random_uuid(), territory_id, 2026, id, name, email, true from register.subscriber where email like '%0@%'`.execute(
     database,
   );
+  await sql`insert into register.dues_payment (id, membership_id, is_balance)
+    select id, id, true from register.membership where paid on conflict do nothing`.execute(database);
   await sql`insert into people.unsubscription (mailbox_hash, at)
     select encode(sha256(convert_to('p' || n || '@courrier.invalid', 'UTF8')), 'hex'), now()
     from generate_series(1, ${count}::int, 25) as n`.execute(database);

@@ -119,6 +119,8 @@ async function addRecords(tx: Tx): Promise<void> {
     select gen_random_uuid(), territory_id, ${filledYear}::int, id, id, 'Catégorie ' || rank % 3, 10000 * (1 + rank % 9), rank % 8 = 0,
       case when rank % 8 = 0 then 'paid' else 'member' end
     from register.actor where rank % 4 = 0`.execute(tx);
+  await sql`insert into register.dues_payment (id, membership_id, cents, is_balance)
+    select id, id, dues_cents, true from register.membership where paid on conflict do nothing`.execute(tx);
   await sql`insert into register.note (id, actor_id, noted_on, body, mandate_id, due_on)
     select gen_random_uuid(), id, current_date, 'Rappeler', ${lead}, current_date + 30 + (rank % 300)::int
     from register.actor where rank % 20 = 1`.execute(tx);

@@ -667,6 +667,28 @@ CREATE TABLE register.download (
 );
 CREATE TRIGGER download_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.download FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE register.dues_payment (
+  id uuid NOT NULL,
+  rank bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  membership_id uuid NOT NULL,
+  cents bigint,
+  paid_on date,
+  method text,
+  reference text,
+  is_balance boolean NOT NULL,
+  is_removed boolean NOT NULL DEFAULT false,
+  imported jsonb,
+  total_cents bigint,
+  change_id uuid,
+  earlier jsonb,
+  PRIMARY KEY (id),
+  FOREIGN KEY (membership_id) REFERENCES register.membership(id) ON DELETE CASCADE,
+  CONSTRAINT dues_payment_amount CHECK (cents IS NOT NULL OR is_balance),
+  CHECK (cents >= 0)
+);
+CREATE INDEX dues_payment_of_change ON register.dues_payment (change_id);
+CREATE INDEX dues_payment_of_membership ON register.dues_payment (membership_id);
+
 CREATE TABLE register.dues_receipt (
   id uuid NOT NULL,
   territory_id uuid NOT NULL,

@@ -205,6 +205,8 @@ export const kinds: Phrases = {
   'mail.unsubscribed': ['a demandé à ne plus recevoir les courriels', 'unsubscribed from emails'],
   'member.left_seat': ['a enregistré la fin du mandat d’un membre', 'recorded that a member left their seat'],
   'membership.joined': ['a demandé une adhésion', 'applied for membership'],
+  'membership.payment_removed': ['a supprimé un paiement de cotisation', 'deleted a payment of dues'],
+  'membership.payment_saved': ['a enregistré un paiement de cotisation', 'saved a payment of dues'],
   'membership.receipt_issued': ['a émis un reçu de cotisation', 'issued a receipt for dues'],
   'memberships.announced': [
     'a écrit à des adhérents sur leur adhésion',

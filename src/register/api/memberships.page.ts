@@ -61,7 +61,7 @@ async function save(
     return refuse(...unknownActor(request), ...faultsFrom(changes.faults, {}, lang, fieldNames));
   const done = await saveMembership(
     ctx,
-    { id: current?.id ?? null, profile, notify },
+    { id: current?.id ?? null, profile, notify, isFromApi: true },
     changes,
     crypto.randomUUID(),
   );

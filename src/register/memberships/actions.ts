@@ -29,11 +29,14 @@ import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
-import { erasedReference, paymentNews, paymentOf } from './payment.rules.ts';
-import { readMemberships } from './queries.ts';
+import { paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
+import { type Account, type Standing, withStanding } from './payments/balance.rules.ts';
+import { isPartTooLarge, type Statement, withStatement } from './payments/changes.rules.ts';
+import { eraseReferences, revertPayments, storePayments } from './payments/writes.actions.ts';
+import { membershipsById, readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
-type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
+export type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
 
 /** A member is recognised by comparing names, so a territory's writes take turns. */
 export function lockMemberships(tx: Tx, ctx: Pick<Ctx, 'territory'>): Promise<unknown> {
@@ -42,7 +45,7 @@ export function lockMemberships(tx: Tx, ctx: Pick<Ctx, 'territory'>): Promise<un
   );
 }
 
-function change<Value, Other = never>(
+export function change<Value, Other = never>(
   ctx: Ctx,
   event: string,
   once: string,
@@ -84,12 +87,24 @@ async function findProfile(
   return { profile, faults: links ? [{ field: 'organisation', code: 'ACTOR_AMBIGUOUS', text: links }] : [] };
 }
 
+/** A form sends its tick back as it showed it, so only the API can say again that paid dues are paid. */
+function statementOf(held: Account & Standing, values: MemberValues, insistsOnPaid: boolean): Statement {
+  const news = (['paid', 'partPaidCents', ...paymentKeys] as const).filter(
+    (key) => values[key] !== held[key],
+  );
+  return {
+    ...Object.fromEntries(news.map((key) => [key, values[key]])),
+    duesCents: values.duesCents,
+    ...(insistsOnPaid && { ...paymentOf(values), paid: true }),
+  };
+}
+
 async function changedMembership(
   ctx: Reader,
   before: Membership | null,
   changes: Changes<MemberValues>,
-  chosen: Profile | null,
-): Promise<Result<MemberValues & MembershipValues, FaultAt | MemberFault>> {
+  { id, profile: chosen, isFromApi }: SavedMembership & { readonly id: string },
+): Promise<Result<MembershipValues & Account & Standing, FaultAt | MemberFault>> {
   const { organisation: typed = before?.organisation ?? null } = changes.values;
   const { profile, faults } = chosen
     ? { profile: chosen, faults: [] }
@@ -102,16 +117,15 @@ async function changedMembership(
       : faults,
   );
   if (!changed.ok) return changed;
-  const { duesCents } = changed.value;
-  const part = changed.value.paid ? null : changed.value.partPaidCents || null;
-  if (part !== null && duesCents !== null && part > duesCents)
+  const held = before ?? withStanding({ id, duesCents: null, payments: [] });
+  const said = statementOf(held, changed.value, isFromApi === true && changes.values.paid === true);
+  const payments = said.paid && before?.passedOn ? before.passedOn : held.payments;
+  const after = withStatement(withStanding({ id, duesCents: held.duesCents, payments }), said);
+  if (!changed.value.paid && isPartTooLarge(held, after))
     return refuse({ field: 'partPaidCents', code: 'PART_TOO_LARGE' });
-  // The last instalment settles the dues.
-  const paid = changed.value.paid || (part !== null && part === duesCents);
-  const settled = { ...changed.value, paid, partPaidCents: paid ? null : part };
-  if (!paid && paymentNews(settled, before).length > 0)
+  if (!after.paid && paymentNews(changed.value, before).length > 0)
     return refuse({ field: 'paid', code: 'PAYMENT_UNPAID' });
-  return ok({ ...settled, ...paymentOf(settled), actorId: profile?.id ?? null });
+  return ok({ ...changed.value, ...after, actorId: profile?.id ?? null });
 }
 
 function keepsName(before: Membership | null, { values }: Changes<MemberValues>): boolean {
@@ -129,12 +143,13 @@ interface SavedMembership {
   readonly profile?: Profile | null;
   /** False: the company is not told. */
   readonly notify?: boolean | undefined;
+  readonly isFromApi?: boolean;
 }
 
 /** Adds a membership, or corrects the one with this id. Without a `profile`, the organisation is looked up in the directory. */
 export function saveMembership(
   ctx: Ctx,
-  { id, profile = null, notify = true }: SavedMembership,
+  { id, profile = null, notify = true, isFromApi = false }: SavedMembership,
   changes: Changes<MemberValues>,
   once: string,
 ): Done<Pick<Membership, 'id' | 'year'>, FaultAt | MemberFault> {
@@ -145,7 +160,11 @@ export function saveMembership(
     once,
     async (tx, all) => {
       const before = id === null ? null : found(all.find((row) => row.id === id));
-      const changed = await changedMembership({ db: tx, territory: ctx.territory }, before, changes, profile);
+      const changed = await changedMembership({ db: tx, territory: ctx.territory }, before, changes, {
+        id: savedId,
+        profile,
+        isFromApi,
+      });
       if (!changed.ok) return changed;
       const placed = placeMembership(all, before, changed.value, !profile && keepsName(before, changes));
       if (!placed) return refuse('ALREADY_MEMBER');
@@ -161,6 +180,7 @@ export function saveMembership(
       await (before
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
+      await storePayments(tx, [values], null, ctx.now());
       if (notify && values.paid && before?.paid === false)
         await sql`update register.membership set announced = 'member' where id = ${savedId} and announced = 'paid'`.execute(
           tx,
@@ -181,28 +201,28 @@ const wasPaidSilently = sql`m.announced = 'paid' and not exists (select from reg
 
 /** Of the membership `m`, whose cell is ticked again: no receipt has to be replaced. */
 const keepsReceipt = sql`coalesce((select cents = excluded.dues_cents and jsonb_strip_nulls(coalesce(payment, '{}')) <@
-    jsonb_build_object('paidOn', m.paid_on, 'paymentMethod', m.payment_method, 'paymentReference', m.payment_reference)
+    jsonb_build_object('paidOn', excluded.paid_on, 'paymentMethod', excluded.payment_method, 'paymentReference', excluded.payment_reference)
   from register.dues_receipt where membership_id = m.id order by number desc limit 1), true)`;
 
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
 
 /**
- * Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. A company is later told of a new
+ * Adds rows, or changes their terms and payments, under the id that undoes it. `imported` is what a file said of a row. A company is later told of a new
  * row or a payment, unless a file brought it or the caller has told it.
- * With `keepsPayment`, a payment's details stay stored, though hidden while the row is unpaid: undoing a cell brings them back.
+ * With `keepsPayment`, a payment that comes back as its receipt gives it is not announced again. Without `changeId`, nothing undoes it.
  */
 export async function storeMemberships(
   tx: Tx,
   ctx: Pick<Ctx, 'territory' | 'now' | 'data'>,
   rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
-  changeId: string,
+  changeId: string | null,
   {
     isAnnounced = false,
     keepsPayment = false,
   }: { readonly isAnnounced?: boolean; readonly keepsPayment?: boolean } = {},
 ): Promise<void> {
-  const payment = sql.id(keepsPayment ? 'm' : 'excluded');
+  const given = rows.map((row) => ({ ...withStanding(row), payments: null }));
   const stored = await sql<{ id: string; isNewAddress: boolean }>`insert into register.membership as m
       (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced,
         paid_on, payment_method, payment_reference, part_paid_cents)
@@ -210,20 +230,22 @@ export async function storeMemberships(
       category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported,
       case when imported is null and not ${isAnnounced}::boolean then 'nothing' when paid then 'paid' else 'member' end,
       "paidOn", "paymentMethod", "paymentReference", "partPaidCents"
-    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
+    from jsonb_to_recordset(${rowsAsJson(given)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
       organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb,
       "paidOn" date, "paymentMethod" text, "paymentReference" text, "partPaidCents" bigint)
     on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
-      paid_on = ${payment}.paid_on, payment_method = ${payment}.payment_method, payment_reference = ${payment}.payment_reference,
-      part_paid_cents = ${payment}.part_paid_cents,
+      paid_on = excluded.paid_on, payment_method = excluded.payment_method, payment_reference = excluded.payment_reference,
+      part_paid_cents = excluded.part_paid_cents,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
       announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
         when excluded.paid and not m.paid and m.announced = 'paid' and not (${keepsPayment}::boolean and ${keepsReceipt}) then 'member'
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
-      earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
-        'paidOn', m.paid_on, 'method', m.payment_method, 'reference', m.payment_reference,
-        'part', m.part_paid_cents, 'imported', m.imported, 'earlier', m.earlier)
-    returning id, earlier is null and email is not null as "isNewAddress"`.execute(tx);
+      earlier = case when excluded.change_id is not null then jsonb_build_object('category', m.category, 'dues', m.dues_cents,
+        'change', m.change_id, 'imported', m.imported, 'earlier', m.earlier) end
+    returning id, change_id is not null and earlier is null and email is not null as "isNewAddress"`.execute(
+    tx,
+  );
+  await storePayments(tx, rows, changeId, ctx.now());
   const added = stored.rows.flatMap(({ id, isNewAddress }) => (isNewAddress ? { id, before: null } : []));
   await recordAddresses(tx, added, { at: ctx.now(), data: ctx.data });
 }
@@ -264,30 +286,62 @@ export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null>
   });
 }
 
-/** A payment that an undo brings back is not announced. */
-const announcedAfterUndo = sql`case when paid = (earlier ->> 'paid')::boolean then announced when not paid then 'paid'
-  when ${wasPaidSilently} then 'member' else announced end`;
+/** After an undo. A payment that it brings back is not announced. */
+async function storeStandings(tx: Tx, rows: readonly Membership[]): Promise<void> {
+  await sql`update register.membership as m set paid = given.paid, part_paid_cents = "partPaidCents", paid_on = "paidOn",
+      payment_method = "paymentMethod", payment_reference = "paymentReference",
+      announced = case when m.paid = given.paid then announced when given.paid then 'paid'
+        when ${wasPaidSilently} then 'member' else announced end
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, paid boolean, "partPaidCents" bigint, "paidOn" date,
+      "paymentMethod" text, "paymentReference" text)
+    where m.id = given.id`.execute(tx);
+}
 
-/** Answers the rows put back: those that were changed again since are left as they are. The caller must undo a refusal's writes. */
+/** Up to release 0.9, a change kept the earlier totals on the membership. Its undo states them again. */
+async function revertTotals(tx: Tx, ctx: Pick<Ctx, 'territory' | 'now'>, changeId: string): Promise<void> {
+  const { rows } = await sql<
+    Statement & { id: string }
+  >`select id, (earlier ->> 'dues')::bigint as "duesCents",
+      (earlier ->> 'paid')::boolean as paid, (earlier ->> 'part')::bigint as "partPaidCents", earlier ->> 'paidOn' as "paidOn",
+      earlier ->> 'method' as "paymentMethod", earlier ->> 'reference' as "paymentReference"
+    from register.membership where ${owned(ctx)} and change_id = ${changeId} and deleted_at is null
+      and earlier ->> 'paid' is not null`.execute(tx);
+  if (rows.length === 0) return;
+  const said = new Map(rows.map((row) => [row.id, row]));
+  const held = await membershipsById({ db: tx, territory: ctx.territory }, [...said.keys()]);
+  const own = held.map((row) => {
+    const payments = row.passedOn ?? row.payments.filter((one) => one.membershipId === row.id);
+    return withStatement(withStanding({ ...row, payments }), said.get(row.id) ?? {});
+  });
+  await storePayments(tx, own, null, ctx.now());
+}
+
+/**
+ * Answers the rows put back. Those that were changed again since only lose the payments that this change recorded. The caller must
+ * undo a refusal's writes.
+ */
 export async function revertMemberships(
   tx: Tx,
-  ctx: Pick<Ctx, 'territory' | 'data'>,
+  ctx: Pick<Ctx, 'territory' | 'data' | 'now'>,
   changeId: string,
 ): Promise<Result<ReadonlySet<string>, 'ALREADY_MEMBER'>> {
-  const changed = sql`${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`;
+  if (!isId(changeId)) return ok(new Set());
+  const changed = sql`${owned(ctx)} and change_id = ${changeId}`;
   const known = await sql<{ id: string }>`select id from register.membership where ${changed}`.execute(tx);
-  if (known.rows.length === 0) return ok(new Set());
+  const reverted = new Set([
+    ...known.rows.map((row) => row.id),
+    ...(await revertPayments(tx, ctx, changeId)),
+  ]);
+  if (reverted.size === 0) return ok(reverted);
   const all = await readMemberships({ db: tx, territory: ctx.territory });
   await forgetChoices(tx, changeId);
   await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
   if (ctx.territory) await undoRefusalsOfList(tx, ctx, ctx.territory.id, changeId);
+  await revertTotals(tx, ctx, changeId);
   const { rows } = await sql<{
     id: string;
   }>`update register.membership as m set category = earlier ->> 'category',
-      dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
-      paid_on = (earlier ->> 'paidOn')::date, payment_method = earlier ->> 'method', payment_reference = earlier ->> 'reference',
-      part_paid_cents = (earlier ->> 'part')::bigint,
-      imported = nullif(earlier -> 'imported', 'null'), announced = ${announcedAfterUndo},
+      dues_cents = (earlier ->> 'dues')::bigint, deleted_at = null, imported = nullif(earlier -> 'imported', 'null'),
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
     tx,
   );
@@ -295,6 +349,10 @@ export async function revertMemberships(
   const restored = new Set(rows.map((row) => row.id));
   for (const row of all) restored.delete(row.id);
   const after = await readMemberships({ db: tx, territory: ctx.territory });
+  await storeStandings(
+    tx,
+    after.filter((row) => reverted.has(row.id)),
+  );
   const index = new MemberIndex(after);
   const isTwice = after.some(
     (row) =>
@@ -303,7 +361,7 @@ export async function revertMemberships(
         .find(row)
         .some((other) => other.year === row.year && !restored.has(other.id) && other.id > changeId),
   );
-  return isTwice ? refuse('ALREADY_MEMBER') : ok(new Set(known.rows.map((row) => row.id)));
+  return isTwice ? refuse('ALREADY_MEMBER') : ok(reverted);
 }
 
 export function setPublicYear(ctx: Ctx, year: number | null, once: string): Done<null> {
@@ -350,16 +408,11 @@ export async function erasePaymentReferences(
   tx: Tx,
   person: Pick<ErasedPerson, 'addresses' | 'terms' | 'namesakes'>,
 ): Promise<void> {
-  const text = sql`concat_ws(' ', payment_reference, jsonb_path_query_array(earlier, 'strict $.**.reference', silent => true))`;
   const terms = person.terms.filter((term) => /[ @]/.test(term)).flatMap(nameOrders);
   const isNamesakes = sql`m.email = any(${person.namesakes}::text[]) or m.actor_id in (${namesakeProfiles(person)})`;
-  const storedReference = String.raw`"reference": "(\\.|[^"\\])*"`;
-  await sql`update register.membership as m
-    set payment_reference = case when payment_reference is not null
-        and exists (select from register.dues_receipt where membership_id = m.id) then ${erasedReference} end,
-      earlier = regexp_replace(earlier::text, ${storedReference}, '"reference": null', 'g')::jsonb
-    where (payment_reference <> ${erasedReference} or earlier::text ~ ${storedReference})
-      and (num_nonnulls(actor_id, organisation, name, email) = 0 or ${mentionsPerson(text, { ...person, terms }, isNamesakes)})`.execute(
+  await eraseReferences(
     tx,
+    (text) => sql`(num_nonnulls(m.actor_id, m.organisation, m.name, m.email) = 0
+      or ${mentionsPerson(text, { ...person, terms }, isNamesakes)})`,
   );
 }

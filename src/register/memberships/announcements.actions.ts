@@ -31,7 +31,7 @@ import {
   receiptDocument,
   receiptFileName,
 } from './receipt.rules.ts';
-import { amountPaid, type Membership } from './rules.ts';
+import type { Membership } from './rules.ts';
 
 /** The receipt of a paid membership, issued if it has none. The caller holds the memberships' lock. */
 export async function issueReceipt(
@@ -41,7 +41,10 @@ export async function issueReceipt(
   at: Date,
 ): Promise<Receipt | null> {
   if (!earnsReceipt(membership)) return null;
-  const earlier = await readReceipts(tx, [membership.id]);
+  // After a merge, it also covers the payments of a duplicate.
+  const ids = [...new Set([membership.id, ...membership.payments.map((one) => one.membershipId)])];
+  const earlier = await readReceipts(tx, ids);
+  const replaces = ids.flatMap((id) => earlier.findLast((one) => one.membershipId === id)?.number ?? []);
   const current = currentReceipt(membership, earlier);
   if (current) return current;
   const territoryId = company.territory.id;
@@ -49,11 +52,9 @@ export async function issueReceipt(
     select greatest(max(number), ${lastLostNumber(receiptSeries, territoryId)}) + 1 as number
     from register.dues_receipt where territory_id = ${territoryId}`.execute(tx);
   const { number } = present(rows[0], 'an aggregate gives a row');
-  const document = JSON.stringify(
-    receiptDocument(company, membership, { number, replaces: earlier.at(-1)?.number, at }),
-  );
+  const document = JSON.stringify(receiptDocument(company, membership, { number, replaces, at }));
   await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at, payment)
-    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${amountPaid(membership)},
+    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${membership.receivedCents},
       ${document}, ${at}, ${JSON.stringify(printedPayment(membership))}::jsonb)`.execute(tx);
   return currentReceipt(membership, await readReceipts(tx, [membership.id]));
 }

@@ -26,6 +26,7 @@ import { ifNews, toMembers, toPayers } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { type Price, priceOf, priceText, renewalPrice } from './offer.rules.ts';
 import { noPayment, type Payment } from './payment.rules.ts';
+import { markedPaid } from './payments/changes.rules.ts';
 import { additions, type Member, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
@@ -34,7 +35,7 @@ const changes = {
   markPaid: (rows, payment) =>
     withoutDuplicates(rows)
       .filter((row) => !row.paid)
-      .map((row) => ({ ...row, ...payment, paid: true })),
+      .map((row) => markedPaid(row, payment)),
   delete: (rows) => rows.map((row) => ({ ...row, deleted: true })),
 } satisfies Record<string, (rows: readonly Membership[], payment: Payment) => ReturnType<Plan>>;
 

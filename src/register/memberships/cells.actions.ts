@@ -1,5 +1,6 @@
 // Writes memberships from the table's cells, in the table's transaction.
 
+import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -9,12 +10,20 @@ import type { ChangedCell } from '../fields/change.rules.ts';
 import { type FieldEdit, storedActors } from '../fields/queries.ts';
 import { keepImportedTerms, lockMemberships, storeMemberships } from './actions.ts';
 import { membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
-import { noPayment } from './payment.rules.ts';
+import { memberRefusals } from './messages.ts';
+import { countedPayments, withStanding } from './payments/balance.rules.ts';
+import { isPartTooLarge, markedPaidAgain, markedUnpaid, withDues } from './payments/changes.rules.ts';
 import { readDeletedMemberships, readMemberships } from './queries.ts';
-import { MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
+import { MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
 type Writer = Reader &
-  Pick<Ctx, 'data'> & { readonly db: Tx; readonly at: Date; readonly isSilent?: boolean; now(): Date };
+  Pick<Ctx, 'data'> & {
+    readonly db: Tx;
+    readonly at: Date;
+    readonly isSilent?: boolean;
+    readonly isUndo?: boolean;
+    now(): Date;
+  };
 
 /** A year's memberships by the id of their row in the table: their own, and for an organisation's first one that counts, the organisation's. */
 function byRow(all: readonly Membership[], year: number): Map<string, Membership> {
@@ -31,47 +40,64 @@ async function namesOf(ctx: Reader, edits: readonly FieldEdit[]): Promise<Map<st
   return new Map(actors.map((actor) => [actor.id, String(actor.values['name'])]));
 }
 
-/** The edits that would make a member of an organisation whose name has a membership already, outside the directory. */
-export async function secondMemberships<Edit extends FieldEdit>(
+/** Refuses dues below a part payment, and a member whose name has a membership already, outside the directory. */
+export async function membershipFaults<Edit extends FieldEdit>(
   writer: Writer,
   edits: readonly Edit[],
-): Promise<Edit[]> {
+): Promise<[Edit, Said][]> {
   const own = edits.filter(({ key }) => membershipKeyYear(key) !== null);
   if (own.length === 0) return [];
   await lockMemberships(writer.db, writer);
   const [all, names] = [await readMemberships(writer), await namesOf(writer, own)];
   const index = new MemberIndex(all);
-  return own.filter(({ actorId, key }) => {
+  const years = [...new Set(own.flatMap(({ key }) => membershipKeyYear(key) ?? []))];
+  const held = new Map(years.map((year) => [membershipKeys(year).dues, byRow(all, year)]));
+  return own.flatMap((edit): [Edit, Said][] => {
+    const { actorId, key, value } = edit;
+    const row = held.get(key)?.get(actorId);
+    if (row && !row.paid && isPartTooLarge(row, withDues(row, centsIn(value))))
+      return [[edit, memberRefusals.PART_TOO_LARGE]];
     const organisation = names.get(actorId) ?? null;
     const known = index.find({ actorId, organisation, name: null, email: null });
-    const ofYear = known.filter((row) => row.year === membershipKeyYear(key));
-    return ofYear.length > 0 && ofYear.every((row) => row.actorId !== actorId);
+    const ofYear = known.filter((one) => one.year === membershipKeyYear(key));
+    const isSecond = ofYear.length > 0 && ofYear.every((one) => one.actorId !== actorId);
+    return isSecond ? [[edit, memberRefusals.ALREADY_MEMBER]] : [];
   });
 }
 
-/** The terms after these cells of one row; undefined when it is no member. */
-function termsAfter(
-  year: number,
-  before: Terms | undefined,
+function centsIn(value: CellValue | undefined): bigint | null {
+  return value === null || value === undefined ? null : BigInt(value.toString());
+}
+
+/** The membership after these cells of its row; undefined when it is no member. `before` is undefined for a new or deleted one. */
+function rowAfter(
+  row: Membership,
+  before: Membership | undefined,
   cells: readonly ChangedCell[],
-): Terms | undefined {
-  const keys = membershipKeys(year);
+  isUndo: boolean,
+): Membership | undefined {
+  const keys = membershipKeys(row.year);
   const values = {
-    ...membershipCells(year, before),
+    ...membershipCells(row.year, before),
     ...Object.fromEntries(cells.map((one) => [one.key, one.value])),
   };
-  const text = (key: string): string | null => values[key]?.toString() ?? null;
-  const dues = text(keys.dues);
-  const terms = {
-    category: text(keys.category),
-    duesCents: dues === null ? null : BigInt(dues),
-    paid: text(keys.paid) === 'yes',
-  };
+  // A payment cell that only followed another cell records and removes nothing when it is undone.
+  const tick = cells.find(({ key, isImplied }) => key === keys.paid && !isImplied);
+  const isUnticked = tick ? tick.value !== 'yes' : !before && !isUndo;
+  // Undoing a tick only removes the payment that a tick recorded.
+  const removes = isUnticked && (!isUndo || countedPayments(row).some((one) => one.isBalance));
+  const terms = withDues(
+    { ...(removes ? markedUnpaid(row) : row), category: values[keys.category]?.toString() ?? null },
+    centsIn(values[keys.dues]),
+  );
+  const after = tick?.value === 'yes' ? markedPaidAgain(terms) : terms;
   const removal = cells.find(({ key, value }) => key === keys.member && value === null);
   // Undoing the cell that created a membership leaves it if something else was entered since.
-  const isKept = removal?.isImplied && (terms.category !== null || terms.duesCents !== null || terms.paid);
+  const isKept =
+    removal?.isImplied &&
+    (after.category !== null || after.duesCents !== null || countedPayments(after).length > 0);
   if (removal && !isKept) return undefined;
-  return before || cells.some(({ value }) => value !== null) ? terms : undefined;
+  return before || cells.some(({ value }) => value !== null) ? after : undefined;
 }
 
 /**
@@ -88,7 +114,7 @@ export async function writeMembershipCells(
   const [all, names] = [await readMemberships(writer), await namesOf(writer, cells)];
   const [index, held] = [new MemberIndex(all), byRow(all, year)];
   const deleted = byRow(await readDeletedMemberships(writer, year), year);
-  const added = (id: string): Omit<Membership, keyof Terms> | undefined => {
+  const added = (id: string): Membership | undefined => {
     const member = deleted.get(id) ?? {
       actorId: id,
       organisation: names.get(id) ?? null,
@@ -100,26 +126,28 @@ export async function writeMembershipCells(
     if (known.some((row) => row.year === year)) return undefined;
     const { holder = newId(at), name = null, email = null } = known[0] ?? {};
     return (
-      deleted.get(id) ?? {
+      deleted.get(id) ??
+      withStanding({
         ...member,
-        ...noPayment,
-        partPaidCents: null,
+        category: null,
+        duesCents: null,
+        payments: [],
         id: newId(at),
         slug: null,
         year,
         holder,
         name,
         email,
-      }
+      })
     );
   };
   const rows: (Membership & { deleted?: true })[] = [];
   const changed: ChangedCell[] = [];
   for (const [actorId, own] of Map.groupBy(cells, (one) => one.actorId)) {
     const before = held.get(actorId);
-    const after = termsAfter(year, before, own);
     const row = before ?? added(actorId);
-    if (after && row) rows.push({ ...row, ...after });
+    const after = row && rowAfter(row, before, own, writer.isUndo ?? false);
+    if (after) rows.push(after);
     else if (before) rows.push({ ...before, deleted: true });
     else continue;
     const was: Record<string, CellValue> = membershipCells(year, before);

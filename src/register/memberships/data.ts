@@ -38,6 +38,28 @@ export const membershipsData: DataDeclaration = {
       addressFrom: { kind: 'member', territory: 'territory_id', where: 'deleted_at is null' },
       address: { email: 'email', name: 'name' },
     },
+    'register.dues_payment': {
+      page: "'/territoire/adherents/' || membership_id",
+      plain: 'change_id',
+      text: 'method',
+      erasedText: 'reference imported earlier',
+      people: {
+        membership_id: {
+          kind: 'contact',
+          erase: 'action',
+          exported: 'rows',
+          through: [membershipAddresses, 'id', 'email'],
+        },
+      },
+      download: {
+        file: 'paiements-cotisations.csv',
+        about: { fr: 'chaque paiement de cotisation', en: 'each payment of dues' },
+        columns: 'membership_id cents paid_on method reference',
+        territory:
+          '(select territory_id from register.membership where id = membership_id and deleted_at is null)',
+        where: 'not is_removed',
+      },
+    },
     'register.membership_display': {},
   },
   erase: erasePaymentReferences,

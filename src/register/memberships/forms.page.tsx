@@ -1,13 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { isId } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { isTeam } from '../contacts/forms.page.tsx';
+import type { Screen } from '#kit/http/visit.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
@@ -18,7 +16,8 @@ import { askedYear, yearPath } from './list.page.tsx';
 import { mailedByMembership } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { hasAmountDue } from './payment-request.rules.ts';
-import { findMembership, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { askedMembership, Payments } from './payments/page.tsx';
+import { membershipYears, publicYear, readMemberships } from './queries.ts';
 import { duesDownload } from './receipt.page.ts';
 import { readReceipts } from './receipt.queries.ts';
 import { currentReceipt, earnsReceipt } from './receipt.rules.ts';
@@ -29,11 +28,6 @@ export const refusals = {
   ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID,
   ACTOR_AMBIGUOUS: linkFaultWords.OTHER_AMBIGUOUS,
 };
-
-async function askedMembership(visit: Visit): Promise<Membership> {
-  const id = visit.params['id'] ?? '';
-  return found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null);
-}
 
 const receiptForm: DeclaredForm<Membership> = fieldForm({
   load: askedMembership,
@@ -66,22 +60,25 @@ export const membershipForm: ActScreens = fieldScreens({
       saved: row,
       button: w.save,
       after: row && (
-        <div class="row">
-          {hasAmountDue(row) && (
-            <a href={visit.href(`${membersPath}/${row.id}/recu?document=appel`)} download>
-              {w.request}
+        <>
+          <Payments visit={visit} row={row} />
+          <div class="row">
+            {hasAmountDue(row) && (
+              <a href={visit.href(`${membersPath}/${row.id}/recu?document=appel`)} download>
+                {w.request}
+              </a>
+            )}
+            {!receipt && row.slug && earnsReceipt(row) && <receiptForm.Form visit={visit} thing={row} />}
+            {receipt && (
+              <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
+                {w.receipt}
+              </a>
+            )}
+            <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
+              {w.delete}
             </a>
-          )}
-          {!receipt && row.slug && earnsReceipt(row) && <receiptForm.Form visit={visit} thing={row} />}
-          {receipt && (
-            <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
-              {w.receipt}
-            </a>
-          )}
-          <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
-            {w.delete}
-          </a>
-        </div>
+          </div>
+        </>
       ),
     };
   },

@@ -60,16 +60,6 @@ export function paymentReader({ rows, ask }: ImportFile): (year: RowYear) => Pay
   };
 }
 
-/** Dues in instalments are paid on the day of the last one. */
-export function joinedPayments(all: readonly Payment[]): Payment {
-  const values = (key: keyof Payment): string[] => [...new Set(all.flatMap((one) => one[key] ?? []))];
-  return {
-    paidOn: values('paidOn').sort().at(-1) ?? null,
-    paymentMethod: shortText(values('paymentMethod').join(', ')),
-    paymentReference: shortText(values('paymentReference').join(', ')),
-  };
-}
-
 export function paymentText({ paidOn, paymentMethod, paymentReference }: Payment, lang: Lang): string {
   return [paidOn && formatPartialDate(paidOn, lang), paymentMethod, paymentReference]
     .filter(Boolean)

@@ -4,7 +4,7 @@ import { type Cents, formatAmount } from '#kit/base/money.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import type { RowTerms } from './import-terms.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
-import { amountPaid, type Balance } from './rules.ts';
+import type { Balance } from './rules.ts';
 
 const partPaid = {
   name: 'part-paid',
@@ -23,7 +23,7 @@ export function withPartPayment<Entry extends RowTerms>(
   who: string,
   ask: Ask,
   lang: Lang,
-): Entry & Pick<Balance, 'partPaidCents'> {
+): Entry & Partial<Pick<Balance, 'partPaidCents'>> {
   if (!entry.isPartPaid) return entry;
   const amounts = [entry.receivedCents, entry.duesCents].map((one) =>
     one === null ? '?' : formatAmount(one, lang),
@@ -54,7 +54,7 @@ export class ReceivedTotals {
 
   /** Adds a membership, as the file gives it and as it will be recorded. Answers the remarks for its row. */
   add(entry: RowTerms & { readonly line: number }, recorded: Balance): string[] {
-    const counted = amountPaid(recorded) ?? 0n;
+    const counted = recorded.receivedCents ?? 0n;
     const received = entry.receivedCents ?? counted;
     this.#received += received;
     this.#counted += counted;

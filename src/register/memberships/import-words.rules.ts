@@ -179,6 +179,28 @@ export const questions = {
     fr: `enregistré : ${recorded} ; fichier : ${given}`,
     en: `recorded: ${recorded}; file: ${given}`,
   }),
+  isKnown: {
+    fr: 'Un paiement de ce montant est déjà enregistré. Est-ce le même ?',
+    en: 'A payment of this amount is already recorded. Is it the same one?',
+  },
+  known: { fr: 'C’est le même paiement : ne rien changer', en: 'It is the same payment: change nothing' },
+  isInstalment: {
+    fr: 'Ce montant n’est pas celui qui reste à payer. Comment l’enregistrer ?',
+    en: 'This amount is not what is left to pay. How should it be recorded?',
+  },
+  another: {
+    fr: 'C’est un nouveau versement : la cotisation ne change pas',
+    en: 'It is a new instalment: the dues do not change',
+  },
+  wholeDues: {
+    fr: 'C’est toute la cotisation : elle prend ce montant et elle est payée',
+    en: 'It is the whole of the dues: they take this amount and are paid',
+  },
+  isTotal: {
+    fr: 'Ce montant payé comprend-il les paiements déjà enregistrés ?',
+    en: 'Does this amount paid include the payments already recorded?',
+  },
+  total: { fr: 'C’est le total reçu à ce jour', en: 'It is the total received so far' },
   instalment: {
     fr: 'C’est un nouveau versement : additionner les montants',
     en: 'It is a new instalment: add the amounts up',

@@ -11,7 +11,8 @@ import { duesGains } from './import-totals.rules.ts';
 import { remarks } from './import-words.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { listOf } from './list.page.tsx';
-import { noPayment } from './payment.rules.ts';
+import { withStanding } from './payments/balance.rules.ts';
+import { markedPaid, withStatement } from './payments/changes.rules.ts';
 import type { Membership } from './rules.ts';
 
 type Answers = Record<string, string>;
@@ -282,8 +283,7 @@ test('a program gets what earlier releases gave, without a question', async () =
 });
 
 const terms = { category: null, duesCents: 5000n, paid: true };
-const lea: Membership = {
-  ...noPayment,
+const member = {
   ...terms,
   id: 'a',
   holder: 'h',
@@ -295,6 +295,12 @@ const lea: Membership = {
   email: 'lea@aubrac.example',
 };
 
+/** Léa's membership, or another, with the payment that its terms imply. */
+function recorded(changes: Partial<Membership> = {}): Membership {
+  const row = { ...member, ...changes };
+  return withStatement(withStanding({ ...row, payments: [] }), row);
+}
+
 test('a file updates a membership, but not what was typed since the same file', async () => {
   const file = (cells: string): string => `Nom;Email;Montant;Statut\n${cells}`;
   const outcome = async (
@@ -303,7 +309,7 @@ test('a file updates a membership, but not what was typed since the same file', 
     history: Partial<Recorded>,
     answers = {},
   ): Promise<string> => {
-    const result = await tried(file(cells), answers, { all: [{ ...lea, ...held }], ...history });
+    const result = await tried(file(cells), answers, { all: [recorded(held)], ...history });
     return result.open.join() || written(result);
   };
   const imported = { imported: new Map([['a', terms]]) };
@@ -315,7 +321,7 @@ test('a file updates a membership, but not what was typed since the same file', 
       { paid: false, duesCents: 7000n },
       { imported: new Map([['a', { ...terms, duesCents: 1n, paid: false }]]) },
     ),
-    'differs',
+    'instalment',
   );
   assert.equal(await outcome('Léa Aubrac;;30;Payé', {}, imported), 'amount-differs');
   assert.equal(
@@ -328,12 +334,12 @@ test('a file updates a membership, but not what was typed since the same file', 
   );
   assert.equal(await outcome('Léa Aubrac;lea@autre.example;50;Payé', {}, imported), 'person');
   assert.equal(await outcome('Léa Aubrac;lea@autre.example;50;Payé', {}, imported, { person: 'a' }), '');
-  assert.equal(await outcome('Léa Aubrac;;50;Payé', { year: 2025 }, { deleted: [lea] }), 'add-again');
+  assert.equal(await outcome('Léa Aubrac;;50;Payé', { year: 2025 }, { deleted: [recorded()] }), 'add-again');
 });
 
 test('importing the list’s own export changes nothing, in either language and format', async () => {
   const among = <Value>(...values: Value[]): fc.Arbitrary<Value> => fc.constantFrom(...values);
-  const member = fc.record({
+  const anyMember = fc.record({
     organisation: among(null, null, 'Kerlum', 'ACME Robotics', 'Total', '=1+1', 'Oui', '3D, SA'),
     name: among(
       null,
@@ -351,11 +357,11 @@ test('importing the list’s own export changes nothing, in either language and 
     paid: fc.boolean(),
   });
   const property = fc.asyncProperty(
-    fc.array(member, { minLength: 1, maxLength: 6 }),
+    fc.array(anyMember, { minLength: 1, maxLength: 6 }),
     among('fr', 'en'),
     among('csv' as const, 'xlsx' as const),
     async (members, lang, format) => {
-      const all = members.map((one, at) => ({ ...lea, ...one, year: 2025, id: `${at}`, holder: `h${at}` }));
+      const all = members.map((one, at) => recorded({ ...one, year: 2025, id: `${at}`, holder: `h${at}` }));
       const visit = { lang, url: new URL('http://localhost/'), ctx: { now: () => new Date(0) } } as never;
       const bytes = new Uint8Array(await (await exportList(visit, listOf(visit, all), format)).arrayBuffer());
       const { open, items } = await tried(bytes, {}, { all });
@@ -368,7 +374,7 @@ test('importing the list’s own export changes nothing, in either language and 
 test('dues follow the currency, the year and the running total that the file states', async () => {
   const francs = await tried(caseBytes('amounts/dues-in-cfp-francs.csv'));
   assert.equal(written(francs), 'Aito Solaire 2026 209.5 paid; Rava Drones 2026 100.56 unpaid');
-  const paid = francs.items.map((one) => ({ ...one, paid: true }));
+  const paid = francs.items.map((one) => markedPaid(one));
   assert.deepEqual(duesGains(francs.items, paid), [{ year: 2026, cents: 10_056n }]);
   const file = (heading: string, cell: string): string => `Entreprise;${heading};Payé\nAito;${cell};oui`;
   assert.equal(written(await tried(file('Cotisation', '25 000 FCFP'))), 'Aito 2026 209.5 paid');
@@ -398,7 +404,9 @@ test('a payment keeps its day, its method and its reference', async () => {
   assert.equal(await details(english), 'payment-day-order');
   assert.equal(await details(english, { 'payment-day-order': 'month-first' }), '2026-03-04,,A7');
   const { items } = await tried(french);
-  const held = (paidOn: string | null) => ({ all: items.map((one) => ({ ...one, id: 'a', paidOn })) });
+  const held = (paidOn: string | null) => ({
+    all: items.map((one) => recorded({ ...one, id: 'a', paidOn })),
+  });
   assert.equal(await details(french, {}, held('2026-04-03')), '');
   assert.equal(await details(french, {}, held(null)), '2026-04-03,Chèque,0012');
   assert.equal(await details(french, {}, held('2026-04-05')), 'payment-differs');

@@ -10,12 +10,26 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { type FindActor, type FoundMember, memberReader } from './import-members.rules.ts';
-import { joinedPayments, paymentReader, paymentText } from './import-payment.rules.ts';
+import { paymentReader, paymentText } from './import-payment.rules.ts';
 import { ReceivedTotals, withPartPayment } from './import-received.rules.ts';
 import { type RowTerms, termsReader } from './import-terms.rules.ts';
 import { questions, remarks, termsText } from './import-words.rules.ts';
 import { type RowYear, yearReader } from './import-years.rules.ts';
-import { noPayment, type Payment, paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
+import { joinedPayments, type Payment, paymentNews } from './payment.rules.ts';
+import { countedPayments, withStanding } from './payments/balance.rules.ts';
+import { markedUnpaid, withCorrected, withDetails, withDues } from './payments/changes.rules.ts';
+import {
+  type Asker,
+  areInstalments,
+  areKnown,
+  compared,
+  type FilePayment,
+  markedPaidByFile,
+  optionsOf,
+  withImported,
+  withImportedTotal,
+  withInstalments,
+} from './payments/import.rules.ts';
 import { type ImportHistory, MemberIndex, type Membership, type Terms } from './rules.ts';
 
 /** A membership to write, with what the file said of it. The id and holder of a new one start with `newPrefix`. */
@@ -38,6 +52,8 @@ interface Entry extends RowTerms {
   readonly member: FoundMember;
   readonly payment: Payment;
   readonly partPaidCents?: Membership['partPaidCents'];
+  /** Of several rows that were added up. */
+  readonly instalments?: readonly FilePayment[];
 }
 
 /** The rows of the file about one membership. */
@@ -63,22 +79,16 @@ function nameOf({ organisation, name }: Pick<Membership, 'organisation' | 'name'
 }
 
 function newMembership(member: FoundMember, year: number, id: string, holder = `${id}-holder`): Membership {
-  return {
+  return withStanding({
     ...member,
-    ...noPayment,
     year,
     id,
     holder,
     slug: null,
     category: null,
     duesCents: null,
-    paid: false,
-    partPaidCents: null,
-  };
-}
-
-function optionsOf(labels: Readonly<Record<string, Said | false>>): ImportQuestion['options'] {
-  return Object.entries(labels).flatMap(([value, label]) => (label ? [{ value, label }] : []));
+    payments: [],
+  });
 }
 
 function sumOf(entries: readonly Entry[]): bigint | null {
@@ -95,6 +105,14 @@ function rowsText(entries: readonly Entry[], lang: Lang): string {
         `${word} ${line}${duesCents === null ? '' : `, ${formatAmount(duesCents, lang)}`}`,
     )
     .join(' / ');
+}
+
+/** The payments that these rows report: those that have an amount, unless they say that it is unpaid. */
+function paymentsOf(entries: readonly Entry[]): FilePayment[] {
+  return entries.flatMap(({ instalments, payment, duesCents, receivedCents, isPartPaid, paid }) => {
+    const cents = isPartPaid ? receivedCents : paid !== false && duesCents;
+    return instalments ?? (cents ? { ...payment, cents } : []);
+  });
 }
 
 /** Rows that each give a part of what is due repeat the dues, and only their payments add up. */
@@ -135,14 +153,18 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
     options,
     released: 'first',
   };
+  const instalments = paymentsOf(all);
+  const isListed = instalments.length === all.length && areInstalments(group.row, instalments);
   const answer =
     others.length === 0 || (isSame && !first.duesCents)
       ? 'first'
-      : plan.askAbout(group, question, rowsText(all, plan.lang));
+      : isListed
+        ? 'sum'
+        : plan.askAbout(group, question, rowsText(all, plan.lang));
   if (answer === 'apart') return all;
   if (answer === 'sum') {
     plan.note(group, others, 'merged', personWords.sameAsRow(first.line));
-    return [{ ...addedUp(first, all), payment: joinedPayments(all.map((one) => one.payment)) }];
+    return [{ ...addedUp(first, all), payment: joinedPayments(all.map((one) => one.payment)), instalments }];
   }
   const kept = answer === 'last' ? (others.at(-1) ?? first) : first;
   plan.note(
@@ -218,10 +240,10 @@ function settled(group: Group, plan: Planning): Entry[] {
 const termNames = ['category', 'duesCents', 'paid'] as const;
 
 /** What a recorded membership becomes. A value that the last file gave too is no news, so what was typed since stays. */
-function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms, said: Terms] {
+function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms | 'add', said: Terms] {
   const held = group.row;
   const last = plan.imported.get(held.id);
-  const paid = entry.paid ?? (held.paid || entry.askPaid());
+  const paid = entry.paid === true;
   const said = {
     category: entry.category ?? last?.category ?? null,
     duesCents: entry.duesCents ?? last?.duesCents ?? null,
@@ -230,27 +252,24 @@ function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms
   const news = termNames.filter(
     (name) => said[name] !== null && said[name] !== held[name] && said[name] !== last?.[name],
   );
-  const terms: Terms = { ...held, ...Object.fromEntries(news.map((name) => [name, said[name]])) };
+  const terms: Membership = { ...held, ...Object.fromEntries(news.map((name) => [name, said[name]])) };
   const isTyped = (name: keyof Terms): boolean => last !== undefined && held[name] !== last[name];
   const isPaidSince = !held.paid && terms.paid;
   if (!news.some((name) => held[name] !== null && (isTyped(name) || !isPaidSince))) return [terms, said];
-  const sum =
-    held.paid && paid && news.includes('duesCents') && held.duesCents !== null
-      ? held.duesCents + (said.duesCents ?? 0n)
-      : null;
+  const mayAdd = held.paid && paid && news.includes('duesCents') && held.duesCents !== null;
   const question = {
-    name: sum === null ? 'differs' : 'amount-differs',
+    name: mayAdd ? 'amount-differs' : 'differs',
     label: questions.differs,
     options: optionsOf({
       keep: personWords.keepRecorded,
       update: personWords.takeFile,
-      add: sum !== null && questions.instalment,
+      add: mayAdd && questions.instalment,
     }),
     released: isPaidSince ? 'update' : 'keep',
   };
   const facts = questions.difference(termsText(held, plan.lang), termsText(terms, plan.lang))[plan.lang];
   const answer = plan.askAbout(group, question, facts);
-  return [answer === 'add' ? { ...terms, duesCents: sum } : answer === 'update' ? terms : held, said];
+  return [answer === 'add' ? answer : answer === 'update' ? terms : held, said];
 }
 
 function describe(row: Membership, lang: Lang): string {
@@ -268,7 +287,9 @@ function planCancelled(group: Group, plan: Planning): ImportedMembership | null 
   const question = { name: 'cancelled', label: questions.cancelled, options, released: 'keep' };
   const isNews = isRecorded && row.paid && plan.imported.get(row.id)?.paid !== false;
   if (isNews && plan.askAbout(group, question, rowsText(entries, plan.lang)) === 'unpaid') {
-    const unpaid = { ...row, ...noPayment, paid: false };
+    const amounts = entries.flatMap(({ duesCents }) => (duesCents ? [duesCents, -duesCents] : []));
+    const refunded = countedPayments(row).findLast(({ cents }) => cents !== null && amounts.includes(cents));
+    const unpaid = markedUnpaid(refunded ? withCorrected(row, refunded, { isRemoved: true }) : row);
     plan.note(group, entries, 'updated', describe(unpaid, plan.lang));
     return { ...unpaid, imported: { category: row.category, duesCents: row.duesCents, paid: false } };
   }
@@ -276,37 +297,83 @@ function planCancelled(group: Group, plan: Planning): ImportedMembership | null 
   return null;
 }
 
-/** The file fills the blanks of a recorded payment. What it contradicts is asked about, unless its amount already was. */
-function updatedPayment(group: Group, entry: Entry, terms: Terms, plan: Planning): Payment {
+function askerOf(group: Group, plan: Planning): Asker {
+  return { lang: plan.lang, ask: (question, facts) => plan.askAbout(group, question, facts) };
+}
+
+/** Paid dues grow by a further instalment. */
+function withAdded(held: Membership, entry: Entry): Membership {
+  const dues = (held.duesCents ?? 0n) + (entry.duesCents ?? 0n);
+  const row = { ...withImported(held, paymentsOf([entry])), category: held.category ?? entry.category };
+  return withDues(row, dues);
+}
+
+/** The file fills the blanks of paid dues. What it contradicts is asked about, unless its amount already was. */
+function withFileDetails(group: Group, entry: Entry, row: Membership, plan: Planning): Membership {
   const held = group.row;
-  const news = entry.paid === false ? [] : paymentNews(entry.payment, held);
-  const updated = paymentOf({
-    ...held,
-    ...terms,
-    ...Object.fromEntries(news.map((key) => [key, entry.payment[key]])),
+  const news = entry.paid === false ? [] : paymentNews(entry.payment, row);
+  const updated = withDetails(row, Object.fromEntries(news.map((key) => [key, entry.payment[key]])));
+  if (!news.some((key) => row[key]) || row.duesCents !== held.duesCents) return updated;
+  const given = paymentsOf([entry]);
+  if (areKnown(held, given) || (entry.duesCents !== null && entry.duesCents !== held.duesCents)) return row;
+  const options = optionsOf({
+    keep: personWords.keepRecorded,
+    update: personWords.takeFile,
+    add: given.length > 0 && questions.instalment,
   });
-  if (!terms.paid || !news.some((key) => held[key])) return updated;
-  if (terms.duesCents !== held.duesCents)
-    return terms.duesCents === entry.duesCents ? updated : joinedPayments([held, entry.payment]);
-  if (entry.duesCents !== null && entry.duesCents !== held.duesCents) return paymentOf(held);
-  const options = optionsOf({ keep: personWords.keepRecorded, update: personWords.takeFile });
   const question = { name: 'payment-differs', label: questions.differs, options, released: 'keep' };
-  const facts = questions.difference(paymentText(held, plan.lang), paymentText(updated, plan.lang))[
-    plan.lang
-  ];
-  return plan.askAbout(group, question, facts) === 'update' ? updated : paymentOf(held);
+  const facts = questions.difference(paymentText(held, plan.lang), paymentText(updated, plan.lang));
+  const answer = plan.askAbout(group, question, facts[plan.lang]);
+  return answer === 'add' ? withAdded(row, entry) : answer === 'update' ? updated : row;
+}
+
+/** A membership, new or recorded, with these terms and the payments that the file gives. */
+function withTerms(group: Group, entry: Entry, terms: Terms, plan: Planning): Membership {
+  const held = group.row;
+  const [only, ...others] = countedPayments(held);
+  // The file's amount was preferred to that of the one payment which settled the dues.
+  const isReplaced = held.paid && terms.paid && terms.duesCents !== held.duesCents && others.length === 0;
+  const corrected =
+    isReplaced && only && !only.isBalance ? withCorrected(held, only, { cents: terms.duesCents }) : held;
+  const row = withDues(
+    { ...(terms.paid ? corrected : markedUnpaid(held)), category: terms.category },
+    terms.duesCents,
+  );
+  const { instalments = [], partPaidCents: cents, payment } = entry;
+  const { fresh } = compared(row, instalments);
+  const itemised = withImported(row, fresh);
+  const total = terms.paid ? terms.duesCents : cents;
+  if (fresh.length > 0 && itemised.receivedCents === total) return itemised;
+  if (terms.paid && !row.paid) return markedPaidByFile(row, payment, entry.duesCents);
+  if (terms.paid) return withFileDetails(group, entry, row, plan);
+  if (!cents || areKnown(row, instalments)) return row;
+  return withImportedTotal(row, { ...payment, cents }, askerOf(group, plan));
+}
+
+/** The membership after the file, and what the file said of its terms. An instalment leaves those. */
+function updated(group: Group, entry: Entry, plan: Planning): [row: Membership, said: Terms] {
+  const held = group.row;
+  const last = plan.imported.get(held.id);
+  const isPaid = entry.paid ?? (held.paid || entry.askPaid());
+  // The same row as in the last file, whose payment release 0.9 may have removed without a trace.
+  const isRepeat = held.payments.length === 0 && last?.paid && last.duesCents === entry.duesCents;
+  const paid = isPaid && !isRepeat && withInstalments(held, paymentsOf([entry]), askerOf(group, plan));
+  if (paid) {
+    const before = last ?? { category: held.category, duesCents: held.duesCents, paid: held.paid };
+    const said =
+      paid.duesCents === held.duesCents ? before : { ...before, duesCents: paid.duesCents, paid: true };
+    const category = paid === held ? held.category : (held.category ?? entry.category);
+    return [{ ...paid, category }, said];
+  }
+  const [terms, said] = updatedTerms(group, { ...entry, paid: isPaid }, plan);
+  return [terms === 'add' ? withAdded(held, entry) : withTerms(group, entry, terms, plan), said];
 }
 
 function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembership | null {
   const held = group.row;
-  const [terms, imported] = updatedTerms(group, entry, plan);
-  // Part payments only add up, so a smaller one comes from an older file.
-  const isMore = !terms.paid && (entry.partPaidCents ?? 0n) > (held.partPaidCents ?? 0n);
-  const partPaidCents = isMore ? (entry.partPaidCents ?? null) : held.partPaidCents;
-  const row = { ...held, ...terms, ...updatedPayment(group, entry, terms, plan), partPaidCents, imported };
-  const isChanged = [...termNames, ...paymentKeys, 'partPaidCents' as const].some(
-    (name) => row[name] !== held[name],
-  );
+  const [after, imported] = updated(group, entry, plan);
+  const row = { ...after, imported };
+  const isChanged = row.payments !== held.payments || termNames.some((name) => row[name] !== held[name]);
   const last = plan.imported.get(held.id);
   const isKept = termNames.some(
     (name) =>
@@ -440,13 +507,7 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
       duesCents: entry.duesCents,
       paid: entry.paid ?? entry.askPaid(),
     };
-    const row = {
-      ...group.row,
-      ...imported,
-      ...paymentOf({ ...entry.payment, ...imported }),
-      partPaidCents: entry.partPaidCents ?? null,
-      imported,
-    };
+    const row = { ...withTerms(group, entry, imported, plan), imported };
     plan.note(group, [entry], 'added', [describe(row, lang), ...plan.totals.add(entry, row)].join('. '));
     return row;
   };

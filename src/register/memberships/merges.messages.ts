@@ -2,14 +2,14 @@
 export const mergedDuesWords = {
   wouldDrop: {
     fr: (year: number, name: string, price: string) =>
-      `Les deux organisations adhèrent pour ${year}. Après la fusion, l’adhésion impayée de « ${name} »${price} ne sera plus comptée ni réclamée.`,
+      `Les deux organisations adhèrent pour ${year}. Après la fusion, l’adhésion non soldée de « ${name} »${price} ne sera plus comptée ni réclamée. Ses éventuels paiements compteront pour l’autre adhésion.`,
     en: (year: number, name: string, price: string) =>
-      `Both organisations are members for ${year}. After the merge, the unpaid membership of “${name}”${price} will no longer be counted or owed.`,
+      `Both organisations are members for ${year}. After the merge, the unsettled membership of “${name}”${price} will no longer be counted or owed. Any payments made on it will count towards the other one.`,
   },
   dropped: {
     fr: (year: number, price: string) =>
-      `Une adhésion ${year} impayée${price} fait doublon : elle n’est plus comptée ni réclamée. Annuler la fusion la rétablit.`,
+      `Une adhésion ${year} non soldée${price} fait doublon : elle n’est plus comptée ni réclamée. Ses éventuels paiements comptent pour l’autre adhésion. Annuler la fusion la rétablit.`,
     en: (year: number, price: string) =>
-      `An unpaid ${year} membership${price} is a duplicate, and is no longer counted or owed. Undoing the merge restores it.`,
+      `An unsettled ${year} membership${price} is a duplicate, and is no longer counted or owed. Any payments made on it count towards the other one. Undoing the merge restores it.`,
   },
 } as const;

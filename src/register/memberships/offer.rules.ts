@@ -3,7 +3,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
-import { amountDue, amountPaid, type Balance, type Membership, type Terms } from './rules.ts';
+import { amountDue, type Balance, type Membership, type Terms } from './rules.ts';
 
 /** Under /mon-entreprise. */
 export const membershipTab = '/adhesion';
@@ -41,7 +41,7 @@ export function renewalPrice(rates: readonly Rate[], last: Partial<Price> = {}):
 
 /** Of dues that are paid in part. */
 export function balanceText(row: Balance, lang: Lang): string {
-  const [received, due] = [amountPaid(row), amountDue(row)].map((cents) => formatAmount(cents, lang));
+  const [received, due] = [row.receivedCents, amountDue(row)].map((cents) => formatAmount(cents, lang));
   return {
     fr: `déjà reçu\u00a0: ${received}, reste à payer\u00a0: ${due}`,
     en: `received: ${received}, outstanding: ${due}`,

@@ -7,12 +7,14 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipCells, membershipRow, statusKey } from './cells.rules.ts';
 import { memberFields } from './fields.rules.ts';
-import { paymentOf } from './payment.rules.ts';
+import { withStanding } from './payments/balance.rules.ts';
+import { paymentsIn, paymentsOfRow } from './payments/queries.ts';
 import {
   type ImportHistory,
   type Membership,
   type MembershipYear,
   type Terms,
+  withMergedPayments,
   withoutDuplicates,
   yearTotals,
 } from './rules.ts';
@@ -28,7 +30,19 @@ export function readMemberships(ctx: Reader, actorIds?: readonly string[]): Prom
 }
 
 export async function findMembership(ctx: Reader, id: string): Promise<Membership | null> {
-  return (await membershipsWhere(ctx, sql`m.id = ${id}`))[0] ?? null;
+  return (await membershipsById(ctx, [id]))[0] ?? null;
+}
+
+/** Their organisations' other memberships are read too, since a merge may have passed payments on. */
+export async function membershipsById(ctx: Reader, ids: readonly string[]): Promise<Membership[]> {
+  const asked = sql`${ids.filter(isId)}::uuid[]`;
+  const survivors = sql`array(select register.survivor(actor_id) from register.membership where id = any(${asked}) and actor_id is not null)`;
+  const rows = await membershipsWhere(
+    ctx,
+    sql`(m.id = any(${asked}) or m.actor_id = any(${survivors} || array(select id from register.actor where survivor_id = any(${survivors}))))`,
+  );
+  const wanted = new Set(ids.map((id) => id.toLowerCase()));
+  return rows.filter((row) => wanted.has(row.id));
 }
 
 export function readDeletedMemberships(ctx: Reader, year: number): Promise<Membership[]> {
@@ -39,7 +53,7 @@ export function readDeletedMemberships(ctx: Reader, year: number): Promise<Membe
 export async function membershipRows(ctx: Reader, ids: readonly string[]): Promise<StoredActor[]> {
   if (ids.length === 0) return [];
   const those = sql`m.id = any(${ids.filter(isId)}::uuid[])`;
-  const [held, deleted] = [await membershipsWhere(ctx, those), await membershipsWhere(ctx, those, true)];
+  const [held, deleted] = [await membershipsById(ctx, ids), await membershipsWhere(ctx, those, true)];
   return [
     ...held.map(membershipRow),
     ...deleted.map(membershipRow).map((row, at) => ({
@@ -49,22 +63,24 @@ export async function membershipRows(ctx: Reader, ids: readonly string[]): Promi
   ];
 }
 
-const { organisation, ...storedAsShown } = memberFields;
+const { name, email, year, category, duesCents } = memberFields;
+const storedAsShown = { name, email, year, category, duesCents };
 
 async function membershipsWhere(
   ctx: Reader,
   condition: RawBuilder<unknown>,
   isDeleted = false,
 ): Promise<Membership[]> {
-  const { rows } = await sql<Membership>`
-    select m.id, m.holder, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
+  const { rows } = await sql<Omit<Membership, 'payments'> & { payments: string | null }>`
+    select m.id, ${paymentsOfRow} as payments, m.holder, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
       coalesce(a.name, m.organisation) as organisation, ${selectFields(storedAsShown, 'm')}
     from register.membership as m
     left join register.actor as origin on origin.id = m.actor_id
     left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
     where ${owned(ctx, 'm')} and m.deleted_at is ${isDeleted ? sql`not null` : sql`null`} and ${condition}
     order by register.plain(coalesce(a.name, m.organisation, m.name)), m.year, m.id`.execute(ctx.db);
-  return rows.map((row) => Object.assign(row, paymentOf(row), row.paid && { partPaidCents: null }));
+  const own = rows.map((row) => withStanding({ ...row, payments: paymentsIn(row.payments) }));
+  return isDeleted ? own : withMergedPayments(own);
 }
 
 /** What files said of the memberships, and what the team did to them since. */
@@ -166,13 +182,17 @@ export async function withMemberships(
   });
 }
 
-/** What an import or a bulk action changed, and nothing has changed since. */
+/** What an import or a bulk action changed, and can still be undone. */
 export async function countChanged(
   ctx: Reader,
   changeId: string,
 ): Promise<{ saved: number; deleted: number }> {
+  const id = isId(changeId) ? changeId : null;
   const { rows } = await sql<{ saved: number; deleted: number }>`
     select (count(*) - count(deleted_at))::int as saved, count(deleted_at)::int as deleted from register.membership
-    where ${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`.execute(ctx.db);
+    where ${owned(ctx)} and (change_id = ${id} or deleted_at is null
+      and id in (select membership_id from register.dues_payment where change_id = ${id} and earlier is null))`.execute(
+    ctx.db,
+  );
   return rows[0] ?? { saved: 0, deleted: 0 };
 }

@@ -4,7 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
 import { erasedReference, type Payment, paymentNews, paymentOf } from './payment.rules.ts';
-import { amountDue, amountPaid, type Membership } from './rules.ts';
+import { amountDue, type Membership } from './rules.ts';
 
 /** `dueCents` is what a part payment left to pay. */
 type PrintedPayment = Payment & { readonly dueCents?: string };
@@ -29,7 +29,7 @@ export interface Receipt {
 }
 
 export function earnsReceipt(membership: Membership): boolean {
-  return Boolean(amountPaid(membership));
+  return Boolean(membership.receivedCents);
 }
 
 /** The membership's last receipt, unless its payment, amount, year or company was corrected since. `receipts` go from the oldest. */
@@ -38,9 +38,9 @@ export function currentReceipt(membership: Membership, receipts: readonly Receip
   const last = receipts.findLast((one) => one.membershipId === id);
   // A detail that was added since does not make the receipt wrong.
   const changed = last?.payment ? paymentNews(last.payment, membership) : [];
-  if (changed.some((key) => membership[key] !== erasedReference)) return null;
-  if (last?.payment?.dueCents !== printedPayment(membership).dueCents) return null;
-  return last?.cents === amountPaid(membership) && last.year === year && last.actorId === actorId
+  if (changed.some((key) => !membership[key]?.includes(erasedReference))) return null;
+  if ((last?.payment?.dueCents ?? '0') !== (printedPayment(membership).dueCents ?? '0')) return null;
+  return last?.cents === membership.receivedCents && last.year === year && last.actorId === actorId
     ? last
     : null;
 }
@@ -51,7 +51,7 @@ export function receiptFileName({ year, number }: Receipt): string {
 
 interface Issue {
   readonly number: number;
-  readonly replaces: number | undefined;
+  readonly replaces: readonly number[];
   readonly at: Date;
 }
 
@@ -62,7 +62,7 @@ export function receiptDocument(
   { number, replaces, at }: Issue,
 ): PdfDocument {
   const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference } = membership;
-  const [amount, issuer] = [formatAmount(amountPaid(membership), 'fr'), company.territory.name];
+  const [amount, issuer] = [formatAmount(membership.receivedCents, 'fr'), company.territory.name];
   const [siren] = company.sirens;
   const isPart = !paid && duesCents !== null;
   const rows = [
@@ -78,7 +78,7 @@ export function receiptDocument(
     ...(paymentReference ? [{ label: 'Référence du paiement', value: paymentReference }] : []),
   ];
   const notes = [
-    ...(replaces ? [`Ce reçu annule et remplace le reçu n° ${replaces}.`] : []),
+    ...replaces.map((one) => `Ce reçu annule et remplace le reçu n° ${one}.`),
     'Ce document n’est pas un reçu fiscal : il n’ouvre droit à aucune réduction d’impôt.',
   ];
   return {

@@ -5,7 +5,16 @@ import { nameKey } from '#kit/imports/person-names.ts';
 import { nameKey as organisationKey } from '#sirene/public.ts';
 import { isExactName } from '../actors/identity-names.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
-import { type Payment, paymentOf } from './payment.rules.ts';
+import type { Payment } from './payment.rules.ts';
+import {
+  type Account,
+  countedPayments,
+  type DuesPayment,
+  type Standing,
+  totalOf,
+  withStanding,
+} from './payments/balance.rules.ts';
+import { markedPaid } from './payments/changes.rules.ts';
 
 export const membersPath = '/territoire/adherents';
 
@@ -20,16 +29,15 @@ export interface Terms {
   readonly paid: boolean;
 }
 
-/** Terms, with what was received of dues that are not paid in full. */
-export type Balance = Pick<Terms, 'duesCents' | 'paid'> & { readonly partPaidCents?: Cents | null };
+export type Balance = Pick<Terms, 'duesCents'> & Pick<Standing, 'paid' | 'receivedCents' | 'partPaidCents'>;
 
 export interface MembershipValues extends Omit<MemberValues, keyof Payment | 'partPaidCents'> {
   readonly actorId: string | null;
 }
 
-export interface Membership extends MembershipValues, Payment {
-  readonly id: string;
-  readonly partPaidCents: Cents | null;
+export interface Membership extends MembershipValues, Account, Standing {
+  /** Of a duplicate that a merge left: its payments, which count for the membership that is kept. */
+  readonly passedOn?: readonly DuesPayment[];
   /** The same for one member in every year. It outlives an erasure. */
   readonly holder: string;
   /** Null unless the organisation is listed in the directory. */
@@ -161,6 +169,22 @@ export function withoutDuplicates(all: readonly Membership[]): Membership[] {
   return all.filter((row) => row.paid || firstUnpaid.has(row));
 }
 
+/** Gives the payments of each duplicate to the membership that counts in its place. Nothing is stored, so a separation gives them back. */
+export function withMergedPayments(all: readonly Membership[]): Membership[] {
+  const changed = new Map<string, Membership>();
+  const groups = Map.groupBy(all, ({ id, actorId, year }) => `${actorId ?? id} ${year}`);
+  for (const rows of groups.values()) {
+    const duplicates = rows.length > 1 ? duplicatesAmong(rows).filter((row) => row.partPaidCents) : [];
+    const [kept] = duplicates.length > 0 ? withoutDuplicates(rows) : [];
+    if (!kept) continue;
+    const payments = [...duplicates, kept].flatMap((row) => row.payments);
+    changed.set(kept.id, withStanding({ ...kept, payments }));
+    for (const row of duplicates)
+      changed.set(row.id, withStanding({ ...row, payments: [], passedOn: row.payments }));
+  }
+  return all.map((row) => changed.get(row.id) ?? row);
+}
+
 /** The unpaid memberships that `withoutDuplicates` leaves out. */
 export function duplicatesAmong(all: readonly Membership[]): Membership[] {
   const kept = new Set(withoutDuplicates(all));
@@ -207,7 +231,7 @@ export interface MembershipYear {
   readonly count: number;
   /** Largest first. A null category was not provided. */
   readonly byCategory: readonly { readonly category: string | null; readonly count: number }[];
-  /** Of the paid memberships that have an amount, with part payments; null if some are paid and none has one. */
+  /** Of the payments that have an amount; null if there are some and none has one. */
   readonly duesPaidCents: Cents | null;
   /** Paid memberships that `duesPaidCents` leaves out. */
   readonly paidWithoutAmount: number;
@@ -224,18 +248,15 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
   const rows = all.filter((row) => row.year === year);
   const paid = rows.filter((row) => row.paid);
   const payers = new Set(paid.flatMap((row) => [row.holder, row.actorId ?? row.holder]));
-  const amounts = paid.flatMap((row) => row.duesCents ?? []);
-  const parts = rows.flatMap((row) => row.partPaidCents ?? []);
+  const payments = rows.flatMap(countedPayments);
   return {
     count: members.length,
     byCategory: [...Map.groupBy(members, (row) => row.category)]
       .map(([category, own]) => ({ category, count: own.length }))
       .sort((a, b) => b.count - a.count),
     duesPaidCents:
-      paid.length > 0 && amounts.length + parts.length === 0
-        ? null
-        : [...amounts, ...parts].reduce((sum, one) => sum + one, 0n),
-    paidWithoutAmount: paid.length - amounts.length,
+      payments.length > 0 && payments.every((one) => one.cents === null) ? null : totalOf(payments),
+    paidWithoutAmount: paid.filter((row) => row.receivedCents === null).length,
     unpaid: members.filter((row) => !payers.has(row.holder) && !payers.has(row.actorId ?? '')).length,
     joined: all.some((row) => row.year < year) ? joined.length : null,
     notRenewed: all.some((row) => row.year === year - 1) ? notRenewed.length : null,
@@ -245,21 +266,22 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
 /** The rows that make these members for their year, without those who are members already. */
 export function additions(
   all: readonly Membership[],
-  wanted: readonly (MembershipValues & Partial<Payment> & { readonly holder?: string })[],
+  wanted: readonly (MembershipValues & { readonly holder?: string })[],
   newId: () => string,
 ): Membership[] {
   const index = new MemberIndex(all);
   return wanted.flatMap((values) => {
     const known = index.find(values);
     if (known.some((row) => row.year === values.year)) return [];
-    const row = {
-      ...values,
-      ...paymentOf(values),
-      partPaidCents: null,
+    const { actorId, organisation, name, email, year, category, duesCents } = values;
+    const unpaid: Membership = withStanding({
+      ...{ actorId, organisation, name, email, year, category, duesCents },
+      payments: [],
       id: newId(),
       holder: values.holder ?? (index.isAmbiguous(values) ? null : known[0]?.holder) ?? newId(),
       slug: null,
-    };
+    });
+    const row = values.paid ? markedPaid(unpaid) : unpaid;
     index.add(row);
     return [row];
   });
@@ -268,11 +290,6 @@ export function additions(
 /** An unknown amount may be owed; a free membership is not. */
 export function owesDues(row: Balance): boolean {
   return amountDue(row) !== 0n;
-}
-
-/** Null for paid dues of an unknown amount. */
-export function amountPaid({ paid, duesCents, partPaidCents }: Balance): Cents | null {
-  return paid ? duesCents : (partPaidCents ?? 0n);
 }
 
 /** What is left to pay. Null for unpaid dues of an unknown amount. */

@@ -19,10 +19,11 @@ import { contactWords } from '../contacts/messages.ts';
 import { addressQuestionsPath, personPath, personsPath } from '../contacts/paths.rules.ts';
 import type { Contact } from '../contacts/queries.ts';
 import { balanceText } from '../memberships/offer.rules.ts';
+import type { Membership } from '../memberships/rules.ts';
 import { membersPath } from '../memberships/rules.ts';
 import { SentCopies } from '../panel/sent-copies.component.tsx';
 import { setMailStatus } from './actions.ts';
-import { contactsById, type PersonDues, type PersonMail, readDues, readPersonMail } from './card.queries.ts';
+import { contactsById, type PersonMail, readDues, readPersonMail } from './card.queries.ts';
 import { ConsentLine, Tags } from './consent.component.tsx';
 import { editWords } from './edit.messages.ts';
 import { readPeople } from './list.queries.ts';
@@ -169,7 +170,7 @@ function Events({ visit, rows }: Rows<PersonEvent>): VNode {
   );
 }
 
-function Dues({ visit, rows }: Rows<PersonDues>): VNode {
+function Dues({ visit, rows }: Rows<Membership>): VNode {
   const w = inLang(personWords, visit.lang);
   return (
     <DataTable
@@ -177,18 +178,17 @@ function Dues({ visit, rows }: Rows<PersonDues>): VNode {
       rows={rows}
       columns={[
         { head: w.year, cell: (one) => <a href={visit.href(`${membersPath}/${one.id}`)}>{one.year}</a> },
-        { head: w.member, cell: (one) => one.member },
+        { head: w.member, cell: (one) => one.organisation ?? one.name },
         {
           head: w.amount,
           num: true,
-          cell: ({ cents }) => (cents === null ? w.unknown : formatAmount(cents, visit.lang)),
+          cell: ({ duesCents: cents }) => (cents === null ? w.unknown : formatAmount(cents, visit.lang)),
         },
         {
           head: w.state,
-          cell: ({ cents, paid, partPaidCents }) => {
-            if (cents === 0n) return w.free;
-            if (paid || !partPaidCents) return w[paid ? 'paid' : 'unpaid'];
-            return balanceText({ duesCents: cents, paid, partPaidCents }, visit.lang);
+          cell: (one) => {
+            if (one.duesCents === 0n) return w.free;
+            return one.partPaidCents ? balanceText(one, visit.lang) : w[one.paid ? 'paid' : 'unpaid'];
           },
         },
       ]}

@@ -1,8 +1,9 @@
 import { sql } from 'kysely';
-import type { Cents } from '#kit/base/money.ts';
 import { withFormerAddresses } from '#people/public.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
-import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
+import { type Reader, territoryOf } from '../core/territory.queries.ts';
+import { membershipsById, readMemberships } from '../memberships/queries.ts';
+import type { Membership } from '../memberships/rules.ts';
 import type { SentCopy } from '../panel/history.rules.ts';
 
 export async function contactsById(ctx: Reader, ids: readonly string[]): Promise<Contact[]> {
@@ -17,28 +18,14 @@ export async function contactsById(ctx: Reader, ids: readonly string[]): Promise
   return contacts.filter((one) => ids.includes(one.id));
 }
 
-export interface PersonDues {
-  readonly id: string;
-  readonly year: number;
-  readonly member: string | null;
-  readonly cents: Cents | null;
-  readonly paid: boolean;
-  readonly partPaidCents: Cents | null;
-}
-
 /** These memberships, and those of these organisations. */
 export async function readDues(
   ctx: Reader,
   ids: readonly string[],
   actorIds: readonly string[],
-): Promise<PersonDues[]> {
-  const { rows } = await sql<PersonDues>`
-    select m.id, year, coalesce(a.name, m.organisation, m.name) as member, dues_cents as cents, paid,
-      part_paid_cents as "partPaidCents"
-    from register.membership as m left join register.actor as a on a.id = m.actor_id
-    where ${owned(ctx, 'm')} and m.deleted_at is null and (m.id = any(${ids}::uuid[]) or m.actor_id = any(${actorIds}::uuid[]))
-    order by year desc, m.id`.execute(ctx.db);
-  return rows;
+): Promise<Membership[]> {
+  const rows = [...(await membershipsById(ctx, ids)), ...(await readMemberships(ctx, actorIds))];
+  return [...new Map(rows.map((row) => [row.id, row])).values()].sort((a, b) => b.year - a.year);
 }
 
 export interface PersonMail extends Omit<SentCopy, 'at'> {

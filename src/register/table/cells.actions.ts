@@ -16,9 +16,8 @@ import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { writeChanges } from '../fields/values.actions.ts';
 import { linkFaultWords } from '../links/messages.ts';
-import { secondMemberships } from '../memberships/cells.actions.ts';
+import { membershipFaults } from '../memberships/cells.actions.ts';
 import { membershipKeyYear } from '../memberships/cells.rules.ts';
-import { memberRefusals } from '../memberships/messages.ts';
 import { addActors, type NewRow, newRowFaults } from './add.actions.ts';
 import { raisedEditFaults } from './amounts/queries.ts';
 import { type Requester, runChange, type Saved, type Writer, writeCells } from './change.actions.ts';
@@ -103,7 +102,7 @@ async function storedFaults(writer: Writer, edits: readonly Edit[]): Promise<Map
   );
   for (const [edit, fault] of await raisedEditFaults(writer, edits)) faults.set(edit, fault);
   for (const edit of await takenAddresses(writer, edits)) faults.set(edit, contactRefusals.ADDRESS_TAKEN);
-  for (const edit of await secondMemberships(writer, edits)) faults.set(edit, memberRefusals.ALREADY_MEMBER);
+  for (const [edit, fault] of await membershipFaults(writer, edits)) faults.set(edit, fault);
   for (const edit of edits)
     if (linkKeyType(edit.key) && linkedSlugs(edit.value).includes(edit.row.actor?.slug ?? ''))
       faults.set(edit, linkFaultWords.OTHER_ITSELF);

@@ -37,7 +37,6 @@ import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import {
   amountDue,
-  amountPaid,
   type Membership,
   membersPath,
   withoutDuplicates,
@@ -98,7 +97,7 @@ async function memberRows(
     // Two merged organisations may each have had a membership. The organisation's cells edit the first.
     const editedId = actor && !met.has(actor.id) ? actor.id : membership.id;
     met.add(editedId);
-    const [paidCents, dueCents] = [amountPaid(membership), amountDue(membership)];
+    const [paidCents, dueCents] = [membership.receivedCents, amountDue(membership)];
     const own = {
       ...membershipRow(membership).values,
       name: memberName(membership, visit.lang),
@@ -169,7 +168,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     ctx,
     searched.map((row) => row.slug),
   );
-  const hasParts = rows.some((row) => row.partPaidCents);
+  const hasParts = rows.some((row) => row.receivedCents && row.receivedCents !== row.duesCents);
   const released = listOf(visit, rows, listed);
   const list: List<MemberRow> = {
     ...released,

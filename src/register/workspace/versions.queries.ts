@@ -83,8 +83,11 @@ export async function contactVersions(ctx: Reader): Promise<RecordVersion[]> {
 
 export async function membershipVersions(ctx: Reader): Promise<RecordVersion[]> {
   const values = sql`a.id, r.year, r.organisation, r.name, r.email, r.category, r.dues_cents, r.paid`;
+  const merged = sql`(select sum(other.part_paid_cents) from register.membership as other
+    where other.actor_id = any(a.id || array(select id from register.actor where survivor_id = a.id))
+      and other.year = r.year and other.id <> r.id and other.deleted_at is null)`;
   // Without these details, a membership keeps the version that endpoints stored before they existed.
-  const payment = sql`concat_ws(' ', r.paid_on, r.payment_method, r.payment_reference, r.part_paid_cents)`;
+  const payment = sql`concat_ws(' ', r.paid_on, r.payment_method, r.payment_reference, r.part_paid_cents, ${merged})`;
   const { rows } = await sql<RecordVersion>`
     select r.id, ${identifiers}, ${hashOf(values, payment)} as version from register.membership as r left join ${onProfile}
     where ${owned(ctx, 'r')} and r.deleted_at is null`.execute(ctx.db);

@@ -12,6 +12,8 @@ export const eventSamples: Readonly<Record<string, null>> = {
   '/agenda/:id/image.jpg': null,
   '/agenda/invitation/:token': null,
   '/territoire/adherents/:id': null,
+  '/territoire/adherents/:id/paiements/:payment': null,
+  '/territoire/adherents/:id/paiements/nouveau': null,
   '/territoire/adherents/:id/recu': null,
   '/mon-entreprise/adhesion/recu': null,
   // Closed in the example.

@@ -18,15 +18,17 @@ function writingRoutes(): string[] {
 
 /**
  * Each writing route that matches `pattern` must be among the `routes` of a move, or be a key of `reasons`, whose value says why
- * it needs no move. A move may also name routes that the pattern does not match, provided that they exist.
+ * it needs no move. A move may also name routes that the pattern does not match, provided that they exist. `others` are
+ * further writers to cover in the same way, such as a route's actions.
  */
 export function assertWritersCovered(
   pattern: RegExp,
   moves: Readonly<Record<string, { readonly routes: readonly string[] }>>,
   reasons: Readonly<Record<string, string>>,
+  others: readonly string[] = [],
 ): void {
-  const all = writingRoutes();
-  const matching = all.filter((route) => pattern.test(route));
+  const all = [...writingRoutes(), ...others];
+  const matching = all.filter((route) => pattern.test(route) || others.includes(route));
   const played = new Set(Object.values(moves).flatMap((move) => move.routes));
   assert.ok(matching.length > 0, `no writing route matches ${pattern}`);
   assert.deepEqual(

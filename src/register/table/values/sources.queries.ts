@@ -14,6 +14,8 @@ import {
   statusKey,
   statusKeyYear,
 } from '../../memberships/cells.rules.ts';
+import { withStanding } from '../../memberships/payments/balance.rules.ts';
+import { paymentsIn, paymentsOfRow } from '../../memberships/payments/queries.ts';
 import { statusIn } from '../../memberships/queries.ts';
 import { isFigure } from '../columns.rules.ts';
 import { enteredFigures } from '../figures.queries.ts';
@@ -100,7 +102,7 @@ type MembershipRow = readonly [
   year: number,
   category: string | null,
   duesCents: string | null,
-  paid: boolean,
+  payments: string | null,
 ];
 
 /** The year before tells who has not renewed. */
@@ -108,16 +110,20 @@ function membershipSource(year: number): ValueSource<MembershipRow> {
   return {
     family: 'memberships',
     keys: [statusKey(year), ...Object.values(membershipKeys(year))],
-    select: (those) => sql`select actor_id, json_build_array(year, category, dues_cents::text, paid)::text
-      from register.membership where year in (${year}, ${year - 1}) and deleted_at is null and ${those('actor_id')}`,
+    select: (
+      those,
+    ) => sql`select actor_id, json_build_array(year, category, dues_cents::text, ${paymentsOfRow})::text
+      from register.membership as m where year in (${year}, ${year - 1}) and deleted_at is null and ${those('actor_id')}`,
     isPlain: (rows) => rows.filter(([one]) => one === year).length < 2,
     values: (rows) => {
-      const held = rows.map(([one, category, dues, paid]) => ({
-        year: one,
-        category,
-        duesCents: dues === null ? null : BigInt(dues),
-        paid,
-      }));
+      const held = rows.map(([one, category, dues, payments]) =>
+        withStanding({
+          year: one,
+          category,
+          duesCents: dues === null ? null : BigInt(dues),
+          payments: paymentsIn(payments),
+        }),
+      );
       const current = held.find((one) => one.year === year);
       return { [statusKey(year)]: statusIn(year, held), ...membershipCells(year, current) };
     },

@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { questionName } from '#kit/imports/questions.ts';
+import { tryFile } from '../../../../test/harness/import-file.ts';
+import { planImport } from '../import.rules.ts';
+import { membersTarget } from '../import-target.rules.ts';
+import { countedPayments, withStanding } from './balance.rules.ts';
+import { withCorrected, withDues, withPayment } from './changes.rules.ts';
+
+const member = { id: 'a', holder: 'h', year: 2026, actorId: null, slug: null, name: null, email: null };
+
+/** Dues of 300 €, with these payments entered by hand, in euros. */
+function dues(...euros: number[]) {
+  const row = withStanding({
+    ...member,
+    organisation: 'Kerlum',
+    category: null,
+    duesCents: 30_000n,
+    payments: [],
+  });
+  return euros.reduce((held, one) => withPayment(held, { cents: BigInt(one * 100) }), row);
+}
+
+const payments = (...rows: string[]) =>
+  ['Société;Montant;Référence;Statut', ...rows.map((row) => `Kerlum;${row};Payé`)].join('\n');
+const total = (euros: number) => `Société;Cotisation;Versé\nKerlum;300;${euros}`;
+
+async function imported(held, file: string, answers = {}) {
+  const recorded = {
+    all: held ? [held] : [],
+    imported: new Map(held?.imported ? [['a', held.imported]] : []),
+    deleted: [],
+    findActor: () => ({ actor: null, candidates: [] }),
+    year: { suggested: 2026, choices: ['2026'] },
+  };
+  const { open, items } = await tryFile(membersTarget, file, (read) => planImport(recorded, read), {
+    'part-paid': 'part',
+    ...answers,
+  });
+  const row = items[0] ? { ...items[0], id: 'a' } : held;
+  const amounts = countedPayments(row).map((one) => Number(one.cents) / 100);
+  const text = `${amounts.join('+')} of ${Number(row.duesCents) / 100}${row.paid ? ' paid' : ''}`;
+  return { row, isWritten: items.length > 0, text: open.join() || text };
+}
+
+test('a file’s payment is recorded, recognised or asked about, and its second import changes nothing', async () => {
+  for (const [held, file, answers, expected] of [
+    [dues(100), payments('200;B'), {}, '100+200 of 300 paid'],
+    [dues(100), payments('200;'), {}, '100+200 of 300 paid'],
+    [dues(100), payments('100;A'), {}, '100 of 300'],
+    [
+      dues(100),
+      payments('100;A'),
+      { [questionName('known-payment', 'Kerlum, 2026', '')]: 'add' },
+      '100+100 of 300',
+    ],
+    [dues(100), payments('100;A', '200;B'), {}, '100+200 of 300 paid'],
+    [dues(100), payments('300;'), {}, '100+200 of 300 paid'],
+    [dues(100, 200), payments('100;A'), {}, '100+200 of 300 paid'],
+    [dues(150), payments('150;B'), {}, 'known-payment'],
+    [dues(150), payments('150;B'), { 'known-payment': 'add' }, '150+150 of 300 paid'],
+    [dues(100), payments('50;B'), {}, 'instalment'],
+    [dues(100), payments('50;B'), { asks: '' }, '100 of 300'],
+    [dues(100), payments('50;B'), { instalment: 'add' }, '100+50 of 300'],
+    [dues(100), payments('250;B'), { instalment: 'add' }, '100+250 of 300 paid'],
+    [dues(100), payments('250;B'), { instalment: 'update' }, '100+150 of 250 paid'],
+    [dues(), payments('100;A'), {}, 'instalment'],
+    [dues(), payments('100;A'), { instalment: 'add' }, '100 of 300'],
+    [dues(), payments('100;A'), { asks: '' }, '100 of 100 paid'],
+    [dues(300), payments('50;B'), { 'amount-differs': 'add' }, '300+50 of 350 paid'],
+    [null, payments('150;A', '150;B'), { 'same-rows': 'sum' }, '150+150 of 300 paid'],
+    [dues(100), total(250), {}, '100+150 of 300'],
+    [dues(100), total(200), {}, 'total-or-instalment'],
+    [dues(100), total(200), { 'total-or-instalment': 'add' }, '100+200 of 300 paid'],
+  ] as const) {
+    const first = await imported(held, file, answers);
+    assert.equal(first.text, expected, file);
+    if (!first.isWritten || !expected.includes(' of ')) continue;
+    const again = await imported(first.row, file);
+    assert.deepEqual([again.text, again.isWritten], [expected, false], file);
+    for (const change of [{ cents: 2500n }, { isRemoved: true }]) {
+      const corrected = withCorrected(first.row, first.row.payments.at(-1), change);
+      assert.equal((await imported(corrected, file, answers)).isWritten, false, `corrected: ${file}`);
+    }
+  }
+});
+
+test('a payment with a reference keeps its amount when the dues change, and a plain tick follows them', async () => {
+  const received = async (row: string) =>
+    withDues((await imported(null, payments(row))).row, 30_000n).receivedCents;
+  assert.deepEqual([await received('100;A'), await received('100;')], [10_000n, 30_000n]);
+});
