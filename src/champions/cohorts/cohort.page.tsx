@@ -58,7 +58,7 @@ export const showCohort: Screen = async (visit) => {
   const recomputation = { path: `${path}/verification`, label: w.recompute };
   const otherActions = [
     { path: `/attestations/cohortes/${cohort.slug}`, label: w.credentials },
-    isOwn && { path: `${path}/retrait`, label: w.withdrawCohort },
+    isOwn && { path: `${path}/retrait`, label: w.withdrawCohort, destroys: true },
   ];
   if (!isOwn || cohort.callPath)
     return page(visit, {

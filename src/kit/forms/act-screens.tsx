@@ -13,7 +13,7 @@ import { hasRefusedForm } from './page-forms.tsx';
 export interface ActPage
   extends FormContent,
     Partial<FormLook>,
-    Pick<PageOptions, 'tabs' | 'headers' | 'notice'> {
+    Pick<PageOptions, 'tabs' | 'headers' | 'notice' | 'side'> {
   /** Where the form is sent, if the page is also drawn at another address. */
   readonly path?: string;
   /** A line above the title: what the page is about. */
@@ -67,6 +67,7 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
       crumbs: shown.crumbs,
       tabs: shown.tabs,
       notice: shown.notice,
+      side: shown.side,
       headers: shown.headers,
       body: (
         <>

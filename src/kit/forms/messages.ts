@@ -4,6 +4,7 @@ export const formWords = {
   optional: { fr: '(facultatif)', en: '(optional)' },
   choose: { fr: 'Choisissez', en: 'Choose' },
   inFrench: { fr: 'en français', en: 'in French' },
+  englishVersion: { fr: 'Traduire en anglais', en: 'Translate into English' },
   inEnglish: { fr: 'en anglais', en: 'in English' },
   back: { fr: 'Retour', en: 'Back' },
   source: { fr: 'Source', en: 'Source' },

@@ -135,7 +135,7 @@ function Part(props: Props): VNode {
     case 'custom':
       return question.draw({ state, ask: (one) => <Asked key={one.name} {...props} question={one} /> });
     case 'said':
-      return <>{each(bothLanguages(question, lang))}</>;
+      return <BothLanguages {...props} />;
     case 'group':
     case 'section':
       if (question.folded)
@@ -169,6 +169,30 @@ function Part(props: Props): VNode {
         </>
       );
   }
+}
+
+/** On a French page, the English text is behind a link until it has a value. */
+function BothLanguages(props: Props): VNode {
+  const { lang, state, question } = props;
+  const fields = bothLanguages(question, lang);
+  const [french, english] = fields.map((one) => <Asked key={one.name} {...props} question={one} />);
+  const isUsed = fields.slice(1).some((one) => isAnswered(one, state, lang));
+  return (
+    <>
+      {french}
+      {lang === 'en' || isUsed ? (
+        english
+      ) : (
+        <details class="question-more" data-kind="english">
+          <summary>
+            {formWords.englishVersion[lang]}
+            <span class="visually-hidden"> ({question.label})</span>
+          </summary>
+          {english}
+        </details>
+      )}
+    </>
+  );
 }
 
 function Control({ lang, state, question, prefix = '', conditions = [] }: Props): VNode {

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 export function SectionButton({ to, label }: { readonly to: string; readonly label: string }): VNode {
   return (
     <p class="no-print">
-      <a class="button" href={`#${to}`}>
+      <a class="button" data-kind="secondary" href={`#${to}`}>
         {label}
       </a>
     </p>

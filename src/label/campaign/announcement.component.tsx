@@ -79,10 +79,17 @@ export function AnnouncementPage(props: Props): VNode {
 
 function SupportButton({ visit, shown, isPreview }: Props): VNode | null {
   if (!shown.isOpen) return null;
+  // On a working page, the dark button is the team's own.
+  const kind = visit.site.menu && 'secondary';
   const label = offerWords.support[visit.lang];
-  if (isPreview) return <span class="button">{label}</span>;
+  if (isPreview)
+    return (
+      <span class="button" data-kind={kind}>
+        {label}
+      </span>
+    );
   return (
-    <a class="button" href={visit.href(supportPath(shown.slug))}>
+    <a class="button" data-kind={kind} href={visit.href(supportPath(shown.slug))}>
       {label}
     </a>
   );

@@ -44,14 +44,16 @@ export const accountForm: ActScreens = actScreens({
       lead: w.lead,
       button: labels.save,
       crumbs: [{ path: '/mon-espace', label: peopleWords.spaceTitle[visit.lang] }],
+      side: (
+        <div class="panel side-links">
+          <a href={visit.href(sessionsPath)}>{sessionWords.title[visit.lang]}</a>
+          <a href={visit.href(passkeysPath)}>{passkeyWords.title[visit.lang]}</a>
+          <a href={visit.href(tokensPath)}>{tokenWords.title[visit.lang]}</a>
+          <a href={visit.href('/mon-compte/donnees')}>{accountWords.ownData[visit.lang]}</a>
+        </div>
+      ),
       before: (
         <>
-          <p class="row">
-            <a href={visit.href(sessionsPath)}>{sessionWords.title[visit.lang]}</a>
-            <a href={visit.href(passkeysPath)}>{passkeyWords.title[visit.lang]}</a>
-            <a href={visit.href(tokensPath)}>{tokenWords.title[visit.lang]}</a>
-            <a href={visit.href('/mon-compte/donnees')}>{accountWords.ownData[visit.lang]}</a>
-          </p>
           {pending && (
             <>
               <Notice

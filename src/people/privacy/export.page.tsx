@@ -22,17 +22,20 @@ export const showOwnData: Screen = async (visit) => {
   return page(visit, {
     title: accountWords.ownData[lang],
     crumbs: [{ path: '/mon-compte', label: accountWords.title[lang] }],
+    heading: { lead: w.ownLead },
+    actions: [
+      <a
+        key="export"
+        class="button"
+        href={visit.href('/mon-compte/donnees/export')}
+        download
+        data-turbo="false"
+      >
+        {w.download}
+      </a>,
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{accountWords.ownData[lang]}</h1>
-          <p class="lead">{w.ownLead}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href('/mon-compte/donnees/export')} download data-turbo="false">
-              {w.download}
-            </a>
-          </div>
-        </header>
         <div class="prose">
           <p>{w.ownExportHint}</p>
           <p>

@@ -89,12 +89,8 @@ export const showFacts: Screen = async (visit) => {
         label: w.manage,
         main: true,
       },
-      <a key="claim" href={visit.href(`/acteurs/${actor.slug}/revendication`)}>
-        {w.claim}
-      </a>,
-      <a key="csv" href={visit.href('/acteurs/faits-entreprises.csv')}>
-        {w.download}
-      </a>,
+      { path: `/acteurs/${actor.slug}/revendication`, label: w.claim },
+      { path: '/acteurs/faits-entreprises.csv', label: w.download },
     ],
     body: (
       <>

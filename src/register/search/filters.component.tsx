@@ -54,7 +54,7 @@ export function SearchBox({ visit, typed, suggests, children }: SearchProps) {
           {...suggesting}
         />
       </div>
-      <button class="button" type="submit">
+      <button class="button" data-kind={visit.site.menu && 'secondary'} type="submit">
         {w.searchButton}
       </button>
       {children}
