@@ -51,6 +51,12 @@ async function answers({ page }: Walker, fields: Record<string, string | true | 
   const within = group ? page.getByRole('group', { name: group, exact: true }) : page.locator('main form');
   for (const [label, value] of Object.entries(fields)) {
     const field = within.getByLabel(new RegExp(`^${label}`)).first();
+    if (label.endsWith('en anglais'))
+      await within
+        .locator('summary')
+        .filter({ hasText: `(${label.split(',')[0]})` })
+        .first()
+        .click();
     if (value === true) await field.check();
     else if (typeof value === 'string') await field.fill(value);
     else await field.selectOption({ label: value[0] });

@@ -74,7 +74,7 @@ export const showCohort: Screen = async (visit) => {
   const isPublicTab = visit.url.searchParams.get(tabParameter) === 'regles';
   return page(visit, {
     ...head,
-    heading: { details: <CohortState lang={lang} cohort={cohort} /> },
+    heading: { state: <CohortState lang={lang} cohort={cohort} /> },
     crumbs: [toolCrumb(cohort.owner, lang)],
     actions: [
       { path: `/champions?cohort=${cohort.slug}`, label: w.onSite },

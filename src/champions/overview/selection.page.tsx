@@ -58,7 +58,7 @@ export const showSelection: Screen = async (visit) => {
     title: content.title[lang],
     heading: {
       kicker: visit.viewer.mandates.length > 1 && owner.name,
-      details: <SelectionState visit={visit} ruleSet={ruleSet} run={run} cohort={cohort} />,
+      state: <SelectionState visit={visit} ruleSet={ruleSet} run={run} cohort={cohort} />,
     },
     crumbs: [toolCrumb(owner, lang)],
     actions: [

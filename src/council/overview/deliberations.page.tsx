@@ -258,7 +258,7 @@ function headOf({ visit, deliberation }: Props): Pick<PageOptions, 'heading' | '
       mayComplete && { path: `${base}/complement`, label: w.complete },
       subject !== null && { path: `/sujets/${subject}`, label: w.subject },
       { path: `${base}/extrait`, label: w.extract },
-      mayComplete && { path: `${base}/retrait`, label: withdrawalWords.link[visit.lang] },
+      mayComplete && { path: `${base}/retrait`, label: withdrawalWords.link[visit.lang], destroys: true },
     ],
   };
 }

@@ -55,7 +55,7 @@ function eventFrame(
     heading: {
       text: event.title,
       lead: `${whenText(event, lang)} · ${publicPlace(event, lang)}`,
-      details: <EventState visit={visit} event={event} />,
+      state: <EventState visit={visit} event={event} />,
     },
     actions: [
       ...own,
@@ -67,7 +67,7 @@ function eventFrame(
       { path: questionsPath(event), label: questionWords.title[lang] },
       { path: `/agenda/${event.id}`, label: w.publicPage },
       { path: `${eventsPath}/nouveau?depuis=${event.id}`, label: w.duplicate },
-      ...steps.map((step) => ({ path: `${base}/${stepPaths[step]}`, label: w.steps[step] })),
+      ...steps.map((step) => ({ path: `${base}/${stepPaths[step]}`, label: w.steps[step], destroys: true })),
     ],
     tabs: [
       { path: registrationsPath(event), label: inviteeWords.registrations[lang] },

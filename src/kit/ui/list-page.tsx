@@ -80,9 +80,9 @@ export function ListPageHead(props: Props): VNode {
   // Rows need the room: everything but the dark button then goes in the menu.
   const isCrowded = head.search !== null && shown.length > 1;
   const folded = isCrowded ? shown.filter((one) => one !== mainLink(shown)) : secondaryLinks(shown);
-  // A record's page, which shows its state, keeps its tabs under it.
-  const hasTabRow =
-    tabs.length > tabsBesideTitle || (tabs.length > 0 && Boolean(heading.details || heading.state));
+  // A page below the menu's is a record's, and its tabs are the record's own.
+  const isRecord = visit.site.menu ? !visit.site.menu.isListed : Boolean(heading.details);
+  const hasTabRow = tabs.length > 0 && (isRecord || (!visit.site.menu && tabs.length > tabsBesideTitle));
   const nav = all.length > 0 && (
     <nav
       class="list-views no-print"
@@ -103,14 +103,19 @@ export function ListPageHead(props: Props): VNode {
     </nav>
   );
   return (
-    <header id="list-head" class="list-head" data-turbo-prefetch="false">
+    <header
+      id="list-head"
+      class="list-head"
+      data-tab-row={hasTabRow ? '' : undefined}
+      data-turbo-prefetch="false"
+    >
       <div class="list-title">
         {breadcrumb}
         {heading.kicker && <p class="page-kicker">{heading.kicker}</p>}
         <h1>{heading.text ?? title}</h1> {heading.state} {mark}
       </div>
       {!hasTabRow && nav}
-      {head.search}
+      {!hasTabRow && head.search}
       <Actions visit={visit} shown={shown} folded={folded} />
       {leadsFromTop(heading, head) && (heading.lead || heading.details) && (
         <div class="list-about">
@@ -120,6 +125,7 @@ export function ListPageHead(props: Props): VNode {
       )}
       {stages}
       {hasTabRow && nav}
+      {hasTabRow && head.search}
     </header>
   );
 }

@@ -164,11 +164,7 @@ export async function showAudit(visit: Visit): Promise<Response> {
     heading: {
       kicker: candidature.title[lang],
       lead: w.lead,
-      details: (
-        <p>
-          <StateBadge visit={visit} candidature={candidature} />
-        </p>
-      ),
+      state: <StateBadge visit={visit} candidature={candidature} />,
     },
     body: audit === null ? await notOpened(visit, candidature) : await opened(visit, candidature, audit),
   });

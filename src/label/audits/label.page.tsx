@@ -178,11 +178,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
     heading: {
       kicker: candidature.title[lang],
       lead: acts.length > 0 ? w.lead : undefined,
-      details: (
-        <p>
-          <StateBadge visit={visit} candidature={candidature} />
-        </p>
-      ),
+      state: <StateBadge visit={visit} candidature={candidature} />,
     },
     body: (
       <>

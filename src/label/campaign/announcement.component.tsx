@@ -6,6 +6,7 @@ import { slugKey } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
+import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
 import { BlockContent } from '../dossier/embeds/block.component.tsx';
@@ -166,13 +167,7 @@ function Figures({ visit, shown: { blocks, content } }: Props): VNode | null {
   if (items.length === 0) return null;
   return (
     <section aria-label={w.figures}>
-      <ul class="campaign-figures">
-        {items.map(({ text, label, note }) => (
-          <li key={label}>
-            <strong>{text}</strong> <b>{label}</b> <small>{note}</small>
-          </li>
-        ))}
-      </ul>
+      <FigureRow label={w.figures} figures={items.map(({ text, ...item }) => ({ ...item, value: text }))} />
       <details class="answer-note">
         <summary>{w.sources}</summary>
         {content.figures.map(({ key, name, definition, figure }) => (

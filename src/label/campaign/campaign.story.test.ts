@@ -322,7 +322,7 @@ story(
     });
     await lead.send(preview.form(w.publish));
     const page = await visitor.get(rehearsal);
-    assert.equal(page.root.querySelectorAll('.campaign-figures li').length, 1);
+    assert.equal(page.root.querySelectorAll('.campaign .key-figures li').length, 1);
     page.lacks(caseWords.procedure);
     await isHiddenFrom(visitor, `${rehearsal}/fil`, `${rehearsal}/lettres`);
     await set("known_from = 'opening', state = 'filed'");

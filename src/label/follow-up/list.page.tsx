@@ -134,12 +134,9 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
     heading: {
       kicker: candidature.title[lang],
       lead: w.summary,
-      details: (
-        <p>
-          <StateBadge visit={visit} candidature={candidature} />
-          {candidature.grantedLabel &&
-            ` ${labelRequestWords.grantedIs[lang](candidature.grantedLabel.name[lang])}`}
-        </p>
+      state: <StateBadge visit={visit} candidature={candidature} />,
+      details: candidature.grantedLabel && (
+        <p>{labelRequestWords.grantedIs[lang](candidature.grantedLabel.name[lang])}</p>
       ),
     },
     actions: [...teamActions(visit, candidature), ...officeActions(visit, candidature), ...mission.actions],

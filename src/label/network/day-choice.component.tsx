@@ -21,7 +21,7 @@ export function DayChoice({ visit, path, asked }: { visit: Visit; path: string; 
       <form method="get" action={visit.href(path)} class="row no-print">
         <label for="au">{w.day}</label>
         <input type="date" id="au" name="au" value={asked ?? civilDay(visit.ctx.now())} />
-        <button class="button" type="submit">
+        <button class="button" data-kind="secondary" type="submit">
           {w.show}
         </button>
       </form>

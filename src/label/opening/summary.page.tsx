@@ -74,11 +74,8 @@ async function draw(visit: Visit, { candidature, summary }: Shown): Promise<Resp
     crumbs: publicCrumbs(lang, slug, title),
     heading: {
       kicker: title[lang],
-      details: (
-        <p>
-          <StateBadge visit={visit} candidature={candidature} /> {w.filedOn(formatInstant(summary.at, lang))}
-        </p>
-      ),
+      state: <StateBadge visit={visit} candidature={candidature} />,
+      lead: w.filedOn(formatInstant(summary.at, lang)),
     },
     body: (
       <>

@@ -122,11 +122,7 @@ export async function showTeamVisit(visit: Visit): Promise<Response> {
     title,
     heading: {
       kicker: project[lang],
-      details: (
-        <p>
-          <VisitBadge state={site.state} lang={lang} />
-        </p>
-      ),
+      state: <VisitBadge state={site.state} lang={lang} />,
     },
     crumbs: reader === 'team' ? fileCrumbs(lang, slug, project) : publicCrumbs(lang, slug, project),
     headers: { 'cache-control': 'private, no-store' },

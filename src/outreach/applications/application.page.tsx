@@ -165,7 +165,7 @@ export async function drawApplication(
     title: presentName(application),
     heading: {
       kicker: call.title[lang],
-      details: <HeadingDetails visit={visit} application={application} />,
+      state: <HeadingDetails visit={visit} application={application} />,
     },
     crumbs: callCrumbs(
       lang,

@@ -82,13 +82,13 @@ export const showHealth: Screen = async (visit) => {
   return page(visit, {
     title: backupWords.health[lang],
     heading: {
-      details: health.hosting && (
-        <p>
+      state: health.hosting && (
+        <>
           <span class="badge" data-tone={isWell ? 'success' : 'warning'}>
             {isWell ? w.allWell : w.toCheck}
           </span>{' '}
           {isWell && isNodeListOld(civilDay(visit.ctx.now())) && <a href="#versions">{w.nodeUnknown}</a>}
-        </p>
+        </>
       ),
     },
     actions: [

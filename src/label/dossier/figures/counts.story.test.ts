@@ -56,7 +56,7 @@ onPeople('a dossier, its PDF and its public page give one count of jobs, as a fl
   (await lead.get(note.path)).shows(oldFigureWords.title, `${atLeast} 440`, `${atLeast} 540`);
 
   const preview = await previewAnnouncement(lead, dossier, { ...announcement, indicators: ['emplois'] });
-  const jobs = textsOn(preview, '.campaign-figures strong').filter((text) => /[45]40/.test(text));
+  const jobs = textsOn(preview, '.campaign .key-figures strong').filter((text) => /[45]40/.test(text));
   assert.deepEqual(jobs, [`${atLeast} 440`]);
   preview.shows(oldFigureWords.title);
   const candidature = await findCandidature(world.ctx, dossier.split('/').at(-1) ?? '');
