@@ -25,7 +25,7 @@ function isFolded(element: HTMLElement): boolean {
   for (let one = element; one.parentNode; one = one.parentNode) {
     if (one.hasAttribute('hidden') || one.hasAttribute('popover')) return true;
     const parent = one.parentNode;
-    if (parent.localName === 'details' && !parent.hasAttribute('open') && one.localName !== 'summary')
+    if (parent.rawTagName === 'details' && !parent.hasAttribute('open') && one.rawTagName !== 'summary')
       return true;
   }
   return false;
