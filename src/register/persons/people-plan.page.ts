@@ -39,7 +39,7 @@ import {
 import { statusWords } from './messages.ts';
 import { consentPlaces, peopleImportWords as w } from './people-import.messages.ts';
 import { addressesOfRow, type RowPerson, rowPeople } from './people-import.rules.ts';
-import { describePerson } from './people-preview.rules.ts';
+import { describePerson } from './people-preview.component.ts';
 
 interface PersonItem {
   /** What the file says, from all of its rows with this address. */

@@ -4,15 +4,15 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
 import { newSubscriber, type Subscriber } from './rules.ts';
-import { withStatements } from './statements.queries.ts';
 import {
   afterUndo,
   type ImportedPerson,
   importsThatSaid,
   knownBefore,
+  type PersonStatement,
   withFileValues,
 } from './statements.rules.ts';
-import { addStatements, type NewStatement } from './statements.writes.ts';
+import { addStatements, statedPeople } from './statements.writes.ts';
 import { deleteSubscribers, listedWhere, lockSubscribers, storeSubscribers } from './writes.ts';
 
 type Writer = Pick<Ctx, 'territory' | 'now' | 'data'>;
@@ -35,8 +35,8 @@ export async function storeImportedSubscribers(
   const byEmail = new Map(people.toReversed().map((one) => [one.email, one]));
   const rows = [...new Set(emails)].map((email) => held.get(email) ?? newSubscriber(newId(ctx.now()), email));
   const changed: Subscriber[] = [];
-  const added: NewStatement[] = [];
-  for await (const { row, statements } of withStatements({ db: tx }, rows)) {
+  const added: PersonStatement[] = [];
+  for await (const { row, statements } of statedPeople(tx, rows)) {
     const { email, ...said } = found(byEmail.get(row.email));
     if (held.has(email) && statements.length === 0) added.push({ id: row.id, ...knownBefore(row) });
     added.push({ id: row.id, importId, said });
@@ -62,7 +62,7 @@ export async function undoImportedSubscribers(tx: Tx, ctx: Writer, importId: str
   );
   const kept: Subscriber[] = [];
   const gone: string[] = [];
-  for await (const { row, statements } of withStatements({ db: tx }, rows)) {
+  for await (const { row, statements } of statedPeople(tx, rows)) {
     const after = afterUndo(row, statements);
     if (after) kept.push(after);
     else gone.push(row.id);

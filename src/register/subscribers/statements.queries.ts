@@ -1,23 +1,18 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { inBatches } from '#kit/formats/csv-stream.ts';
 import type { Subscriber } from './rules.ts';
-import type { StatedPerson, Statement } from './statements.rules.ts';
+import { inStatedBatches, type PersonStatement, type StatedPerson } from './statements.rules.ts';
+import { statementColumns } from './tables.ts';
 
-const batchSize = 1000;
-
-/** Each of these people with their statements, in order. They are read in batches, since every file adds one for each person. */
-export async function* withStatements(
+/** Each of these people with their statements, in order. */
+export function withStatements(
   { db }: Pick<Ctx, 'db'>,
   people: readonly Subscriber[],
-): AsyncGenerator<StatedPerson, void, undefined> {
-  for (const batch of inBatches(people, batchSize)) {
-    const { rows } = await sql<Statement & { id: string }>`
-      select subscriber_id as id, import_id as "importId", said from register.subscriber_statement
-      where subscriber_id = any(${batch.map((one) => one.id)}::uuid[]) order by rank`.execute(db);
-    const byPerson = Map.groupBy(rows, (row) => row.id);
-    for (const row of batch) yield { row, statements: byPerson.get(row.id) ?? [] };
-  }
+): AsyncIterable<StatedPerson> {
+  return inStatedBatches(people, (ids) =>
+    sql<PersonStatement>`select ${sql.raw(statementColumns)} from register.subscriber_statement
+      where subscriber_id = any(${ids}::uuid[]) order by rank`.execute(db),
+  );
 }
 
 /** How many people each of these imports gave. */

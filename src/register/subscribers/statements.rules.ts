@@ -1,5 +1,7 @@
 // What files said about a person, and what was entered in between. Undoing an import applies the other statements again.
+
 import { foldedText } from '#kit/base/text.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
 import {
   isOwnConsent,
   mergedSubscriber,
@@ -32,6 +34,9 @@ export interface EnteredValues extends Partial<Values> {
 export type Statement =
   | { readonly importId: string; readonly said: FileValues }
   | { readonly importId: null; readonly said: EnteredValues };
+
+/** `id` is the person's. */
+export type PersonStatement = Statement & { readonly id: string };
 
 const replaceable = ['name', 'organisation', 'lang'] as const;
 export type Replaceable = (typeof replaceable)[number];
@@ -121,6 +126,20 @@ export function afterUndo(row: Subscriber, remaining: readonly Statement[]): Sub
 export interface StatedPerson {
   readonly row: Subscriber;
   readonly statements: readonly Statement[];
+}
+
+const batchSize = 1000;
+
+/** Reads the statements of a few people at a time, since every file adds one for each person. */
+export async function* inStatedBatches(
+  people: readonly Subscriber[],
+  read: (ids: readonly string[]) => Promise<{ readonly rows: readonly PersonStatement[] }>,
+): AsyncGenerator<StatedPerson, void, undefined> {
+  for (const batch of inBatches(people, batchSize)) {
+    const { rows } = await read(batch.map((one) => one.id));
+    const byPerson = Map.groupBy(rows, (row) => row.id);
+    for (const row of batch) yield { row, statements: byPerson.get(row.id) ?? [] };
+  }
 }
 
 /** For two rows of one person, `kept` first. A file that gave both keeps one statement. */

@@ -2,14 +2,24 @@ import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Subscriber } from './rules.ts';
-import { withStatements } from './statements.queries.ts';
-import { mergedStatements, type StatedPerson, type Statement } from './statements.rules.ts';
+import {
+  inStatedBatches,
+  mergedStatements,
+  type PersonStatement,
+  type StatedPerson,
+} from './statements.rules.ts';
+import { statementColumns } from './tables.ts';
 
-/** `id` is the person's. */
-export type NewStatement = Statement & { readonly id: string };
+/** Each of these people with their statements, in order. */
+export function statedPeople(tx: Tx, people: readonly Subscriber[]): AsyncIterable<StatedPerson> {
+  return inStatedBatches(people, (ids) =>
+    sql<PersonStatement>`select ${sql.raw(statementColumns)} from register.subscriber_statement
+      where subscriber_id = any(${ids}::uuid[]) order by rank`.execute(tx),
+  );
+}
 
 /** After each person's earlier statements. */
-export async function addStatements(tx: Tx, statements: readonly NewStatement[]): Promise<void> {
+export async function addStatements(tx: Tx, statements: readonly PersonStatement[]): Promise<void> {
   if (statements.length === 0) return;
   const rows = statements.map((one, position) => ({ ...one, position }));
   await sql`insert into register.subscriber_statement (subscriber_id, rank, import_id, said)
@@ -21,7 +31,7 @@ export async function addStatements(tx: Tx, statements: readonly NewStatement[])
 }
 
 /** What is entered about somebody needs a statement only while an import of them can be undone. */
-export async function addEntered(tx: Tx, statements: readonly NewStatement[]): Promise<void> {
+export async function addEntered(tx: Tx, statements: readonly PersonStatement[]): Promise<void> {
   const { rows } = await sql<{
     id: string;
   }>`select distinct subscriber_id as id from register.subscriber_statement
@@ -41,7 +51,7 @@ export async function mergeStatements(
   other: Subscriber,
 ): Promise<void> {
   const people: StatedPerson[] = [];
-  for await (const one of withStatements({ db: tx }, [kept, other])) people.push(one);
+  for await (const one of statedPeople(tx, [kept, other])) people.push(one);
   const [first, second] = people;
   if (!first || !second) return;
   await sql`delete from register.subscriber_statement where subscriber_id = ${id}`.execute(tx);

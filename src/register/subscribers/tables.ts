@@ -5,3 +5,6 @@ export const consentColumn = `case when consent_source is not null
 /** Selects a `Subscriber`. */
 export const subscriberColumns = `id, email, name, first_name as "firstName", organisation, to_jsonb(tags) as tags, lang,
   ${consentColumn} as consent`;
+
+/** Selects a `PersonStatement`. */
+export const statementColumns = 'subscriber_id as id, import_id as "importId", said';
