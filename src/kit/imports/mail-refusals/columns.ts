@@ -140,7 +140,10 @@ function isWorthAsking(target: ImportTarget, column: ColumnChoice, cells: Iterab
   if (field && !field.creates && !(field.repeats && target.subscribes)) return false;
   const first = firstDistinct(cells, kindsMax + 1);
   if (mostly('email', first) || mostly('website', first)) return false;
-  return target.subscribes === true || first.length <= kindsMax || mayBeAboutNews(column.heading);
+  if (first.length <= kindsMax) return true;
+  if (mostly('number', first)) return false;
+  if (mostly('date', first)) return mayHoldRefusals(column.heading, ['#date'], target.subscribes === true);
+  return target.subscribes === true || mayBeAboutNews(column.heading);
 }
 
 /** The column's field if it does say who refuses mail; else null. */
