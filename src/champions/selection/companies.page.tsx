@@ -180,7 +180,7 @@ export const handDecisionForm: ActScreens = bulkFieldForm<Decision, HandChoice>(
         kicker: list.ruleSet.content.title[visit.lang],
         title: w.decide,
         lead: w.decideLead,
-        values: isShared ? { decision: first?.verdict, reason: first?.reason } : {},
+        saved: isShared ? { decision: first?.verdict, reason: first?.reason } : {},
         button: w.save,
       },
       act: ({ ctx }, rows, sent) =>

@@ -90,7 +90,7 @@ const postsForm = declareForm({
       folded: w.change + w.ofItem(item.rank),
       hidden: { rank: String(item.rank) },
       questions,
-      values: { kind: item.kind, post: item.nomination?.post, posts: String(item.nomination?.posts ?? 1) },
+      saved: { kind: item.kind, post: item.nomination?.post, posts: String(item.nomination?.posts ?? 1) },
       button: [
         { label: w.savePosts + w.ofItem(item.rank), kind: 'secondary' },
         { label: w.revoke + w.ofItem(item.rank), kind: 'quiet', name: 'take', value: 'back' },

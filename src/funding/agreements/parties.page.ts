@@ -67,12 +67,12 @@ async function load(visit: Visit): Promise<Loaded> {
   };
 }
 
-function valuesOf(parties: Parties, shown: readonly Side[]): Record<string, string> {
+function valuesOf(parties: Parties, shown: readonly Side[]): Record<string, string | null> {
   return Object.fromEntries(
     shown.flatMap((side) =>
       (['address', 'representative', 'capacity'] as const).map((name) => [
         partyFields(side)[name],
-        parties[side][name] ?? '',
+        parties[side][name],
       ]),
     ),
   );
@@ -124,11 +124,8 @@ export const partiesForm: ActScreens = actScreens({
         { path: applicationPath(application.id), label: application.title },
       ],
       closed: agreement && takesParties(application, agreement) ? null : partyWords.closed[lang],
-      values: {
-        ...valuesOf(parties, side === 'funder' ? sides : [side]),
-        ...(!parties.beneficiary.representative && loaded.suggested),
-        others: 'yes',
-      },
+      saved: valuesOf(parties, side === 'funder' ? sides : [side]),
+      values: { ...(!parties.beneficiary.representative && loaded.suggested), others: 'yes' },
       questions: questionsOf(loaded, lang),
       button: selectionWords.save[lang],
     };

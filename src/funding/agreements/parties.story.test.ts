@@ -6,6 +6,7 @@ import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { reportFormWords } from '../calls/messages.ts';
+import { selectionWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { rehearsalIbans, rehearseCalls, Stage } from '../example/example.ts';
 import { measures } from '../model/results.rules.ts';
@@ -92,5 +93,32 @@ onPeople(
       new Set(['convention', 'avenant-1', 'lettre-attribution', 'lettre-refus']),
     );
     await assertIntact(world.ctx);
+  },
+);
+
+onPeople(
+  'a manager’s open form does not put back an address that the beneficiary has corrected',
+  async (world) => {
+    await rehearseCalls(new Stage(world.ctx));
+    const manager = await world.enter('mandate/fund-manager');
+    const holder = await world.enter('mandate/beneficiary-1');
+    const path = `${await anotherFile(world, { until: 'awarded' })}/parties`;
+    const fieldsOf = (page) => page.form(selectionWords.save).fields;
+    const address = async () => fieldsOf(await holder.get(path))['beneficiaryAddress'];
+    await fills(holder, path, beneficiary);
+    const opened = { ...fieldsOf(await manager.get(path)), ...funder };
+    await fills(holder, path, { beneficiaryAddress: '3 rue Neuve, Brest' });
+
+    const conflict = (await manager.post(path, opened)).withStatus(409);
+    assert.equal(await address(), '3 rue Neuve, Brest');
+    await manager.post(path, fieldsOf(conflict));
+    assert.partialDeepStrictEqual(fieldsOf(await manager.get(path)), {
+      ...funder,
+      beneficiaryAddress: '3 rue Neuve, Brest',
+    });
+
+    // A post of release 0.9 has no version.
+    await manager.post(path, { ...funder, ...beneficiary });
+    assert.equal(await address(), beneficiary.beneficiaryAddress);
   },
 );

@@ -165,7 +165,7 @@ const mandateForm = stepForm('mandate', recordMandates, (visit, orders) => {
         ifPaid,
       ),
     button: selectionWords.save[lang],
-    values: {
+    saved: {
       number: sharedNumber,
       day: common((one) => standing(one)?.issuedOn),
       paidOn: common((one) => one.settlement?.day),

@@ -234,7 +234,7 @@ export const markForm = selectionForm({
           ))}
         </ul>
       ),
-      values: {
+      saved: {
         day: days.size === 1 ? [...days][0] : null,
         ...Object.fromEntries(
           aids.map((one) => [

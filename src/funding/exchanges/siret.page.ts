@@ -54,7 +54,7 @@ const siretForm = fieldScreens<Application, string, unknown, FormField<NewCompan
       { path: applicationPath(application.id), label: application.title },
     ],
     closed: owesSiret(application) ? null : founderWords.notOwed[lang],
-    values: {
+    saved: {
       beneficiary: application.beneficiary,
       replies: application.replies,
       deMinimisCents: application.deMinimisCents,

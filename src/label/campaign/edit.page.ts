@@ -28,6 +28,7 @@ const pitchMax = 300;
 interface Edited {
   readonly candidature: Candidature;
   readonly draft: AnnouncementDraft;
+  readonly isStored: boolean;
   readonly figures: readonly AnnouncedFigure[];
 }
 
@@ -51,9 +52,14 @@ async function firstDraft({ ctx }: Visit, candidature: Candidature): Promise<Ann
 async function load(visit: Visit): Promise<Edited> {
   const own = await supportedCandidature(visit);
   const candidature = found(own.standing === 'historical' ? null : own);
-  const draft =
-    (await findAnnouncement(visit.ctx, candidature.id))?.draft ?? (await firstDraft(visit, candidature));
-  return { candidature, draft, figures: await publishableFigures(visit.ctx, candidature) };
+  const stored = (await findAnnouncement(visit.ctx, candidature.id))?.draft;
+  const draft = stored ?? (await firstDraft(visit, candidature));
+  return {
+    candidature,
+    draft,
+    isStored: Boolean(stored),
+    figures: await publishableFigures(visit.ctx, candidature),
+  };
 }
 
 interface Typed
@@ -108,7 +114,7 @@ export const announcementForm: ActScreens = fieldScreens({
   load,
   files: photoLimits,
   fields,
-  page: ({ lang }, { candidature, draft: { pitch, why, picture, ...choices } }) => {
+  page: ({ lang }, { candidature, isStored, draft: { pitch, why, picture, ...choices } }) => {
     const { announce, editLead, showPreview } = inLang(w, lang);
     const alt = picture?.alt;
     return {
@@ -126,6 +132,7 @@ export const announcementForm: ActScreens = fieldScreens({
         altEn: alt?.en === alt?.fr ? '' : alt?.en,
         credit: picture?.credit,
       },
+      newerFields: isStored ? [['takesPersonal']] : [],
       button: showPreview,
     };
   },

@@ -39,7 +39,8 @@ export const outsideAdviceForm = actScreens({
       intro: recorded,
       crumbs: deskCrumbs(lang, file),
       closed: isOpen ? null : outsideAdviceRefusals.NOT_NOW[lang],
-      values: { heldOn: civilDay(ctx.now()), minutes: advised && w.recordReference, ...advised },
+      values: { heldOn: civilDay(ctx.now()), minutes: advised && w.recordReference },
+      saved: { ...advised },
       questions: [...(recorded ? [folded] : opinion), { kind: 'tick', name: 'attest', label: w.attest }],
     };
   },

@@ -46,7 +46,7 @@ export const ownersForm: DeclaredForm<DossierNote> = fieldForm({
       path: `${notePath(candidature.slug, note.id)}/noms`,
       ...(isAsked ? { intro: w.title[lang] } : { folded: w.title[lang] }),
       hidden: { listed: others(note).map(keyOf).join() },
-      values: { same: others(note).filter(({ answer }) => answer === 'yes') },
+      saved: { same: others(note).filter(({ answer }) => answer === 'yes') },
       button: { label: w.save[lang], kind: 'secondary' },
     };
   },

@@ -232,7 +232,7 @@ export const askedLabelForm = fieldForm({
   form: ({ lang }, { slug, call, variant }) => ({
     path: externalCallsPath,
     hidden: { dossier: slug, act: 'label' },
-    values: { label: chosenLabel(call.content, variant) ?? undefined },
+    saved: { label: chosenLabel(call.content, variant) ?? undefined },
     button: { label: labelRequestWords.save[lang], kind: 'secondary' },
   }),
   act: ({ ctx }, candidature, { values }) => askForLabel(ctx, candidature, values.label.key),

@@ -53,9 +53,7 @@ export const sharingForm = fieldForm({
     intro: withheld.length > 0 && reason[lang],
     path: `/candidatures/${candidature.slug}/externe`,
     hidden: { act: 'share' },
-    ...(shared
-      ? { saved: { shared } }
-      : { values: { shared: commitments.filter((one) => !withheld.includes(one)) } }),
+    saved: { shared: shared ?? commitments.filter((one) => !withheld.includes(one)) },
     button: { label: sharingWords[shared ? 'save' : 'publish'][lang], kind: 'secondary' },
   }),
   act: ({ ctx }, { candidature }, { values, key }) =>

@@ -152,7 +152,7 @@ const refusalForm: ActScreens = fieldScreens({
       ),
       closed: companies.length === 0 ? listWords.noneSelected[lang] : null,
       hidden,
-      values: isMixed ? null : { requests: refusers.length > 0 ? ('refuse' as const) : ('take' as const) },
+      saved: isMixed ? {} : { requests: refusers.length > 0 ? ('refuse' as const) : ('take' as const) },
       button: requestWords.save[lang],
     };
   },

@@ -98,7 +98,8 @@ export function listViewForm(load: (visit: Visit) => Promise<AskedView>): ActScr
         lead: isUpdate ? w.updateLead : w.lead,
         crumbs: [{ path: addressOf(asked, view?.id), label: w.list }],
         hidden,
-        values: { name: view?.name },
+        // Each save gives the view a new id, so the view of an outdated form is no longer found.
+        saved: hidden['vue'] ? { name: view?.name } : undefined,
         questions: [
           { kind: 'text', name: 'name', label: w.name, ...(!view && { hint: w.nameHint }), maxlength: 100 },
         ],

@@ -113,7 +113,7 @@ export const refileForm: DeclaredForm<Term | null> = declareForm({
         prompt: false,
       },
     ],
-    values: { parent: term?.parent },
+    saved: { parent: term?.parent },
     button: { label: sectorListWords.refileButton[lang], kind: 'secondary' },
   }),
   act: ({ ctx, viewer, params }, _, { form, once }) =>

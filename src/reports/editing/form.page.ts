@@ -238,6 +238,7 @@ export const reportForm: ActScreens = fieldScreens({
       crumbs: [{ path: teamPath, label: r.reports }],
       values: { year: suggestedYear, settings: blank },
       saved: stored,
+      newerFields: stored ? [['show-results', 'resultsFr', 'resultsEn']] : [],
       button: w.save,
     };
   },

@@ -40,7 +40,7 @@ export const countingForm: DeclaredForm<Counting> = fieldForm({
   },
   form: ({ lang }, { isOn }) => ({
     path: viewsPath,
-    values: { counts: isOn ? ('yes' as const) : ('no' as const) },
+    saved: { counts: isOn ? ('yes' as const) : ('no' as const) },
     button: words.save[lang],
   }),
   act: ({ ctx }, { territoryId }, { values }) => switchCounting(ctx, territoryId, values.counts === 'yes'),

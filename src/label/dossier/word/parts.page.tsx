@@ -99,7 +99,7 @@ export const partsForm: ActScreens = fieldScreens({
         </p>
       ),
       closed: imported.state === 'applied' ? w.appliedLead[lang](imported.changes.length) : closed,
-      values: Object.fromEntries(imported.places.map((place, rank) => [fieldName(rank), place])),
+      saved: Object.fromEntries(imported.places.map((place, rank) => [fieldName(rank), place])),
       button: w.showPreview[lang],
     };
   },
