@@ -42,6 +42,17 @@ const changes: readonly Change[] = [
       /\/(demandes|reponses)\.csv has .+ in the place of (Type d’acteur|Modifications de la fiche|Profile changes)$/,
     reason: 'A later release reworded this heading, and the earlier one is repeated further on.',
   },
+  {
+    releases: ['b8768ae6', 'd53429cc'],
+    report: /\/textes\/:id: overwrites share,/,
+    reason:
+      'Releases 0.6 to 0.9 stop sharing a text by the same post. The text then becomes private, and none is disclosed.',
+  },
+  {
+    releases: ['2431bf4'],
+    report: /\/proposition: overwrites (tranche-\d+-basis|yearlyReportOn),/,
+    reason: 'Each proposal is a new record that states all its terms. The earlier one stays as it was.',
+  },
 ];
 
 export function isAllowedChange(release: string, report: string): boolean {

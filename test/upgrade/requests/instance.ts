@@ -72,6 +72,23 @@ export class Instance {
     }
   }
 
+  /** Gives `work` a way to post several forms in a row, then puts the database back as it was. */
+  async tryPosts<Found>(work: (send: (post: Post) => Promise<number>) => Promise<Found>): Promise<Found> {
+    await select(this.#source, 'savepoint trials');
+    try {
+      return await work(async (post) => {
+        const headers = { cookie: await this.#cookieOf(post.who) };
+        const response = await this.#send(post.path, { method: 'POST', headers, body: bodyOf(post) });
+        await response.arrayBuffer();
+        return response.status;
+      });
+    } finally {
+      this.#world = null;
+      await select(this.#source, 'rollback to savepoint trials');
+      await select(this.#source, 'release savepoint trials');
+    }
+  }
+
   async #cookieOf(who: string): Promise<string> {
     if (!this.#cookies.has(who)) {
       const body = new URLSearchParams({ mandate: exampleId(`mandate/${who}`) });

@@ -15,6 +15,7 @@ import { fixture, readSnapshot } from '../snapshot.ts';
 import { isAllowedChange } from './allowed-changes.ts';
 import { ApiWriter, readApiWrites } from './api-writes.ts';
 import { csvRows, type Instance, onInstance, upgradeTime } from './instance.ts';
+import { overwrittenFields } from './newer-fields.ts';
 import { formsOn, type PageForm } from './page-forms.ts';
 import { type Entry, type FixtureRecording, type RecordedForm, readRecording } from './recording.ts';
 import { rewordedExports } from './rewording.ts';
@@ -47,7 +48,8 @@ export function testRequests(release: string, { rewords = false } = {}): void {
           ...(canCheck(withoutDejaVu) ? await changedDocuments(instance, recorded) : []),
         );
         if (rewords) breaks.push(...(await rewordedExports(instance, recorded.exports)));
-        for (const form of recorded.forms) breaks.push(...(await formBreaks(instance, form)));
+        for (const form of recorded.forms)
+          breaks.push(...(await formBreaks(instance, form)), ...(await overwrittenFields(instance, form)));
         if (recorded.fixture === `${release}-example`) breaks.push(...(await apiBreaks(instance, release)));
       });
       assert.deepEqual(
