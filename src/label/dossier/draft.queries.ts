@@ -138,7 +138,7 @@ export async function findRevision(
 }
 
 /** A figure of the territory that was corrected or withdrawn since it was chosen is never filed: the team chooses again. */
-async function choicesInForce(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SavedFigure[]> {
+export async function choicesInForce(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SavedFigure[]> {
   const choices = await selectFigures(ctx, candidatureId).execute();
   const chosen = await findFigures(
     ctx,

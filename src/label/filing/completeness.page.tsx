@@ -8,7 +8,6 @@ import { fileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
-import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { filingWords } from './messages.ts';
@@ -18,7 +17,7 @@ import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { printWarningList } from './print-warnings.component.tsx';
 import { printWarningWords } from './print-warnings.messages.ts';
-import { unchangedVersion } from './queries.ts';
+import { readFiling, unchangedVersion } from './queries.ts';
 import { voteWarnings } from './vote-warnings.component.tsx';
 import { voteWarningWords } from './vote-warnings.messages.ts';
 
@@ -28,11 +27,12 @@ export const showCompleteness: Screen = async (visit) => {
   const w = inLang(dossierWords, lang);
   const candidature = await ownDossier(visit);
   const { slug, call } = candidature;
-  const draft = await readDraft(ctx, candidature.id);
+  const read = await readFiling(ctx, candidature);
+  const { draft } = read;
   const missing = missingFrom(call.content, draft);
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
   const old = await oldFigures(ctx, candidature);
-  const warnings = await printWarningList(visit, candidature);
+  const warnings = await printWarningList(visit, candidature, read);
   const fileWarnings = await attachmentWarnings(visit, candidature);
   const votes = await voteWarnings(visit, candidature);
   const isReady = missing.length + old.length === 0 && !warnings && !fileWarnings && !votes;
@@ -47,7 +47,7 @@ export const showCompleteness: Screen = async (visit) => {
         ? warned[lang]
         : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
-  const unchanged = await unchangedVersion(ctx, candidature);
+  const unchanged = await unchangedVersion(ctx, candidature, read.toFreeze);
   return page(visit, {
     title: w.checkTitle,
     ...dossierFrame(lang, candidature),

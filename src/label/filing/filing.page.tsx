@@ -81,7 +81,8 @@ export const showFiling: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
   const { slug, call } = candidature;
-  const { draft, toFreeze } = await readFiling(ctx, candidature);
+  const read = await readFiling(ctx, candidature);
+  const { draft, toFreeze } = read;
   const deposits = await listDeposits(ctx, candidature.id);
   const missing = missingFrom(call.content, draft);
   const content = frozenPart(toFreeze);
@@ -102,7 +103,7 @@ export const showFiling: Screen = async (visit) => {
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
         {await voteWarnings(visit, candidature)}
         {await attachmentWarnings(visit, candidature)}
-        {await printWarningList(visit, candidature)}
+        {await printWarningList(visit, candidature, read)}
         <Fold title={w.review}>
           {toFreeze.summary && (
             <dl class="facts">

@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { readDraft } from '../dossier/draft.queries.ts';
+import { choicesInForce } from '../dossier/draft.queries.ts';
 import { type RegisterCount, registerCount } from '../dossier/figures/counts.queries.ts';
 import { kindOf, proposedCount } from '../dossier/figures/counts.rules.ts';
 import {
@@ -88,7 +88,7 @@ function hasMoved(figure: OfferedFigure, count: RegisterCount | null): boolean {
 
 /** By the key of the call's indicator. */
 async function presentedFigures(ctx: Ctx, candidatureId: string): Promise<Map<string, OfferedFigure>> {
-  const choices = (await readDraft(ctx, candidatureId)).figures;
+  const choices = await choicesInForce(ctx, candidatureId);
   const ids = choices.flatMap((one) => one.figureId ?? []);
   const all = [...(await findFigures(ctx, ids)), ...(await countedFigures(ctx, candidatureId))];
   return new Map(

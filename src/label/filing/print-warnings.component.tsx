@@ -3,13 +3,10 @@ import { recordedVotes } from '#council/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { lostWords, wordsOf } from '#kit/pdf/lost-words.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { readAnswers } from '../dossier/draft.queries.ts';
-import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
-import { letterVersions } from '../letters/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { printWarningWords as words } from './print-warnings.messages.ts';
 import { printWarnings, textsIn } from './print-warnings.rules.ts';
-import { readFiling } from './queries.ts';
+import { type Filing, readFiling } from './queries.ts';
 
 /** A filing never fails because of the compiler. */
 function lostOrNone(texts: readonly string[]): Promise<ReadonlySet<string>> {
@@ -17,8 +14,11 @@ function lostOrNone(texts: readonly string[]): Promise<ReadonlySet<string>> {
 }
 
 /** What the PDF cannot print outside the written answers: in questions, votes, letters, commitments, the steering body or files' names. */
-async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidature): Promise<VNode[]> {
-  const { toFreeze } = await readFiling(ctx, candidature);
+async function otherWarnings(
+  { ctx, lang, href }: Visit,
+  candidature: Candidature,
+  { toFreeze, signed }: Filing,
+): Promise<VNode[]> {
   const { answers, letters, ...others } = frozenPart(toFreeze);
   const blocks = answers.map((one) => one.rich?.blocks);
   // Only an outside call's questions are the team's to correct.
@@ -28,9 +28,7 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
   const { cited } = await recordedVotes(ctx, `label/candidature/${candidature.id}`);
   const votes = cited.map(({ assembly, title }) => [assembly.name, title]);
   const texts = textsIn([toFreeze.title, toFreeze.carrier, call, votes, blocks, others]);
-  const letterTexts = new Map<string, string[]>();
-  for (const { id } of letters)
-    letterTexts.set(id, textsIn((await letterVersions(ctx, id)).find((one) => one.id === id)));
+  const letterTexts = new Map(signed.map((one) => [one.id, textsIn(one)]));
   const lost = await lostOrNone([...texts, ...[...letterTexts.values()].flat()]);
   const losesSigns = (text: string): boolean => wordsOf(text).some((word) => lost.has(word));
   const items = texts.filter(losesSigns).map((text) => (
@@ -51,11 +49,16 @@ async function otherWarnings({ ctx, lang, href }: Visit, candidature: Candidatur
 }
 
 /** The draft's answers that would print badly, each with its link. Null when there is none. */
-export async function printWarningList(visit: Visit, candidature: Candidature): Promise<VNode | null> {
+export async function printWarningList(
+  visit: Visit,
+  candidature: Candidature,
+  read?: Filing,
+): Promise<VNode | null> {
   const { ctx, lang, href, request } = visit;
   // A filing does not wait for the compiler.
   if (request.method === 'POST') return null;
-  const answers = await withEmbeds(ctx, candidature, await readAnswers(ctx, candidature.id));
+  const filing = read ?? (await readFiling(ctx, candidature));
+  const { answers } = filing;
   const lost = await lostOrNone(answers.map((one) => one.text));
   const items = candidature.call.content.criteria
     .flatMap((one) => one.questions)
@@ -77,7 +80,7 @@ export async function printWarningList(visit: Visit, candidature: Candidature): 
         </li>
       );
     });
-  items.push(...(await otherWarnings(visit, candidature)));
+  items.push(...(await otherWarnings(visit, candidature, filing)));
   if (items.length === 0) return null;
   return (
     <section aria-labelledby="print-warnings">

@@ -18,14 +18,14 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import { dossierCommitments, isCounted } from '../commitments/status.queries.ts';
-import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
+import { readDraft, type SavedAnswer, type SavedDraft } from '../dossier/draft.queries.ts';
 import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { isCountedMinimum } from '../dossier/figures/counts.rules.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import { projectSummary } from '../letters/model/queries.ts';
-import { lettersInForce } from '../letters/queries.ts';
+import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
 import type {
   DepositCommitment,
   DepositFigure,
@@ -38,6 +38,7 @@ import type { InstructionTables } from '../model/examination.tables.ts';
 import { isDeclared } from '../model/governance.rules.ts';
 import { chosenLabel } from '../model/label-request.rules.ts';
 import { filedQuestionnaire } from '../model/questionnaire.rules.ts';
+import type { RichAnswer } from '../model/rich-answer.rules.ts';
 import { earlierValues } from './earlier-values.rules.ts';
 
 /** The recommendations still open, with the team's answer: what the next deposit lists (LBL-10). Unanswered: `how` is null. */
@@ -72,25 +73,27 @@ export async function openRecommendations(
 export interface Filing {
   readonly draft: SavedDraft;
   readonly toFreeze: DraftToFreeze;
+  /** The draft's answers with their pictures and blocks. */
+  readonly answers: readonly (SavedAnswer & { readonly rich?: RichAnswer })[];
+  /** The letters in force, whole. */
+  readonly signed: readonly SignedLetter[];
 }
 
 /** Reads what filing would freeze now: the summary page shows it, and the act of filing reads it again. */
 export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Filing> {
   const draft = await readDraft(ctx, candidature.id);
-  const chosenIds = draft.figures.flatMap((one) => (one.figureId === null ? [] : [one.figureId]));
-  const counted = await countedFigures(ctx, candidature.id);
-  const chosen = [
-    ...(await findFigures(ctx, chosenIds)),
-    ...counted.filter((one) => chosenIds.includes(one.figure.id)),
-  ];
+  const { chosen, counted } = await chosenFigures(ctx, candidature.id, draft);
   const territory = await findScope(ctx, 'territory', candidature.organisationId);
   const slugs = chosen.map((one) => one.indicator.slug);
   const recorded = territory && slugs.length > 0 ? await figuresOf({ ...ctx, territory }, slugs) : [];
   const letters = await lettersInForce(ctx, candidature.id);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
   const { slug, version, content } = candidature.call;
+  const answers = await withEmbeds(ctx, candidature, draft.answers);
   return {
     draft,
+    answers,
+    signed: letters,
     toFreeze: {
       candidature: candidature.slug,
       carrier: candidature.carrier,
@@ -98,7 +101,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       territory: await territoryNames(ctx, candidature.id),
       summary: await projectSummary(ctx, candidature),
       call: { slug, version, content },
-      answers: await withEmbeds(ctx, candidature, draft.answers),
+      answers,
       cover: coverAmong(await readAssets(ctx, candidature.id)),
       figures: draft.figures,
       chosen: chosen.map((one) => ({
@@ -125,6 +128,18 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       label: chosenLabel(content, candidature.variant),
     },
   };
+}
+
+/** The figures that the draft presents, and all those that it keeps for itself. */
+export async function chosenFigures(
+  ctx: Ctx,
+  candidatureId: string,
+  draft: SavedDraft,
+): Promise<Record<'chosen' | 'counted', CitedFigure[]>> {
+  const ids = draft.figures.flatMap((one) => one.figureId ?? []);
+  const counted = await countedFigures(ctx, candidatureId);
+  const chosen = [...(await findFigures(ctx, ids)), ...counted.filter((one) => ids.includes(one.figure.id))];
+  return { chosen, counted };
 }
 
 function withEarlierValues(cited: CitedFigure, recorded: readonly IndicatorFigures[]): DepositFigure {

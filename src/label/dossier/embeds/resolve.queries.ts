@@ -1,8 +1,10 @@
 // Finds the pictures and counts the blocks that a draft's answers name. An id means something within its own dossier only.
+import { cached } from '#journal/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
@@ -62,13 +64,20 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
   return { ...block, fr: texts('fr'), en: texts('en') };
 }
 
+/** Any write can change a block. A filing counts it again, since nothing is cached in a transaction. */
+const cachedBlock = cached({
+  key: (ctx: Ctx, id: string) => JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), id]),
+  limit: 32,
+  load: directoryBlock,
+});
+
 /** As the public directory gives it today, in the candidature's places. */
 export async function countedBlock(reader: Ctx, dossier: Dossier, id: string): Promise<AnswerBlock | null> {
   const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return null;
   if (id === championsId) return championsBlock(ctx);
   if (id === communityId) return communityBlock(ctx, await countPersonalSupporters(ctx, dossier.id));
-  const block = await directoryBlock(ctx, id);
+  const block = await cachedBlock(ctx, id);
   return block && { ...block, id };
 }
 
