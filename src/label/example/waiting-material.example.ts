@@ -25,7 +25,7 @@ export interface SharedMaterial {
   /** The first one makes the pledge. */
   readonly supporters: readonly string[];
   readonly pledge: string;
-  readonly council: { readonly assembly: string; readonly object: string };
+  readonly council: Readonly<Record<'assembly' | 'number' | 'object', string>>;
   readonly board: Board;
 }
 
@@ -140,7 +140,7 @@ async function addVote({ tx, at, candidature, material: { council, vote, of } }:
     assembly: council.assembly.replace('{of}', of),
     object: council.object,
     date: civilDay(at),
-    number: '',
+    number: council.number,
     outcome: 'adopted',
   } as const;
   const subject = `label/candidature/${candidature.id}`;

@@ -82,8 +82,8 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
       about,
       answers: [`${first}\n\n![](block:${championsBlockId})`, ...others],
       syntax: 2,
-      complete: (tx: Tx, lead: Viewer, candidature: Candidature) =>
-        addMaterial({ tx, at: ctx.now(), lead, candidature, material: { ...content, ...own } }),
+      complete: (tx: Tx, at: Date, lead: Viewer, candidature: Candidature) =>
+        addMaterial({ tx, at, lead, candidature, material: { ...content, ...own } }),
       rehearses: 'example',
     } as const;
     await record<JournalEvent, never>(

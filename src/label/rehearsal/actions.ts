@@ -55,7 +55,7 @@ interface FictitiousApplication extends Pick<RehearsalDraft, 'slug' | 'title' | 
   /** Given when the answers show blocks. */
   readonly syntax?: 2;
   /** Adds to the draft before it is filed. */
-  readonly complete?: (tx: Tx, lead: Viewer, candidature: Candidature) => Promise<void>;
+  readonly complete?: (tx: Tx, at: Date, lead: Viewer, candidature: Candidature) => Promise<void>;
   /** Why the rest is left blank. */
   readonly blank: string;
   /** For the journal. */
@@ -119,7 +119,7 @@ export async function fileRehearsal(ctx: Ctx, tx: Tx, file: FictitiousApplicatio
   await fillIn(tx, at, lead, { id, file, content: file.call.content });
   const held: Ctx = { ...ctx, db: readOnly(tx) };
   const candidature = present(await findCandidature(held, file.slug), 'just opened');
-  await file.complete?.(tx, lead, candidature);
+  await file.complete?.(tx, at, lead, candidature);
   const content = depositOf((await readFiling(held, candidature)).toFreeze, 1, at, filingWords.attests.fr);
   const sha256 = await freezeDeposit(tx, at, lead, id, { content, basis: filingBasis(1) });
   return {
