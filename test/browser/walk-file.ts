@@ -66,7 +66,6 @@ export async function figureIsChosen(street: Street): Promise<void> {
   await editor.presses('Laisser vide');
   await editor.reads('Enregistré le');
   await editor.follows('Revenir à la liste');
-  await editor.unfolds(/terminés?$/, editor.part(/^C5\./));
   await editor.reads('Raison : Les terrains d’essai ne sont pas encore choisis.', 'Il manque 11 éléments.');
 }
 

@@ -119,7 +119,7 @@ export interface SiteFrame {
     readonly tabs: readonly RecordTab[];
     /** Drawn above the body. */
     readonly notice?: VNode | null;
-    /** Cards of the side column, after the page's own. */
+    /** Cards of the side column, before the page's own. */
     readonly side?: VNode | null;
     /** Whether the reader may follow a crumb. */
     opens(path: string): boolean;

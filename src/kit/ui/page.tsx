@@ -319,8 +319,8 @@ function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): V
   const recordSide = heading && record?.side;
   const side = (options.side || recordSide) && (
     <>
-      {options.side}
       {recordSide}
+      {options.side}
     </>
   );
   return (

@@ -26,11 +26,7 @@ export const dossierWords = {
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   erased: { fr: 'personne effacée', en: 'deleted person' },
   resume: { fr: 'Continuer le dossier', en: 'Continue the application' },
-  files: { fr: 'Télécharger ou importer', en: 'Download or import' },
-  settledCount: {
-    fr: (count: number) => (count === 1 ? '1 élément terminé' : `${count} éléments terminés`),
-    en: (count: number) => (count === 1 ? '1 finished item' : `${count} finished items`),
-  },
+  outline: { fr: 'Plan du dossier', en: 'Outline' },
   missingCount: {
     fr: (count: number) =>
       count === 0

@@ -1,10 +1,16 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { dossierWords } from './dossier.messages.ts';
 
-/** The files of an application, which are served below `folder`. An outside writer gets none that holds the signed letters. */
-export function DownloadLinks({ visit, folder }: { readonly visit: Visit; readonly folder: string }): VNode {
+interface Props {
+  readonly visit: Visit;
+  /** Below which the files are served. */
+  readonly folder: string;
+}
+
+/** An outside writer gets no file that holds the signed letters. */
+function fileLinks({ visit, folder }: Props): VNode[] {
   const w = inLang(dossierWords, visit.lang);
   const isWriter = visit.viewer.acting?.role === 'territory_writer';
   const files = {
@@ -13,14 +19,37 @@ export function DownloadLinks({ visit, folder }: { readonly visit: Visit; readon
     'dossier.docx': 'DOCX',
     ...(!isWriter && { 'dossier.zip': w.withAttachments }),
   };
+  return Object.entries(files).map(([file, name]) => (
+    <a key={file} href={visit.href(`${folder}/${file}`)} data-turbo="false">
+      {name}
+    </a>
+  ));
+}
+
+/** The files of an application, for a side column. */
+export function DownloadCard({
+  children,
+  ...props
+}: Props & { readonly children?: ComponentChildren }): VNode {
+  return (
+    <section class="panel no-print" aria-labelledby="downloads">
+      <h2 class="panel-title" id="downloads">
+        {dossierWords.download[props.visit.lang]}
+      </h2>
+      <div class="dossier-files">
+        {fileLinks(props)}
+        {children}
+      </div>
+    </section>
+  );
+}
+
+/** The same on one line. */
+export function DownloadLinks(props: Props): VNode {
   return (
     <p class="row no-print">
-      <strong>{w.download}</strong>
-      {Object.entries(files).map(([file, name]) => (
-        <a key={file} href={visit.href(`${folder}/${file}`)} data-turbo="false">
-          {name}
-        </a>
-      ))}
+      <strong>{dossierWords.download[props.visit.lang]}</strong>
+      {fileLinks(props)}
     </p>
   );
 }

@@ -112,6 +112,11 @@ function taskPath(kind: Missing['kind'], key: string): string {
   return kind === 'indicator' ? `/dossier/chiffres/${key}` : `/dossier/pieces#${key}`;
 }
 
+/** A waived task that nobody filled in is not to do. */
+export function shownState({ state, standing }: Task): TaskState {
+  return state === 'to-do' && standing === 'waived' ? 'blank' : state;
+}
+
 export function progressOf(tasks: readonly Task[]): Progress {
   const counted = tasks.filter((task) => task.standing === 'needed' || task.state !== 'to-do');
   return {

@@ -33,7 +33,7 @@ export class PrintedFigures {
   }
 
   keyFigures(): PdfBlock[] {
-    const items = this.#keyOnes().map(({ indicator, figure }) => ({
+    const items = this.keyOnes().map(({ indicator, figure }) => ({
       value: exportedFigure(figure, this.#lang),
       label: indicator.name[this.#lang],
       note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
@@ -100,11 +100,11 @@ export class PrintedFigures {
 
   /** Those that the key figures cite. */
   keySources(): PdfBlock[] {
-    const cited = new Set(this.#keyOnes().map(({ figure }) => this.#sources.indexOf(sourceText(figure))));
+    const cited = new Set(this.keyOnes().map(({ figure }) => this.#sources.indexOf(sourceText(figure))));
     return this.sources().filter((_, rank) => cited.has(rank));
   }
 
-  #keyOnes(): Given[] {
+  keyOnes(): Given[] {
     return this.#given.filter(({ figure }) => figure.value !== null).slice(0, keyFiguresMax);
   }
 

@@ -29,12 +29,14 @@ async function framed({ path }: Route, visit: Visit): Promise<Visit> {
   if (path.includes('/suivi') && !candidature.isExternal) return visit;
   const { tabs, pages } = dossierLinks(visit, candidature);
   const deadline = await deadlineLine(visit, candidature);
+  // A question has the outline instead.
+  const links = path.endsWith('/questions/:key') ? null : pages;
   const record = {
     tabs,
     notice: await votedNotice(visit, candidature),
-    side: (pages || deadline) && (
+    side: (links || deadline) && (
       <div class="panel no-print">
-        {pages}
+        {links}
         {deadline}
       </div>
     ),

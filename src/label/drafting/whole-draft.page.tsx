@@ -4,15 +4,17 @@ import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
-import { DownloadLinks } from '../core/download-links.component.tsx';
+import { DownloadCard } from '../core/download-links.component.tsx';
 import { draftImages } from '../dossier/answers/rules.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { visibleTeamwork } from '../dossier/writing/access.page.ts';
 import { questionAddress } from '../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
+import { DossierCover } from '../filing/cover.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
 import { readFiling } from '../filing/queries.ts';
+import { SummaryFact } from '../filing/territory-and-votes.component.tsx';
 import type { CallQuestion } from '../model/call-content.rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
@@ -23,7 +25,8 @@ export const showWholeDraft: Screen = async (visit) => {
   const { ctx, lang, viewer } = visit;
   const candidature = await ownDossier(visit);
   const { slug, call, state, standing } = candidature;
-  const content = frozenPart((await readFiling(ctx, candidature)).toFreeze);
+  const { toFreeze } = await readFiling(ctx, candidature);
+  const content = frozenPart(toFreeze);
   const work = await visibleTeamwork(visit, candidature);
   const underQuestion = ({ key, ask }: CallQuestion): VNode => (
     <TeamworkSummary visit={visit} slug={slug} question={key} work={work}>
@@ -40,9 +43,15 @@ export const showWholeDraft: Screen = async (visit) => {
     title: dossierNavWords.wholeDraft[lang],
     ...dossierFrame(lang, candidature),
     heading: { kicker: candidature.title[lang] },
+    side: standing !== 'historical' && <DownloadCard visit={visit} folder={`/candidatures/${slug}`} />,
     body: (
       <>
-        {standing !== 'historical' && <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />}
+        <DossierCover visit={visit} content={toFreeze} callName={call.name} images={draftImages(slug)} />
+        {toFreeze.summary && (
+          <dl class="facts">
+            <SummaryFact lang={lang} summary={toFreeze.summary} />
+          </dl>
+        )}
         <VersionLabelAndRules lang={lang} call={call.content} content={content} />
         <FrozenAnswers
           {...shared}

@@ -5,8 +5,9 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { json } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
+import { PropertyList } from '#kit/ui/record/properties.tsx';
 import { answeredCall } from '../calls/queries.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
@@ -15,11 +16,12 @@ import { originNotice } from '../candidatures/origin.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
-import { DownloadLinks } from '../core/download-links.component.tsx';
+import { DownloadCard } from '../core/download-links.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
+import { DossierCover } from './cover.component.tsx';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { ReceiptLink } from './deposit-list.component.tsx';
 import { nameAsFiled } from './filed-version.queries.ts';
@@ -57,26 +59,42 @@ export const showDeposit: Screen = async (visit) => {
   const corrections = (await commitmentCorrections(ctx, slug, ['filed', 'published'])).filter(({ id }) =>
     deposit.content.commitments.some((one) => one.id === id),
   );
+  const folder = `/candidatures/${slug}/depots/${number}`;
   return page(visit, {
     title: isExternal ? w.version(number) : w.frozen(number),
     ...(ours ? dossierFrame(lang, candidature) : { crumbs: publicCrumbs(lang, slug, title) }),
     heading: { kicker: title[lang] },
+    actions: [
+      !isExternal && { path: `/candidatures/${slug}/depots/comparaison`, label: comparisonWords.link[lang] },
+    ],
     notice: ours && !isExternal && { kind: 'success', title: w.done(number), text: w.livesOn },
+    side: (
+      <>
+        <Card>
+          {isExternal ? (
+            <p>{w.frozenOn(formatInstant(deposit.at, lang))}</p>
+          ) : (
+            <Facts visit={visit} candidature={candidature} deposit={deposit} filedBy={filedBy} />
+          )}
+        </Card>
+        <DownloadCard visit={visit} folder={folder}>
+          {!isExternal && (
+            <>
+              <ReceiptLink visit={visit} slug={slug} number={number} />
+              <a href={visit.href(`${folder}?format=json`)}>{w.asJson}</a>
+            </>
+          )}
+        </DownloadCard>
+      </>
+    ),
     body: (
       <>
-        <DownloadLinks visit={visit} folder={`/candidatures/${slug}/depots/${number}`} />
-        {isExternal ? (
-          <p>{w.frozenOn(formatInstant(deposit.at, lang))}</p>
-        ) : (
-          <>
-            <p class="no-print">
-              <a href={visit.href(`/candidatures/${slug}/depots/comparaison`)}>
-                {comparisonWords.link[lang]}
-              </a>
-            </p>
-            <Facts visit={visit} candidature={candidature} deposit={deposit} filedBy={filedBy} />
-          </>
-        )}
+        <DossierCover
+          visit={visit}
+          content={deposit.content}
+          callName={call.name}
+          images={`${folder}/images`}
+        />
         {await originNotice(visit, candidature, deposit.at)}
         {await territoryAndVotes(visit, candidature.id, deposit)}
         {await laterVotes(visit, candidature.id, deposit.at)}
@@ -87,7 +105,7 @@ export const showDeposit: Screen = async (visit) => {
           variant={isExternal ? null : candidature.variant}
         />
         <FrozenAnswers
-          images={`/candidatures/${slug}/depots/${number}/images`}
+          images={`${folder}/images`}
           visit={visit}
           slug={slug}
           call={call.content}
@@ -108,38 +126,27 @@ function Facts({ visit, candidature, deposit, filedBy }: FactsProps & { readonly
   const { lang } = visit;
   const w = inLang(filingWords, lang);
   const { call } = deposit.content;
+  const { attests } = deposit.content;
+  const filedAt = <time datetime={deposit.at.toISOString()}>{formatInstant(deposit.at, lang)}</time>;
+  const answered = (
+    <AreaLink visit={visit} path={`/appels/${call.slug}?version=${call.version}`}>
+      {w.callVersion(candidature.call.name[lang], call.version)}
+    </AreaLink>
+  );
   return (
     <>
-      <dl class="facts">
-        <Fact term={w.filedAt}>
-          <time datetime={deposit.at.toISOString()}>{formatInstant(deposit.at, lang)}</time>
-        </Fact>
-        <Fact term={w.filedBy}>{filedBy ?? w.formerMember}</Fact>
-        <Fact term={inLang(labelWords, lang).call}>
-          <AreaLink visit={visit} path={`/appels/${call.slug}?version=${call.version}`}>
-            {w.callVersion(candidature.call.name[lang], call.version)}
-          </AreaLink>
-        </Fact>
-        <Fact term={w.hash}>
-          <code class="hash">sha256:{deposit.sha256}</code>
-          <p class="muted">{w.hashHelp}</p>
-        </Fact>
-        <div>
-          <dt>{w.attested}</dt>
-          {deposit.content.attests === filingWords.attests.fr ? (
-            <dd>{filingWords.attests[lang]}</dd>
-          ) : (
-            <dd lang="fr">{deposit.content.attests}</dd>
-          )}
-        </div>
-      </dl>
-      <p>
-        <a href={visit.href(`/candidatures/${candidature.slug}/depots/${deposit.number}?format=json`)}>
-          {w.asJson}
-        </a>
-      </p>
-      <p>
-        <ReceiptLink visit={visit} slug={candidature.slug} number={deposit.number} />
+      <PropertyList
+        properties={[
+          { term: w.filedAt, value: filedAt },
+          { term: w.filedBy, value: filedBy ?? w.formerMember },
+          { term: labelWords.call[lang], value: answered },
+          { term: w.hash, value: <code class="hash">sha256:{deposit.sha256}</code> },
+        ]}
+      />
+      <p class="field-hint">{w.hashHelp}</p>
+      <p class="field-hint">
+        <b>{w.attested}.</b>{' '}
+        {attests === filingWords.attests.fr ? filingWords.attests[lang] : <span lang="fr">{attests}</span>}
       </p>
     </>
   );

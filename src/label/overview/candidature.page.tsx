@@ -86,7 +86,7 @@ export function CommitteeDay({ visit, day }: { visit: Visit; day: string | null 
 type CouncilSupportProps = { readonly visit: Visit; readonly deliberations: readonly CitedDeliberation[] };
 
 /** What the council deliberated about this candidature, as the council's own pages say it. */
-export function CouncilSupport({ visit, deliberations }: CouncilSupportProps) {
+function CouncilSupport({ visit, deliberations }: CouncilSupportProps) {
   const w = inLang(labelWords, visit.lang);
   return (
     <section class="stack" data-gap="small" aria-labelledby="council-support">

@@ -7,9 +7,9 @@ import { bulkStepForm } from './bulk-steps.page.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
 import { contactChange, showDesk } from './desk.page.tsx';
-import { showDossier } from './dossier.page.tsx';
 import { showFiles } from './files.page.tsx';
 import { filesList } from './files-list.page.tsx';
+import { showDossier } from './team-page/page.tsx';
 
 const instructionRead = hidden(officePermissions, 'instruction.read');
 const instructionKeep = hidden(officePermissions, 'instruction.keep');

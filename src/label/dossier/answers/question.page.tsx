@@ -37,6 +37,7 @@ import { AnswerConflict, choiceName, choices, type MyAnswer } from './conflict.c
 import { EarlierPassages } from './earlier.component.tsx';
 import { earlierAnswers } from './earlier.queries.ts';
 import { limitRefusals, reasonBesideText } from './messages.ts';
+import { questionOutline } from './outline.component.tsx';
 import {
   answerMax,
   draftImages,
@@ -314,7 +315,7 @@ async function answerConflict(
     <div {...(await editorSettings(visit, candidature))}>
       <AnswerConflict visit={visit} {...conflict} />
     </div>,
-    422,
+    { status: 422 },
   );
 }
 
@@ -355,11 +356,8 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
       {visit.url.searchParams.has('fusion') && (
         <Notice kind="info" role="status" text={autosaveWords.merged[lang]} />
       )}
-      <div class="answer-with-comments">
-        <div {...(await editorSettings(visit, candidature))}>
-          <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
-        </div>
-        {await teamworkSection(visit, { candidature, question: place.question, path })}
+      <div class="panel answer-editor" {...(await editorSettings(visit, candidature))}>
+        <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
       </div>
       <EarlierPassages
         visit={visit}
@@ -369,6 +367,7 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
         earlier={earlier}
       />
     </>,
+    { comments: await teamworkSection(visit, { candidature, question: place.question, path }) },
   );
 }
 
@@ -376,13 +375,19 @@ async function drawPage(
   visit: Visit,
   { candidature, place }: Answering,
   content: VNode,
-  status = 200,
+  { status = 200, comments }: { readonly status?: number; readonly comments?: VNode } = {},
 ): Promise<Response> {
   return page(visit, {
     title: place.question.ask[visit.lang],
     status,
     ...dossierFrame(visit.lang, candidature),
     heading: questionHeading(visit, place, await listWaivers(visit.ctx, candidature.id)),
+    side: (
+      <>
+        {await questionOutline(visit, candidature, place.question.key)}
+        {comments}
+      </>
+    ),
     body: (
       <>
         {content}
@@ -400,7 +405,6 @@ function questionHeading(visit: Visit, place: QuestionPlace, waivers: readonly W
   const waiver = waivers.find((one) => one.item === question.key || one.item === criterion.key);
   const details = (
     <>
-      <p class="question-number">{w.questionNumber(place.rank, place.all)}</p>
       {(question.why[lang] !== '' || criterion.looksAt[lang] !== '') && (
         <details class="question-help">
           <summary>{w.whyAsked}</summary>
@@ -412,7 +416,8 @@ function questionHeading(visit: Visit, place: QuestionPlace, waivers: readonly W
       {waiver && <WaiverNote visit={visit} waiver={waiver} />}
     </>
   );
-  return { kicker: `${criterion.key}. ${criterion.name[lang]}`, details };
+  const state = <span class="muted">{w.questionNumber(place.rank, place.all)}</span>;
+  return { kicker: `${criterion.key}. ${criterion.name[lang]}`, state, details };
 }
 
 type NavProps = { readonly visit: Visit; readonly slug: string; readonly place: QuestionPlace };

@@ -12,7 +12,7 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { countPersonalSupporters } from '../../letters/offers/queries.ts';
 import type { AnswerBlock, AnswerImage, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
-import { directoryReader, presentedOwnFigures } from '../figures/counts.queries.ts';
+import { directoryReader, type InDirectory, presentedOwnFigures } from '../figures/counts.queries.ts';
 import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
 import { communityBlock, communityId, communityWords } from './community.queries.ts';
@@ -66,7 +66,8 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
 
 /** Any write can change a block. A filing counts it again, since nothing is cached in a transaction. */
 const cachedBlock = cached({
-  key: (ctx: Ctx, id: string) => JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), id]),
+  key: (ctx: Ctx & InDirectory, id: string) =>
+    JSON.stringify([ctx.territory.id, ctx.places, civilDay(ctx.now()), id]),
   limit: 32,
   load: directoryBlock,
 });

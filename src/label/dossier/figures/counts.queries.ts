@@ -21,7 +21,7 @@ import { findAim } from '../../candidatures/queries.ts';
 import type { CountKind } from './counts.rules.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;
-type InDirectory = { readonly territory: Scope; readonly places?: readonly string[] | undefined };
+export type InDirectory = { readonly territory: Scope; readonly places?: readonly string[] | undefined };
 
 /** Reads the directory of the candidature's territory, in the places that it names. Null if its applicant has no directory. */
 export async function directoryReader<Context extends Reading>(

@@ -87,7 +87,7 @@ function OwnerAndVersions({ visit, discussion }: Props): VNode {
 }
 
 /**
- * The owner, versions and comments, under an answer. A script saves the answer before one of these forms is sent. Without
+ * The owner, versions and comments, beside an answer. A script saves the answer before one of these forms is sent. Without
  * scripts the style sheet hides them, and a link opens them in another tab.
  */
 export async function teamworkSection(visit: Visit, own: OwnQuestion): Promise<VNode> {
@@ -98,9 +98,11 @@ export async function teamworkSection(visit: Visit, own: OwnQuestion): Promise<V
     work: await visibleTeamwork(visit, own.candidature),
   };
   return (
-    <section class="teamwork no-print" data-under-answer aria-labelledby="commentaires">
+    <section class="panel teamwork no-print" data-under-answer aria-labelledby="commentaires">
       <OwnerAndVersions visit={visit} discussion={discussion} />
-      <h2 id="commentaires">{w.comments}</h2>
+      <h2 class="panel-title" id="commentaires">
+        {w.comments}
+      </h2>
       <Comments visit={visit} discussion={discussion} />
       <noscript>
         <a href={visit.href(`${own.path}/commentaires`)} target="_blank" rel="noopener">
@@ -117,7 +119,7 @@ function draw(visit: Visit, discussion: Discussion): Response {
     crumbs: questionCrumbs(visit.lang, discussion),
     heading: { lead: discussion.question.ask[visit.lang] },
     body: (
-      <div class="teamwork">
+      <div class="panel teamwork">
         <OwnerAndVersions visit={visit} discussion={discussion} />
         <Comments visit={visit} discussion={discussion} />
       </div>

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { gatherPledge, writeAnswer } from '../../../../test/harness/dossier-steps.ts';
+import { outsideWriter } from '../../../../test/harness/dossier-writers.ts';
+import type { SeenPage } from '../../../../test/harness/visitor.ts';
+import { filled } from '../../../../test/harness/wording.ts';
+import { story } from '../../../../test/harness/world.ts';
+import { dossierNavWords } from '../../core/dossier.messages.ts';
+import { stageWords } from '../../drafting/messages.ts';
+import { teamPageWords } from './messages.ts';
+
+const file = '/candidatures/digital-grenoble-repetition';
+
+function stateOf({ root }: SeenPage, name: { fr: string }) {
+  const stage = root.querySelectorAll('.stages li').find((one) => one.querySelector('b')?.text === name.fr);
+  return stage?.getAttribute('data-state');
+}
+
+story(
+  'the team’s page follows the draft and its letters, and a writer gets only the draft',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const open = () => lead.get(`${file}/dossier`);
+    const before = await open();
+    const names = [stageWords.dossier, dossierNavWords.support, stageWords.vote, dossierNavWords.file];
+    assert.deepEqual(
+      names.map((name) => stateOf(before, name)),
+      ['current', 'to-come', 'to-come', 'to-come'],
+    );
+    assert.equal(before.root.querySelectorAll('.page-main details').length, 0);
+
+    await writeAnswer(lead, file, 'masse-critique', 'Une **vallée** de <puces>.');
+    await gatherPledge(world, lead, file);
+    const signed = await open();
+    assert.equal(stateOf(signed, dossierNavWords.support), 'done');
+    assert.match(signed.root.querySelector('.dossier-sheets')?.text ?? '', /Une vallée de <puces>\./);
+
+    const request = {
+      structure: 'Halle du Port',
+      email: 'halle@exemple.invalid',
+      lang: 'fr',
+      once: 'second',
+    };
+    await lead.post(`${file}/dossier/lettres`, request);
+    const waiting = await open();
+    assert.equal(stateOf(waiting, dossierNavWords.support), 'current');
+    waiting.shows(filled(stageWords.letters, 1, 2), 'Banque du Port');
+
+    const writer = await outsideWriter(world, lead, file, 'wanda@example.org');
+    const own = await writer.get(`${file}/dossier`);
+    own.shows(teamPageWords.asRead);
+    own.lacks('Banque du Port');
+    assert.equal(own.root.querySelector('.stages'), null);
+
+    const outline = (await writer.get(`${file}/dossier/questions/projet`)).root.querySelectorAll(
+      '.dossier-outline a',
+    );
+    assert.equal(outline.length, 12);
+    assert.equal(outline[0]?.getAttribute('data-state'), 'in-progress');
+    const current = outline.filter((one) => one.hasAttribute('aria-current'));
+    assert.deepEqual(
+      current.map((one) => one.getAttribute('href')),
+      [`${file}/dossier/questions/projet`],
+    );
+  },
+);
