@@ -90,7 +90,7 @@ function rowAfter(
     { ...(removes ? markedUnpaid(row) : row), category: values[keys.category]?.toString() ?? null },
     centsIn(values[keys.dues]),
   );
-  const after = tick?.value === 'yes' ? markedPaidAgain(terms) : terms;
+  const after = tick?.value === 'yes' ? markedPaidAgain(terms, isUndo) : terms;
   const removal = cells.find(({ key, value }) => key === keys.member && value === null);
   // Undoing the cell that created a membership leaves it if something else was entered since.
   const isKept =

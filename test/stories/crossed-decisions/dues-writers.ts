@@ -263,7 +263,7 @@ export const coveredElsewhere: Record<string, string[]> = {
     'register/submissions/decisions.actions.ts',
   ],
   [story('persons/list')]: ['register/persons/edit.actions.ts', 'register/companies/people.writes.ts'],
-  'test/stories/people-who-move.test.ts': ['register/subscribers/writes.ts'],
+  [story('subscribers/new-address')]: ['register/subscribers/writes.ts'],
   'src/app/api/v1/records.story.test.ts': ['DELETE /api/v1/memberships/:id'],
   'src/app/example-year/example-year.story.test.ts': ['app/example-year/members.example.ts'],
 };

@@ -73,12 +73,18 @@ export function markedUnpaid<Row extends Held>(row: Row): Row {
   return row.paid && last ? markedUnpaid(withChanged(row, last, { isRemoved: true })) : row;
 }
 
-/** Brings back the payment that `markedUnpaid` removed, with its details, where it is still what is left to pay. */
-export function markedPaidAgain<Row extends Held>(row: Row): Row {
+/**
+ * Brings back the payment that `markedUnpaid` removed, with its details, where it is still what is left to pay. An undo also brings
+ * back a larger one.
+ */
+export function markedPaidAgain<Row extends Held>(row: Row, isUndo: boolean): Row {
   if (row.paid) return row;
-  const cents = restAfter(row, countedPayments(row));
-  const removed = row.payments.findLast((one) => one.isRemoved && (one.isBalance || one.cents === cents));
-  return markedPaid(removed ? withChanged(row, removed, { isRemoved: false, cents }) : row);
+  const rest = restAfter(row, countedPayments(row));
+  const fits = ({ isBalance, cents }: DuesPayment): boolean =>
+    isBalance || cents === rest || (isUndo && rest !== null && (cents ?? 0n) > rest);
+  const removed = row.payments.findLast((one) => one.isRemoved && fits(one));
+  if (!removed) return markedPaid(row);
+  return withChanged(row, removed, { isRemoved: false, cents: removed.isBalance ? rest : removed.cents });
 }
 
 /** A higher total is a new payment. A lower one corrects the latest. */

@@ -43,6 +43,8 @@ onPeople('each payment is listed, and can be added, corrected and removed', asyn
   const listed = await team.send(adding, { cents: '250', paidOn: '02/11/2026', paymentMethod: 'Chèque' });
   listed.shows('Chèque', (lang) => paymentWords.excess[lang]('50 €'));
   assert.deepEqual([await standing(), await received()], ['paid', 35_000n]);
+  await undo(team, await save(team, [(await rowsOf(team))[0], { dues_paid_2026: 'Non' }]));
+  assert.equal(await received(), 35_000n);
   const { id } = await storedRow(world, 'register.dues_payment', { cents: 25_000 });
   await saveForm(team, `${page}/paiements/${id}`, { cents: '25' });
   assert.equal(await standing(), 12_500);
