@@ -42,18 +42,20 @@ export function RecordMenu({ visit, actor }: { visit: Visit; actor: TeamRecord }
       <summary class="button" data-kind="secondary">
         {panelWords.actions[lang]}
       </summary>
-      <ul>
+      <div class="menu-box">
         {actions.map(
           ([path, label, isOffered]) =>
             isOffered && (
-              <li key={path}>
-                <a href={visit.href(path.startsWith('/') ? path : `/acteurs/${actor.slug}/${path}`)}>
-                  {label[lang]}
-                </a>
-              </li>
+              <a
+                key={path}
+                href={visit.href(path.startsWith('/') ? path : `/acteurs/${actor.slug}/${path}`)}
+                data-destroys={path === 'archiver' ? '' : undefined}
+              >
+                {label[lang]}
+              </a>
             ),
         )}
-      </ul>
+      </div>
     </details>
   );
 }
