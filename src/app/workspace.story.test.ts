@@ -206,7 +206,7 @@ onEmpty(
 story('a write shows at once in the counts, figures and recent activity of its team only', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const editor = await world.enter('mandate/territory-editor');
-  const profiles = async () => Number(textsOf(await lead.get('/mon-espace'), '.home-figures strong')[0]);
+  const profiles = async () => Number(textsOf(await lead.get('/mon-espace'), '.key-figures strong')[0]);
   const imports = async () => (await (await lead.raw(waitingCountsPath)).json())['/acteurs/imports'];
   const before = await profiles();
   assert.equal(await imports(), undefined);
@@ -214,7 +214,7 @@ story('a write shows at once in the counts, figures and recent activity of its t
   await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   assert.equal(await imports(), 1);
   assert.equal(await profiles(), before + 1);
-  assert.match((await lead.get('/mon-espace')).text, /Organisation créée · Algolab Contribut/);
+  assert.match((await lead.get('/mon-espace')).text, /Organisation créée · Algolab Aujourd’hui · Contribut/);
   const office = await world.enter('mandate/programme-office');
   assert.doesNotMatch((await office.get('/mon-espace')).text, /Algolab/);
 });

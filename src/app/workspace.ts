@@ -11,7 +11,7 @@ import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { linkScope, scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
-import type { HomeCard, SourceWithCards } from '#kit/http/home-cards.ts';
+import type { SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { HomeLine, Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
 import { councilNoteWorkspace } from '#label/council-note/workspace.page.ts';
@@ -28,8 +28,8 @@ import { privacyWorkspace } from '#people/privacy/requests.page.tsx';
 import { findScope } from '#people/public.ts';
 import { webhookWorkspace } from '#people/webhooks/endpoints.page.tsx';
 import { teamChanges } from '#people/workspace/changes.queries.ts';
+import type { MandateHome } from '#people/workspace/home.component.ts';
 import { workspace as people } from '#people/workspace/tools.page.ts';
-import type { MandateHome } from '#people/workspace/workspace.page.tsx';
 import { workspace as register } from '#register/workspace/page.ts';
 import { workspace as reports } from '#reports/editing/overview.page.tsx';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
@@ -40,11 +40,11 @@ import { forHosted } from './own-sites.ts';
 export const sources: readonly SourceWithCards[] = [
   companyWorkspace,
   forHosted(register),
-  forHosted(events),
   forHosted(reports),
   forHosted(callsMenu),
   label,
   draftingWorkspace,
+  forHosted(events),
   councilNoteWorkspace,
   council,
   convocationWorkspace,
@@ -96,7 +96,7 @@ export async function readTools(source: WorkspaceSource, under: UnderMandate): P
 }
 
 export async function readTasks(source: WorkspaceSource, under: UnderMandate): Promise<Task[]> {
-  return under.prefixed(await source.tasks(under.ctx, under.viewer));
+  return prefixedWithActions(under, await source.tasks(under.ctx, under.viewer));
 }
 
 /** What the first page shows for each of this person's mandates. */
@@ -107,20 +107,23 @@ export function homesOf(visit: Visit): Promise<MandateHome[]> {
   );
 }
 
-async function readCards(visit: Visit, { ctx, viewer, prefixed }: UnderMandate): Promise<HomeCard[]> {
+function visitUnder(visit: Visit, { ctx, viewer, prefixed }: UnderMandate): Visit {
   const label = { fr: '', en: '' };
   const href = (path: string): string => visit.href(prefixed([{ path, label }])[0]?.path ?? path);
-  return (
-    await Promise.all(sources.map((source) => source.cards?.({ ...visit, ctx, viewer, href }) ?? []))
-  ).flat();
+  return { ...visit, ctx, viewer, href };
 }
 
-async function readLines({ ctx, viewer, prefixed }: UnderMandate): Promise<HomeLine[]> {
-  const lines = await Promise.all(sources.map((source) => source.lines?.(ctx, viewer) ?? []));
-  return prefixed(lines.flat()).map((line) => ({
-    ...line,
-    action: line.action && prefixed([line.action])[0],
-  }));
+function prefixedWithActions<T extends Task | HomeLine>(
+  { prefixed }: UnderMandate,
+  links: readonly T[],
+): T[] {
+  return prefixed(links).map((one) => (one.action ? { ...one, action: prefixed([one.action])[0] } : one));
+}
+
+async function fromSources<T>(
+  read: (source: SourceWithCards) => Promise<readonly T[]> | undefined,
+): Promise<T[]> {
+  return (await Promise.all(sources.map((source) => read(source) ?? []))).flat();
 }
 
 async function readHome(visit: Visit, under: UnderMandate): Promise<MandateHome> {
@@ -129,25 +132,31 @@ async function readHome(visit: Visit, under: UnderMandate): Promise<MandateHome>
     ctx,
     sources.flatMap((source) => source.changes?.(viewer) ?? []),
   );
-  const [tools, tasks, firstSteps, figures, decisions, changes, cards, lines] = await Promise.all([
-    Promise.all(sources.map((source) => readTools(source, under))),
-    Promise.all(sources.map((source) => readTasks(source, under))),
-    Promise.all(sources.map((source) => source.firstSteps?.(ctx, viewer) ?? [])),
-    Promise.all(sources.map((source) => source.figures?.(ctx, viewer) ?? [])),
-    Promise.all(sources.map((source) => source.decisions?.(ctx, viewer) ?? [])),
-    kinds.length === 0 ? null : teamChanges(ctx, mandate.organisationId, kinds),
-    readCards(visit, under),
-    readLines(under),
-  ]);
+  const own = visitUnder(visit, under);
+  const [tools, tasks, taskRows, firstSteps, figures, cards, lines, decisions, happenings, changes] =
+    await Promise.all([
+      fromSources((source) => readTools(source, under)),
+      fromSources((source) => readTasks(source, under)),
+      fromSources((source) => source.taskRows?.(own)),
+      fromSources((source) => source.firstSteps?.(ctx, viewer)),
+      fromSources((source) => source.figures?.(ctx, viewer)),
+      fromSources((source) => source.cards?.(own)),
+      fromSources((source) => source.lines?.(ctx, viewer)),
+      fromSources((source) => source.decisions?.(ctx, viewer)),
+      fromSources((source) => source.happenings?.(ctx, viewer)),
+      kinds.length === 0 ? null : teamChanges(ctx, mandate.organisationId, kinds),
+    ]);
   return {
     mandate,
+    tools,
+    tasks,
+    taskRows,
     cards,
-    lines,
-    tools: tools.flat(),
-    tasks: tasks.flat(),
-    firstSteps: prefixed(firstSteps.flat()),
-    figures: prefixed(figures.flat()),
-    decisions: prefixed(decisions.flat()),
+    lines: prefixedWithActions(under, lines),
+    firstSteps: prefixed(firstSteps),
+    figures: prefixed(figures),
+    decisions: prefixed(decisions),
+    happenings: prefixed(happenings),
     changes: changes && prefixed(changes),
   };
 }

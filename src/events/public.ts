@@ -1,3 +1,4 @@
+export { eventPermissions } from './core/permissions.ts';
 export {
   countParticipants,
   eventsHeld,

@@ -121,4 +121,5 @@ export { requireFreshSignIn } from './sign-in/fresh.queries.ts';
 export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';
 export { heldMailNotice } from './waiting-mail/held.queries.ts';
+export { lastSentMailing } from './waiting-mail/mailings.queries.ts';
 export { wasDropped } from './waiting-mail/rules.ts';

@@ -143,7 +143,7 @@ const cards: Readonly<Record<ExampleRole, Card>> = {
   expert: {
     events: ['review.given'],
     async play(who) {
-      await who.page.locator('.task-name').click();
+      await who.page.locator('.task-link').click();
       const form = formOf(who, '/expertise/');
       for (const key of ['C1', 'C2', 'C3', 'C4', 'C5']) {
         await form.locator(`[name=score-${key}]`).nth(3).check();

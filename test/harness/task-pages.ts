@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Said } from '#kit/base/i18n.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
-const taskLinks = '.workspace-tasks a, .company-rows[data-kind="todo"] a[href^="/"]';
+const taskLinks = '.workspace-tasks .task-link, .company-rows[data-kind="todo"] a[href^="/"]';
 
 /** A form, a button, the rows of a queue, or a live meeting that says what it waits for. */
 const actions =

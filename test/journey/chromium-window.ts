@@ -31,7 +31,12 @@ export function chromiumWindow(page: Page, direct: string): Window {
     open: async (address) => {
       status = (await page.goto(address.replace(direct, '')))?.status() ?? 0;
     },
-    click: (link) => leaveBy(locate(page, link), 'GET'),
+    click: async (link) => {
+      // A link of a page's menu is one click further.
+      const menu = locate(page, link).locator('xpath=ancestor::details[@name="menu"][not(@open)]/summary');
+      if ((await menu.count()) > 0) await menu.click();
+      await leaveBy(locate(page, link), 'GET');
+    },
     send: async (form, button, entries) => {
       for (const [control, value] of entries) {
         const field = locate(page, control);

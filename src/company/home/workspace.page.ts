@@ -9,4 +9,11 @@ export const companyWorkspace: WorkspaceSource = {
       ? [tab('company', companyHomePath, companyWords.title)]
       : [],
   tasks: async () => [],
+  // A company's own tasks and figures are on its first page.
+  lines: async (_, viewer) => {
+    const name = viewer.acting?.organisationName ?? '';
+    return may(viewer, companyPermissions, 'company.read')
+      ? [{ card: companyWords.title, path: companyHomePath, label: { fr: name, en: name } }]
+      : [];
+  },
 };

@@ -49,7 +49,7 @@ onPeople(
     const filed = await manager.send(draft.form(applicationWords.submit), { reply1: 'Vendre' });
     const application = filed.path.replace(/\?.*/, '');
     (await manager.get('/mon-entreprise')).find('region', homeWords.ongoing).link('Cap sur Lisbonne');
-    assert.equal((await manager.get('/mon-espace')).root.querySelector('.home-figures strong')?.text, '1');
+    assert.equal((await manager.get('/mon-espace')).root.querySelector('.key-figures strong')?.text, '1');
 
     await createSurvey(team);
     await fills(team, `/territoire/acteurs/selection/enquete?ligne=${rank}`, {});

@@ -8,7 +8,7 @@ import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent } from '../core/access.page.ts';
-import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { checkInPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
 import { changeRegistrations, saveRegistration } from '../registrations/actions.ts';
 import { personFields } from '../registrations/fields.rules.ts';
@@ -17,7 +17,7 @@ import { registrationRefusals, registrationWords } from '../registrations/messag
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive, type Registration, withAttendance } from '../registrations/rules.ts';
 import { attendanceWords } from './messages.ts';
-import { checkInPath, ticketParameter, ticketPath, ticketState } from './rules.ts';
+import { ticketParameter, ticketPath, ticketState } from './rules.ts';
 
 const rowsShown = 300;
 

@@ -1,13 +1,9 @@
 import { civilDayIn } from '#kit/dates/instant.ts';
-import { eventsPath, type TerritoryEvent } from '../core/rules.ts';
+import { checkInPath, type TerritoryEvent } from '../core/rules.ts';
 import { firstDayOf, lastDayOf } from '../core/schedule.rules.ts';
 import { isActive, type Registration } from '../registrations/rules.ts';
 
 export const ticketParameter = 'billet';
-
-export function checkInPath({ id }: TerritoryEvent): string {
-  return `${eventsPath}/${id}/presences`;
-}
 
 /** What a QR code holds. It opens for the team alone, so a photograph of the code gives nobody any right. */
 export function ticketPath(event: TerritoryEvent, registrationId: string): string {

@@ -43,6 +43,10 @@ export function registrationsPath({ id }: Pick<TerritoryEvent, 'id'>): string {
   return `${eventsPath}/${id}/inscrits`;
 }
 
+export function checkInPath({ id }: TerritoryEvent): string {
+  return `${eventsPath}/${id}/presences`;
+}
+
 /** Without an end, an event lasts until the end of its day. */
 export function isOver({ startsAt, endsAt, timeZone }: EventValues, now: Date): boolean {
   return endsAt === null ? civilDayIn(now, timeZone) > civilDayIn(startsAt, timeZone) : now >= endsAt;

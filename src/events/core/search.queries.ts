@@ -1,8 +1,6 @@
 import { sql } from 'kysely';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { mayWithAny, type Viewer } from '#kit/context/viewer.ts';
-import { eventPermissions } from './permissions.ts';
 import { readEvents } from './queries.ts';
 import { isOver, publicEventPath, registrationsPath, type TerritoryEvent } from './rules.ts';
 
@@ -12,11 +10,10 @@ import { isOver, publicEventPath, registrationsPath, type TerritoryEvent } from 
  */
 export async function eventsTitled(
   ctx: Ctx,
-  viewer: Viewer,
   words: readonly string[],
+  { isTeam }: { readonly isTeam: boolean },
 ): Promise<(TerritoryEvent & { readonly path: string })[]> {
   if (!ctx.territory || !hasArea(ctx, 'events') || words.length === 0) return [];
-  const isTeam = mayWithAny(viewer, eventPermissions, 'event.manage', ctx.territory.id);
   const found = await readEvents(
     ctx,
     sql`(${isTeam} or e.state <> 'draft') and not exists (select from unnest(${words}::text[]) as word

@@ -1,8 +1,10 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import type { SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { shortcut, tab } from '#kit/http/workspace.ts';
 import { exportList } from '#kit/lists/export.ts';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List } from '#kit/lists/list.ts';
@@ -20,16 +22,21 @@ import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { registrationList } from '../registrations/list.page.tsx';
 import { eventFormFields } from './form.rules.ts';
-import { nextEventLines } from './home.page.ts';
+import { nextEventCards } from './home.page.tsx';
 import { editWords } from './messages.ts';
 import { stateMeanings } from './rules.ts';
 
-export const workspace: WorkspaceSource = {
+export const workspace: SourceWithCards = {
   dependsOn: ['events/event'],
   tools: (viewer) =>
-    may(viewer, eventPermissions, 'event.manage') ? [tab('events', eventsPath, eventWords.events)] : [],
+    may(viewer, eventPermissions, 'event.manage')
+      ? [tab('events', eventsPath, eventWords.events), shortcut(`${eventsPath}/nouveau`, editWords.add)]
+      : [],
   tasks: async () => [],
-  lines: async (ctx, viewer) => (may(viewer, eventPermissions, 'event.manage') ? nextEventLines(ctx) : []),
+  cards: async (visit) =>
+    hasArea(visit.ctx, 'events') && may(visit.viewer, eventPermissions, 'event.manage')
+      ? nextEventCards(visit)
+      : [],
 };
 
 export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {

@@ -7,6 +7,7 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import {
   type ChangeKind,
+  type Happening,
   type KeyFigure,
   type RecentDecision,
   setting,
@@ -115,6 +116,28 @@ export async function fundingFigures(ctx: Ctx, viewer: Viewer): Promise<KeyFigur
 }
 
 const recentDays = 90;
+const filedShown = 4;
+const hasApplied = { fr: 'a demandé un financement', en: 'applied for funding' };
+
+/** The last applications that came in to the calls that this mandate oversees. */
+export async function fundingHappenings(ctx: Ctx, viewer: Viewer): Promise<Happening[]> {
+  const { acting } = viewer;
+  if (!acting || !may(viewer, fundingPermissions, 'applications.list')) return [];
+  if (may(viewer, fundingPermissions, 'funding.apply')) return [];
+  const today = civilDay(ctx.now());
+  const since = addDays(today, -recentDays);
+  return (await ownApplications({ ctx, viewer: { ...viewer, mandates: [acting] }, today, publicUrl: null }))
+    .filter((one) => one.filedOn >= since)
+    .sort((a, b) => b.serial - a.serial)
+    .slice(0, filedShown)
+    .map(({ id, organisationName: name, filedOn }) => ({
+      path: applicationPath(id),
+      name: { fr: name, en: name },
+      label: hasApplied,
+      day: filedOn,
+      icon: 'euro',
+    }));
+}
 
 /** The awards, refusals and withdrawals of a refusal that the acting mandate's organisation got lately. */
 export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<RecentDecision[]> {

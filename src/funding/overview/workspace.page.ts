@@ -83,7 +83,13 @@ import {
 } from './grouped-tasks.page.ts';
 import { withWaitingLists } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
-import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
+import {
+  fundingChanges,
+  fundingDecisions,
+  fundingFigures,
+  fundingHappenings,
+  fundingTools,
+} from './workspace-tools.page.ts';
 
 /** What waits for this person under the acting mandate. */
 export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
@@ -386,6 +392,7 @@ export const workspace: WorkspaceSource = {
   tools: fundingTools,
   figures: fundingFigures,
   decisions: fundingDecisions,
+  happenings: fundingHappenings,
   changes: fundingChanges,
   tasks: async (ctx, viewer) => {
     const hand = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };

@@ -44,7 +44,7 @@ story('a refusal is withdrawn twice, then the award is amended, paid and recover
     (await manager.get(`${applicationsPath}?etat=${state}`)).body.includes(`href="${file}"`);
   const announced = async () =>
     (await holder.get('/mon-espace')).root
-      .querySelectorAll(`.home-list li:has(time) a[href="${file}"]`)
+      .querySelectorAll(`.home-recent li:has(time) a[href="${file}"]`)
       .flatMap(({ text }) => Object.entries(decisionWords).filter(([, { fr }]) => text.startsWith(fr)))
       .map(([outcome]) => outcome);
   says(await manager.post(address, { reasons }), 422, fundingRefusals.NOT_NOW.fr);

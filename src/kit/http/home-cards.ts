@@ -1,18 +1,36 @@
 import type { ComponentChildren } from 'preact';
-import type { Said } from '../base/i18n.ts';
 import type { Visit } from './visit.ts';
 import type { WorkspaceSource } from './workspace.ts';
 
-/** A card of the first page with its own markup and forms, above the tasks. */
+/** Something in progress, drawn by its module under the first page's figures. */
 export interface HomeCard {
-  readonly title: Said;
+  readonly title: string;
+  readonly link: { readonly href: string; readonly label: string };
   readonly body: ComponentChildren;
-  /** It shows something that the reader has to do. */
-  readonly isWaiting: boolean;
+}
+
+export interface TaskRow {
+  readonly picture: ComponentChildren;
+  readonly text: ComponentChildren;
+  readonly detail: ComponentChildren;
+  /** A day, YYYY-MM-DD. The list draws it before `end`. */
+  readonly due: string;
+  /** Its buttons. */
+  readonly end: ComponentChildren;
+}
+
+/** Lines of the list of what to do that have their own forms. */
+export interface TaskRows {
+  readonly rows: readonly TaskRow[];
+  /** Above the list: what the last form did. */
+  readonly notice: ComponentChildren;
+  /** Under the list. */
+  readonly foot: ComponentChildren;
 }
 
 /** Apart from `WorkspaceSource`, whose file the type of a request imports. */
 export interface SourceWithCards extends WorkspaceSource {
-  /** `visit` is under the mandate, and its `href` gives that territory's addresses. */
+  /** In both, `visit` is under the mandate, and its `href` gives that territory's addresses. */
   cards?(visit: Visit): Promise<readonly HomeCard[]>;
+  taskRows?(visit: Visit): Promise<readonly TaskRows[]>;
 }

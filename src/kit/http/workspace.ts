@@ -38,7 +38,7 @@ interface SearchedTool extends Link {
   readonly words: string;
 }
 
-/** Shortcuts and guides are listed on the first page. */
+/** Shortcuts are under the first page's « Créer » button, and guides in its side column. */
 export type Tool = TabTool | SettingTool | SearchedTool | (Link & { readonly kind: 'shortcut' | 'guide' });
 
 export function tab(
@@ -62,6 +62,8 @@ export function shortcut(path: string, label: Said): Tool {
   return { kind: 'shortcut', path, label };
 }
 
+export type HomeIcon = 'document' | 'euro' | 'handshake' | 'mail' | 'megaphone' | 'people';
+
 /** Something that waits for a person. `due` is a day, YYYY-MM-DD; null when there is no deadline. */
 export interface Task extends Link {
   readonly due: string | null;
@@ -69,11 +71,15 @@ export interface Task extends Link {
   readonly detail?: Said;
   /** How many items it stands for, when it is a whole queue. */
   readonly count?: number;
-  /** The title of its card on the first page, if it is not listed under « À faire ». */
-  readonly card?: Said;
+  /** It can wait: listed last, and never counted in the menu. */
+  readonly isHousekeeping?: boolean;
+  /** By default, that of its entry in the menu. */
+  readonly icon?: HomeIcon | undefined;
+  /** A button that leads elsewhere than its label. */
+  readonly action?: Link | undefined;
 }
 
-/** Something under way, beside the tasks on the first page. Lines with the same `card` title are shown together. */
+/** Something under way, after the tasks on the first page. Lines with the same `card` title are shown together. */
 export interface HomeLine extends Link {
   readonly card: Said;
   readonly detail?: Said;
@@ -111,6 +117,8 @@ export interface FirstStep extends Link {
 /** A number on the first page, with a link to what it counts. */
 export interface KeyFigure extends Link {
   readonly value: number | Said;
+  /** Under the value: its period, or a part of it. */
+  readonly note?: Said | undefined;
   /** Counts with the same name are shown as one, whatever their module and mandate. */
   readonly partOf?: 'own pending applications' | undefined;
 }
@@ -120,11 +128,18 @@ export interface RecentDecision extends Link {
   readonly day: string;
 }
 
+/** Something that happened in a team's community, or an application that came in. Its label follows its `name`, if it has one. `day` is YYYY-MM-DD. */
+export interface Happening extends Link {
+  readonly name?: Said | undefined;
+  readonly day: string;
+  readonly icon: HomeIcon;
+}
+
 /** How the first page lists journal entries of one event, written by the reader's own organisation. */
 export interface ChangeKind extends Link {
   readonly event: string;
   /** The name and page of the entry's subject; null when it is gone. */
-  readonly find?: (ctx: Ctx, subject: string) => Promise<{ name: string; path: string } | null>;
+  readonly find?: (ctx: Ctx, subject: string) => Promise<{ name: string | Said; path: string } | null>;
 }
 
 /** What a module adds to the workspace. Called once per mandate; paths get the prefix of its territory or council. */
@@ -142,6 +157,7 @@ export interface WorkspaceSource {
   lines?(ctx: Ctx, viewer: Viewer): Promise<readonly HomeLine[]>;
   figures?(ctx: Ctx, viewer: Viewer): Promise<readonly KeyFigure[]>;
   decisions?(ctx: Ctx, viewer: Viewer): Promise<readonly RecentDecision[]>;
+  happenings?(ctx: Ctx, viewer: Viewer): Promise<readonly Happening[]>;
   changes?(viewer: Viewer): readonly ChangeKind[];
 }
 

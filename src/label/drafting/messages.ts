@@ -7,7 +7,6 @@ export const draftingWords = {
     en: (when: string) => `Deadline passed: ${when}`,
   },
   edit: { fr: 'Modifier', en: 'Edit' },
-  ownQuestions: { fr: 'Vos questions du dossier', en: 'Your questions in the application' },
   newComments: {
     fr: (count: number, question: string) =>
       `${counted(count, 'fr', 'nouveau commentaire', 'nouveaux commentaires')} : ${question}`,
@@ -65,4 +64,16 @@ export const stageWords = {
   notAdopted: { fr: 'non adoptée', en: 'not adopted' },
   by: { fr: (day: string) => `jusqu’au ${day}`, en: (day: string) => `by ${day}` },
   closed: { fr: (day: string) => `clos le ${day}`, en: (day: string) => `closed on ${day}` },
+} as const;
+
+export const homeWords = {
+  title: { fr: (title: string) => `Candidature : ${title}`, en: (title: string) => `Application: ${title}` },
+  open: { fr: 'Ouvrir le dossier', en: 'Open the application' },
+  since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
+  filed: { fr: 'Dépôt', en: 'Submission' },
+  checked: { fr: 'Complétude', en: 'Completeness' },
+  examined: { fr: 'Instruction', en: 'Review' },
+  advised: { fr: 'Comité', en: 'Committee' },
+  decided: { fr: 'Décision', en: 'Decision' },
+  signed: { fr: 'a signé sa lettre de soutien', en: 'signed a letter of support' },
 } as const;

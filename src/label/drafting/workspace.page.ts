@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import type { SourceWithCards } from '#kit/http/home-cards.ts';
+import { type Task, tab } from '#kit/http/workspace.ts';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { writesDossier } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -12,12 +13,15 @@ import { offerWords } from '../letters/offers/messages.ts';
 import { countWaitingOffers } from '../letters/offers/queries.ts';
 import { lettersPath, offersPath } from '../letters/paths.rules.ts';
 import { finishedQuestions, openDrafts } from './drafts.queries.ts';
+import { applicationCards, signedLetters } from './home.page.tsx';
 import { draftingWords as w } from './messages.ts';
 import { searchedSteps } from './searched-steps.component.ts';
 
 /** Each person's questions and new comments. For an outside writer, the dossiers too. */
-export const draftingWorkspace: WorkspaceSource = {
+export const draftingWorkspace: SourceWithCards = {
   dependsOn: ['label', 'people/mandate'],
+  cards: applicationCards,
+  happenings: signedLetters,
   async tools({ acting }, ctx) {
     if (!acting || !writesDossier(acting.role)) return [];
     const drafts = await openDrafts(ctx, acting.organisationId);
@@ -75,11 +79,10 @@ async function draftTasks(ctx: Ctx, viewer: Viewer, draft: Candidature): Promise
   for (const { key, ask } of call.content.criteria.flatMap((one) => one.questions)) {
     const path = questionAddress(slug, key);
     if (work.owners.get(key)?.id === viewer.personId && !finished.has(key))
-      tasks.push({ path, label: ask, due, detail: title, card: w.ownQuestions });
+      tasks.push({ path, label: ask, due, detail: title });
     const count = newCommentsFor(viewer, work, key).length;
     const label = { fr: w.newComments.fr(count, ask.fr), en: w.newComments.en(count, ask.en) };
-    if (count > 0)
-      tasks.push({ path: `${path}#commentaires`, label, due: null, detail: title, card: w.ownQuestions });
+    if (count > 0) tasks.push({ path: `${path}#commentaires`, label, due: null, detail: title });
   }
   return tasks;
 }

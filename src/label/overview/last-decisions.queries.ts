@@ -1,6 +1,8 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 
 export interface LastDecision {
@@ -23,5 +25,25 @@ export async function lastDecisionsOf(
     join label.decision_text as t on t.decision_id = d.id and t.version = a.version
     where c.organisation_id = ${organisationId} and a.at > ${ctx.now()}::timestamptz - interval '1 year'
     order by c.id, d.number desc`.execute(ctx.db);
+  return rows;
+}
+
+/** The application that a journal entry is about; null for another subject. */
+export async function candidatureNamedBy(
+  ctx: Pick<Ctx, 'db'>,
+  subject: string,
+): Promise<{ readonly slug: string; readonly title: Said } | null> {
+  const id = subject.replace('label/candidature/', '');
+  const [row] = isId(id) ? await selectCandidatures(ctx).where('candidature.id', '=', id).execute() : [];
+  return row ? candidatureOf(row) : null;
+}
+
+/** The last applications that were filed here, with the time of their latest version. */
+export async function lastFiled(ctx: Pick<Ctx, 'db'>): Promise<Omit<LastDecision, 'outcome'>[]> {
+  const { rows } = await sql<Omit<LastDecision, 'outcome'>>`
+    select c.slug, jsonb_build_object('fr', c.title_fr, 'en', c.title_en) as title, max(d.at) as at
+    from label.deposit as d join label.candidature as c on c.id = d.candidature_id
+    where c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('abandoned', 'closed')
+    group by c.id order by at desc, c.slug limit 4`.execute(ctx.db);
   return rows;
 }

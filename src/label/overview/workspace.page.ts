@@ -52,7 +52,7 @@ import { entrustedTo, invitationsOf } from '../scoring/expertise.queries.ts';
 import { findReview } from '../scoring/reviews.queries.ts';
 import { siteVisitsOf } from '../site-visits/queries.ts';
 import { labelTasks } from './label-tasks.page.ts';
-import { lastDecisionsOf } from './last-decisions.queries.ts';
+import { candidatureNamedBy, lastDecisionsOf, lastFiled } from './last-decisions.queries.ts';
 
 export const workspaceWords = {
   candidatures: { fr: 'Toutes les candidatures', en: 'All applications' },
@@ -69,6 +69,7 @@ export const workspaceWords = {
     en: 'Who approves and signs a decision, and in which order.',
   },
   dossier: { fr: 'Ouvrir le dossier', en: 'Open the application' },
+  hasFiled: { fr: 'a déposé sa candidature', en: 'submitted its application' },
   publish: { fr: 'Terminer et publier l’appel', en: 'Finish and publish the call' },
   answerCall: { fr: 'Répondre à l’appel', en: 'Apply to the call' },
   read_summary: { fr: 'Répondre à la synthèse', en: 'Reply to the summary' },
@@ -162,6 +163,16 @@ const actPages: readonly (readonly [ExpectedAct & keyof typeof workspaceWords, r
   ['lift_or_end', ['deciding_authority'], '/decisions/:slug'],
 ];
 
+/** Names the application of an entry, unless the reader has a conflict of interest with it. */
+function withFileName(kind: ChangeKind, viewer: Viewer): ChangeKind {
+  const find: ChangeKind['find'] = async (ctx, subject) => {
+    const file = await candidatureNamedBy(ctx, subject);
+    if (!file || (await candidatureConflicts(ctx, viewer)).has(file.slug)) return null;
+    return { name: file.title, path: `/instruction/${file.slug}` };
+  };
+  return { ...kind, find };
+}
+
 async function territoryTasks(ctx: Ctx): Promise<Task[]> {
   const count = (await labelsWithoutTerritory(ctx)).length;
   const { fr, en } = territoryLinkWords.task;
@@ -186,7 +197,15 @@ export const workspace: WorkspaceSource = {
     return [
       ...files
         .map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier'))
-        .map(({ path, label }) => shortcut(path, label)),
+        .map(
+          ({ path, label }): Tool => ({
+            kind: 'searched',
+            path,
+            label,
+            place: workspaceWords.labelApplications,
+            words: '',
+          }),
+        ),
       ...toolPages.filter(([, roles]) => roles.includes(acting.role)).map(([tool]) => tool),
       ...(office.includes(acting.role) ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
       ...external,
@@ -205,9 +224,25 @@ export const workspace: WorkspaceSource = {
       day: civilDay(at),
     }));
   },
-  changes({ acting }) {
-    if (acting && isTeamRole(acting.role)) return teamChanges;
-    return examiners.some((role) => role === acting?.role) ? officeChanges : [];
+  async happenings(ctx, viewer) {
+    if (!may(viewer, officePermissions, 'instruction.read')) return [];
+    const conflicts = await candidatureConflicts(ctx, viewer);
+    return (await lastFiled(ctx))
+      .filter(({ slug }) => !conflicts.has(slug))
+      .map(({ slug, title, at }) => ({
+        path: `/instruction/${slug}`,
+        name: title,
+        label: workspaceWords.hasFiled,
+        day: civilDay(at),
+        icon: 'document',
+      }));
+  },
+  changes(viewer) {
+    const role = viewer.acting?.role;
+    if (role && isTeamRole(role)) return teamChanges;
+    return examiners.some((one) => one === role)
+      ? officeChanges.map((kind) => withFileName(kind, viewer))
+      : [];
   },
   async tasks(ctx, viewer) {
     const { acting, personId } = viewer;
@@ -246,10 +281,6 @@ async function figures(ctx: Ctx, viewer: Viewer): Promise<KeyFigure[]> {
     ];
   }
   const label = { fr: 'Candidatures en cours', en: 'Active applications' };
-  if (viewer.acting && isTeamRole(viewer.acting.role)) {
-    const value = (await filesInProgress(ctx, viewer.acting.organisationId)).length;
-    return value === 0 ? [] : [{ path: '/candidatures', label, value }];
-  }
   if (!may(viewer, officePermissions, 'instruction.read')) return [];
   const open = (await listCalls(ctx)).filter((call) => callDoor(call, ctx.now()).kind === 'open');
   const conflicts = await candidatureConflicts(ctx, viewer);

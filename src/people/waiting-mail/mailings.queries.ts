@@ -62,3 +62,25 @@ export async function findRecentMailing(
     group by mailing_id order by "writtenAt" desc, key`.execute(db);
   return rows[0] ? { ...rows[0], addresses: rows.flatMap((one) => one.addresses) } : null;
 }
+
+const lastMailingDays = 45;
+
+/** The territory's last mailing of the past weeks, with the number of its messages that have left. */
+export async function lastSentMailing({
+  db,
+  territory,
+  now,
+}: Pick<Ctx, 'db' | 'territory' | 'now'>): Promise<WaitingMailing | null> {
+  const { rows } = await sql<WaitingMailing>`
+    with last as (
+      select mailing_id, subject, created_at from people.outbox_message
+      where bulk and mailing_id is not null and state = 'sent' and erased_at is null
+        and created_at > ${now()}::timestamptz - make_interval(days => ${lastMailingDays})
+        and mandate_id in (select id from people.mandate where organisation_id = ${territory?.id ?? null})
+      order by created_at desc limit 1)
+    select mailing_id as key, subject, created_at as "writtenAt",
+      (select count(*)::int from people.outbox_message as m
+        where m.created_at >= last.created_at - interval '1 day' and m.mailing_id = last.mailing_id and m.state = 'sent') as count
+    from last`.execute(db);
+  return rows[0] ?? null;
+}

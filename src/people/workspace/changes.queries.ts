@@ -1,4 +1,5 @@
 import { recentEntries } from '#journal/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ChangeKind, Link } from '#kit/http/workspace.ts';
 import { teamOf } from '../mandates/holders.queries.ts';
@@ -8,10 +9,10 @@ export interface Change extends Link {
   readonly at: Date;
   /** Null once the name is erased. */
   readonly author: string | null;
-  readonly subjectName: string | null;
+  readonly subjectName: string | Said | null;
 }
 
-export const changesShown = 6;
+export const changesShown = 4;
 
 /** The latest changes of these kinds by the people of one organisation. */
 export async function teamChanges(

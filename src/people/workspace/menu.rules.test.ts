@@ -45,6 +45,21 @@ test('two territories get one entry each, with their own counts', () => {
   );
 });
 
+test('housekeeping has no badge', () => {
+  const tools = [tab('directory', '/acteurs', said('All'))];
+  const tasks = [task('/acteurs/a', 2), { ...task('/acteurs/b', 14), isHousekeeping: true }];
+  assert.deepEqual(waitingCounts([held('armor', tools, tasks)]), { '/mon-espace': 1, '/acteurs': 2 });
+});
+
+test('a page without a prefix shares the entry of its section', () => {
+  const tools = [
+    tab('mail', '/territoires/armor/territoire/personnes', said('A')),
+    tab('mail', '/b', said('B')),
+  ];
+  const menu = menuAt(menuPagesOf([held('armor', tools)]), { path: '/b', scope: undefined, isPublic: false });
+  assert.deepEqual([menu?.entries.length, menu?.tabs.length], [3, 2]);
+});
+
 test('a public page has the menu only when it is part of the reader’s own work', () => {
   const pages = menuPagesOf([territory('armor', 1), held('site', [tab('site', '/journal', said('Log'))])]);
   const hasMenu = (path: string, slug?: string) =>

@@ -65,17 +65,25 @@ function precedence(tool: TabTool | SettingTool): number {
   return tool.section in hostSections ? 1 : 2;
 }
 
-/** How many things wait on each tab and setting, by its path. The first page counts the tasks that it lists. */
+/** How many things wait on each tab and setting, by its path. The first page counts the tasks. Housekeeping is left out. */
 export function waitingCounts(workspaces: readonly MandateWorkspace[]): Record<string, number> {
-  const tasks = tasksByDueDate(workspaces);
-  const find = pageFinder(menuPagesOf(workspaces));
+  const tasks = tasksByDueDate(workspaces).filter((one) => !one.isHousekeeping);
+  const find = linkFinder(workspaces);
   const counts: Record<string, number> = { [homePath]: tasks.length };
   for (const task of tasks) {
-    const { slug, path } = splitScope(task.path.replace(/[?#].*/, ''));
-    const page = find({ path, scope: slug === null ? undefined : { slug, main: false }, isPublic: false });
+    const page = find(task.path);
     if (page) counts[page.path] = (counts[page.path] ?? 0) + (task.count ?? 1);
   }
   return counts;
+}
+
+/** Finds the tab or setting that a link leads under. */
+export function linkFinder(workspaces: readonly MandateWorkspace[]): (link: string) => MenuPage | undefined {
+  const find = pageFinder(menuPagesOf(workspaces));
+  return (link) => {
+    const { slug, path } = splitScope(link.replace(/[?#].*/, ''));
+    return find({ path, scope: slug === null ? undefined : { slug, main: false }, isPublic: false });
+  };
 }
 
 /** Finds the tab or setting that a page belongs to: the one with the longest matching path. */

@@ -5,8 +5,13 @@ export const workspaceWords = {
     en: (done: number, all: number) => `${done} of ${all} steps done`,
   },
   figures: { fr: 'En chiffres', en: 'At a glance' },
-  shortcuts: { fr: 'Raccourcis', en: 'Shortcuts' },
-  guides: { fr: 'Guides', en: 'Guides' },
+  create: { fr: 'Créer', en: 'Create' },
+  open: { fr: 'Ouvrir', en: 'Open' },
+  start: { fr: 'Commencer', en: 'Start' },
+  today: { fr: 'Aujourd’hui', en: 'Today' },
+  yesterday: { fr: 'Hier', en: 'Yesterday' },
+  received: { fr: 'Derniers dépôts', en: 'Latest submissions' },
+  community: { fr: 'Dans la communauté', en: 'In the community' },
   decisions: { fr: 'Décisions récentes', en: 'Recent decisions' },
   changes: { fr: 'Activité récente', en: 'Recent activity' },
   noChange: {
@@ -48,6 +53,28 @@ export const workspaceWords = {
     en: 'Tell the public who does what in the programme.',
   },
 } as const;
+
+/** A task whose French label starts with one of these has it on its button. */
+export const taskVerbs = [
+  { fr: 'Approuver', en: 'Approve' },
+  { fr: 'Compléter', en: 'Complete' },
+  { fr: 'Décider', en: 'Decide' },
+  { fr: 'Déclarer', en: 'Declare' },
+  { fr: 'Envoyer', en: 'Send' },
+  { fr: 'Examiner', en: 'Review' },
+  { fr: 'Lire', en: 'Read' },
+  { fr: 'Préparer', en: 'Prepare' },
+  { fr: 'Proposer', en: 'Propose' },
+  { fr: 'Publier', en: 'Publish' },
+  { fr: 'Rédiger', en: 'Write' },
+  { fr: 'Relancer', en: 'Remind' },
+  { fr: 'Répondre', en: 'Reply' },
+  { fr: 'Revoir', en: 'Review' },
+  { fr: 'Signer', en: 'Sign' },
+  { fr: 'Terminer', en: 'Finish' },
+  { fr: 'Traduire', en: 'Translate' },
+  { fr: 'Vérifier', en: 'Check' },
+] as const;
 
 /** The groups of the settings page. A setting goes in the first whose pattern matches its path. */
 export const settingGroups = [

@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { KeyFigure, Link, MandateWorkspace, Task } from '#kit/http/workspace.ts';
 
 export interface ListedTask extends Task {
@@ -10,12 +11,23 @@ export function distinctLinks<T extends Link>(links: readonly T[]): T[] {
   return [...same.values()].flatMap((group) => group.slice(0, 1));
 }
 
-/** The tasks of all mandates, the earliest due first and those without a deadline last. */
+/** The earliest due first, then what has no deadline, then housekeeping. */
+export function byUrgency<T extends Pick<Task, 'due' | 'isHousekeeping'>>(tasks: readonly T[]): T[] {
+  const rankOf = ({ due, isHousekeeping }: T): string => (isHousekeeping ? '9999' : (due ?? '9998'));
+  return tasks.toSorted((a, b) => rankOf(a).localeCompare(rankOf(b)));
+}
+
+/** The tasks of all mandates, each once and by urgency. */
 export function tasksByDueDate(workspaces: readonly MandateWorkspace[]): ListedTask[] {
   const all = workspaces.flatMap(({ mandate, tasks }) =>
     tasks.map((task) => ({ ...task, organisationName: mandate.organisationName })),
   );
-  return distinctLinks(all.sort((a, b) => (a.due ?? '9999').localeCompare(b.due ?? '9999')));
+  return distinctLinks(byUrgency(all));
+}
+
+/** The text of a task's button: the verb that its label starts with, if it is one of these. */
+export function verbOf({ label }: Link, verbs: readonly Said[]): Said | undefined {
+  return verbs.find(({ fr }) => label.fr.startsWith(`${fr} `));
 }
 
 /** Adds up the figures that are parts of one count. The total leads where its first non-zero part does. */

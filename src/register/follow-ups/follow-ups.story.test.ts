@@ -51,7 +51,7 @@ function notes(world: World) {
 }
 
 const dueDays = async (world: World) => (await notes(world)).map((one) => one.due);
-const listed = (page: SeenPage) => page.root.querySelectorAll('.follow-up-head > a').map((one) => one.text);
+const listed = (page: SeenPage) => page.root.querySelectorAll('.follow-up-name').map((one) => one.text);
 const onHome = async (who: Visitor, query = '') => listed(await who.get(home + query));
 
 async function inTable(who: Visitor, query: string): Promise<string[]> {
@@ -233,7 +233,7 @@ onPeople(
         '/journal',
         `${table}.csv`,
       ])
-        assert.doesNotMatch(await (await reader.raw(path)).text(), /zqmark|follow-up-head/, path);
+        assert.doesNotMatch(await (await reader.raw(path)).text(), /zqmark|follow-up-(head|name)/, path);
 
     await saveForm(stranger, '/acteurs/nouveau', { name: 'Eolia', kind: 'startup' });
     await plan(stranger, 'eolia', 'E', today);

@@ -18,6 +18,8 @@ import { findFollowUp, type NamedFollowUp } from './queries.ts';
 
 export interface FollowUpInForm extends NamedFollowUp {
   readonly team: readonly Colleague[];
+  /** The buttons of the `step` form; all of them by default. */
+  readonly steps?: readonly ('done' | 'tomorrow' | 'week')[];
   readonly owner?: Colleague | null;
 }
 
@@ -64,9 +66,9 @@ function stepForm(place: FormPlace): DeclaredForm<FollowUpInForm> {
   return fieldForm({
     ...handling(place),
     fields: { step: ask.hidden().parse((text) => steps.find((one) => one === text), 'NOT_OFFERED') },
-    form: (visit, { id, dueOn }) => ({
+    form: (visit, { id, dueOn, steps: shown = steps }) => ({
       ...sentTo(place.path(visit), 'follow-up', id),
-      button: steps
+      button: shown
         .filter((step) => step !== 'tomorrow' || dueOn <= civilDay(visit.ctx.now()))
         .map((value): Button => {
           return { label: followUpWords[value][visit.lang], kind: 'secondary', name: 'step', value };

@@ -8,15 +8,17 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
-import type { HomeCard } from '#kit/http/home-cards.ts';
+import type { TaskRow, TaskRows } from '#kit/http/home-cards.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withParameters } from '#kit/lists/query.ts';
+import { Icon } from '#kit/ui/icons/icon.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { readFollowUps, readTeam } from '../contacts/follow-up.queries.ts';
-import type { FollowUp } from '../contacts/follow-up.rules.ts';
+import type { Colleague, FollowUp } from '../contacts/follow-up.rules.ts';
 import { followUpKeys } from '../contacts/follow-up-cells.rules.ts';
+import { contactWords } from '../contacts/messages.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import { tablePath } from '../table/change.rules.ts';
 import { undoChange } from '../table/undo.actions.ts';
@@ -24,8 +26,7 @@ import { switchMorningMail } from './actions.ts';
 import { followUpForms, followUpHandlers } from './forms.page.ts';
 import { followUpWords } from './messages.ts';
 import { findNoteChange, isMorningMailOff, type NoteChange } from './queries.ts';
-import { FollowUpRow } from './row.page.tsx';
-import { followUpsPath, homePath, type View, viewOf, views } from './rules.ts';
+import { excerpt, followUpsPath, homePath, type View, viewOf, views } from './rules.ts';
 
 const [viewParameter, pageParameter, changeParameter] = ['rappels', 'page-rappels', 'rappel'];
 const rowsShown = 8;
@@ -125,9 +126,9 @@ function ContactLine({
     return href ? <a href={href}>{text}</a> : <span>{text}</span>;
   };
   return (
-    <p class="follow-up-contact">
+    <>
       {name && <span>{name}</span>} {phone && reach('phone', phone)} {email && reach('email', email)}
-    </p>
+    </>
   );
 }
 
@@ -140,19 +141,67 @@ interface ViewsProps {
 function Views({ visit, byView, current }: ViewsProps): VNode {
   const { lang } = visit;
   return (
-    <ul class="follow-up-views">
+    <>
       {views.map((view) => (
-        <li key={view}>
-          <a
-            href={visit.href(view === 'miens' ? homePath : `${homePath}?${viewParameter}=${view}`)}
-            aria-current={view === current ? 'true' : undefined}
-          >
-            {followUpWords[view][lang]} ({formatNumber(byView.get(view)?.length ?? 0, lang)})
-          </a>
-        </li>
+        <a
+          key={view}
+          href={visit.href(view === 'miens' ? homePath : `${homePath}?${viewParameter}=${view}`)}
+          aria-current={view === current ? 'true' : undefined}
+        >
+          {followUpWords[view][lang]} ({formatNumber(byView.get(view)?.length ?? 0, lang)})
+        </a>
       ))}
-    </ul>
+    </>
   );
+}
+
+interface RowContext {
+  readonly team: readonly Colleague[];
+  readonly contacts: readonly Contact[];
+  /** The follow-up whose form was just refused. */
+  readonly postedId: string;
+}
+
+function taskRow(visit: Visit, followUp: FollowUp, { team, contacts, postedId }: RowContext): TaskRow {
+  const { lang, viewer } = visit;
+  const { id, slug, actorName, body, dueOn, owner } = followUp;
+  const form = { visit, thing: { ...followUp, team }, about: `${actorName}, ${excerpt(body, 40)}` };
+  return {
+    due: dueOn,
+    picture: <Icon name="phone" />,
+    text: (
+      <>
+        <a class="follow-up-name" href={visit.href(`/acteurs/${slug}`)}>
+          {actorName}
+        </a>{' '}
+        · {excerpt(body, 240)}
+      </>
+    ),
+    detail: (
+      <span class="follow-up-contact">
+        <ContactLine followUp={followUp} contacts={contacts} />{' '}
+        {owner?.id !== viewer.personId && (
+          <span>{followUpWords.givenTo[lang](owner?.name ?? contactWords.wholeTeam[lang])}</span>
+        )}
+      </span>
+    ),
+    end: (
+      <div class="follow-up-buttons">
+        <forms.step.Form {...form} thing={{ ...form.thing, steps: ['done'] }} />
+        <details class="menu" name="menu" open={id === postedId}>
+          <summary class="tool">
+            <Icon name="more" />
+            <span class="visually-hidden">{`${followUpWords.more[lang]}, ${form.about}`}</span>
+          </summary>
+          <div class="follow-up-actions">
+            <forms.step.Form {...form} thing={{ ...form.thing, steps: ['tomorrow', 'week'] }} />
+            <forms.day.Form {...form} />
+            <forms.log.Form {...form} />
+          </div>
+        </details>
+      </div>
+    ),
+  };
 }
 
 const tableOfFollowUps = withParameters(tablePath, [
@@ -164,7 +213,7 @@ const tableOfFollowUps = withParameters(tablePath, [
 ]);
 
 /** For a member of the team, in their territory. */
-export async function followUpsCard(visit: Visit): Promise<HomeCard> {
+export async function followUpRows(visit: Visit): Promise<TaskRows> {
   const { ctx, lang, viewer, url, site } = visit;
   const w = inLang(followUpWords, lang);
   const today = civilDay(ctx.now());
@@ -179,33 +228,19 @@ export async function followUpsCard(visit: Visit): Promise<HomeCard> {
     rows.length > 0 ? [await readTeam(ctx), await readContacts(ctx, actorIds)] : [[], []];
   const hasMail = all.length > 0 && site.mail !== 'none';
   const isOff = hasMail && (await isMorningMailOff(ctx, viewer.personId));
-  const none = all.length === 0 ? `${w.noneDue} ${w.howTo}` : view === 'a-venir' ? w.noneLater : w.noneDue;
-  const body = (
-    <div class="follow-up-card">
-      {all.length > 0 && <Views visit={visit} byView={byView} current={view} />}
-      {await changeNotice(visit)}
-      {rows.length === 0 ? (
-        <p class="muted">{none}</p>
-      ) : (
-        <ul class="follow-ups">
-          {rows.map((followUp) => (
-            <FollowUpRow
-              key={followUp.id}
-              {...{ visit, followUp, team, forms }}
-              title={<a href={visit.href(`/acteurs/${followUp.slug}`)}>{followUp.actorName}</a>}
-              contact={<ContactLine followUp={followUp} contacts={contacts} />}
-            />
-          ))}
-        </ul>
-      )}
-      {links}
-      {all.length > 0 && (
+  const context = { team, contacts, postedId: await hiddenField(visit, 'id') };
+  return {
+    rows: rows.map((followUp) => taskRow(visit, followUp, context)),
+    notice: await changeNotice(visit),
+    foot: all.length > 0 && (
+      <>
+        {links}
         <div class="follow-up-foot">
+          <b>{w.title}</b> <Views visit={visit} byView={byView} current={view} />{' '}
           <a href={visit.href(tableOfFollowUps)}>{w.inTable}</a>
           {hasMail && <mailForm.Form visit={visit} thing={{ isOff }} />}
         </div>
-      )}
-    </div>
-  );
-  return { title: followUpWords.title, body, isWaiting: byView.has('miens') };
+      </>
+    ),
+  };
 }

@@ -1,4 +1,4 @@
-import type { ComponentChildren, VNode } from 'preact';
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -16,14 +16,10 @@ interface Props {
   readonly followUp: FollowUp;
   readonly team: readonly Colleague[];
   readonly forms: FollowUpForms;
-  /** The organisation's name, on a page that shows several. */
-  readonly title?: ComponentChildren;
-  /** Whom to call. */
-  readonly contact?: ComponentChildren;
 }
 
 /** One open follow-up with its buttons, in a list of class `follow-ups`. */
-export function FollowUpRow({ visit, followUp, team, forms, title, contact }: Props): VNode {
+export function FollowUpRow({ visit, followUp, team, forms }: Props): VNode {
   const { lang, viewer, ctx } = visit;
   const w = inLang(followUpWords, lang);
   const { dueOn, owner, body, actorName } = followUp;
@@ -33,7 +29,6 @@ export function FollowUpRow({ visit, followUp, team, forms, title, contact }: Pr
   return (
     <li>
       <p class="follow-up-head">
-        {title}{' '}
         <time class="badge" data-tone={tones[timing]} datetime={dueOn}>
           {{ overdue: w.overdue(day), today: w.today, later: w.plannedOn(day) }[timing]}
         </time>{' '}
@@ -42,7 +37,6 @@ export function FollowUpRow({ visit, followUp, team, forms, title, contact }: Pr
         )}
       </p>
       <p>{excerpt(body, 240)}</p>
-      {contact}
       <div class="follow-up-actions">
         <forms.step.Form {...form} />
         <forms.day.Form {...form} />

@@ -1,4 +1,4 @@
-import { counted } from '#kit/base/grammar.ts';
+import { counted, de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { OriginId, Verdict } from './decision.rules.ts';
 
@@ -16,6 +16,17 @@ export const originNames: Readonly<Record<OriginId, Said>> = {
   sirene: { fr: 'Mise à jour Sirene', en: 'Sirene update' },
   'donnees-ouvertes': { fr: 'Données ouvertes', en: 'Open data' },
 };
+
+export const membershipTaskWords = {
+  one: {
+    fr: (name: string) => `Examiner l’adhésion ${de(name)}`,
+    en: (name: string) => `Review the membership request of ${name}`,
+  },
+  others: {
+    fr: (count: number) => `Examiner les autres demandes d’adhésion (${count})`,
+    en: (count: number) => `Review the other membership requests (${count})`,
+  },
+} as const;
 
 export const originTasks: Readonly<Record<OriginId, Said>> = {
   corrections: { fr: 'Répondre aux corrections demandées', en: 'Reply to correction requests' },

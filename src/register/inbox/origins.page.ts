@@ -1,7 +1,7 @@
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Task } from '#kit/http/workspace.ts';
+import type { HomeIcon, Task } from '#kit/http/workspace.ts';
 import { firstRow } from '#kit/lists/first-row.ts';
 import { access } from './access.page.ts';
 import { answers } from './answers.page.tsx';
@@ -14,7 +14,7 @@ import { findings } from './findings.page.tsx';
 import { introductions } from './introductions.page.tsx';
 import { links } from './links.page.ts';
 import { logos } from './logos.page.tsx';
-import { originTasks } from './messages.ts';
+import { membershipTaskWords, originTasks } from './messages.ts';
 import type { Item, Origin } from './origin.page.ts';
 import { readCounts } from './queries.ts';
 import { sirene } from './sirene.page.tsx';
@@ -67,16 +67,51 @@ export async function findEntry(ctx: Ctx, lang: Lang, key: string): Promise<Entr
   return (await readEntries(ctx, lang, ids)).find((one) => one.key === key) ?? null;
 }
 
-/** One task for each origin that has waiting items. It opens the first. */
+const taskIcons: Partial<Record<OriginId, HomeIcon>> = {
+  chiffres: 'euro',
+  personnes: 'people',
+  acces: 'people',
+  'mises-en-relation': 'handshake',
+};
+const membershipsNamed = 3;
+
+/** The oldest requests for membership, each by its name. With many, the rest is one task. */
+async function membershipTasks(ctx: Ctx): Promise<Task[]> {
+  const asked = (await submissions.rows(ctx)).filter((one) => one.membership);
+  const task = (id: string, count: number, label: Said): Task => ({
+    path: originPath('ajouts', id),
+    label,
+    due: null,
+    count,
+    icon: 'euro',
+  });
+  const { one, others } = membershipTaskWords;
+  const rest = asked.slice(membershipsNamed);
+  return [
+    ...asked
+      .slice(0, membershipsNamed)
+      .map(({ id, company }) => task(id, 1, { fr: one.fr(company), en: one.en(company) })),
+    ...rest
+      .slice(0, 1)
+      .map(({ id }) => task(id, rest.length, { fr: others.fr(rest.length), en: others.en(rest.length) })),
+  ];
+}
+
+/** The requests for membership, then one task for each origin that has other waiting items. It opens the first. */
 export async function inboxTasks(ctx: Ctx): Promise<Task[]> {
   const ids = inUse(ctx, originIds);
   const counts = await readCounts(
     ctx,
     ids.map((id) => origins[id].count(ctx)),
   );
-  return ids.flatMap((id, rank) => {
-    const [count = 0, { fr, en }] = [counts[rank], originTasks[id]];
+  const memberships = counts[ids.indexOf('ajouts')] ? await membershipTasks(ctx) : [];
+  const named = memberships.reduce((sum, one) => sum + (one.count ?? 1), 0);
+  const queues = ids.flatMap((id, rank): Task[] => {
+    const count = (counts[rank] ?? 0) - (id === 'ajouts' ? named : 0);
+    const { fr, en } = originTasks[id];
     const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
-    return count === 0 ? [] : [{ path: `${originPath(id)}&fiche=${firstRow}`, label, due: null, count }];
+    const path = `${originPath(id)}&fiche=${firstRow}`;
+    return count > 0 ? [{ path, label, due: null, count, icon: taskIcons[id] }] : [];
   });
+  return [...memberships, ...queues];
 }

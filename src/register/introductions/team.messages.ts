@@ -95,8 +95,8 @@ export const teamWords = {
     en: 'Record what came of introductions',
   },
   acceptedIn: {
-    fr: (year: number) => `Mises en relation acceptées (${year})`,
-    en: (year: number) => `Introductions accepted (${year})`,
+    fr: (year: number) => `acceptées en ${year}`,
+    en: (year: number) => `accepted in ${year}`,
   },
   approveLead: {
     fr: 'Chaque organisation reçoit le message, puis accepte ou décline. Les adresses ne sont échangées qu’ensuite.',

@@ -4,12 +4,15 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { KeyFigure, Task } from '#kit/http/workspace.ts';
 import { firstRow } from '#kit/lists/first-row.ts';
 import { followUpCounts, funnelByYear } from './funnel.queries.ts';
+import { introductionWords } from './messages.ts';
 import { queuePath } from './rules.ts';
 import { teamWords } from './team.messages.ts';
 
 function task(query: string, count: number, { fr, en }: Said): Task[] {
   const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
-  return count === 0 ? [] : [{ path: `${queuePath}?${query}&fiche=${firstRow}`, label, due: null, count }];
+  return count === 0
+    ? []
+    : [{ path: `${queuePath}?${query}&fiche=${firstRow}`, label, due: null, count, icon: 'handshake' }];
 }
 
 /** Those that wait for the team's approval are a task of the inbox. */
@@ -26,5 +29,6 @@ export async function introductionFigures(ctx: Ctx): Promise<KeyFigure[]> {
   const latest = (await funnelByYear(ctx)).find((one) => one.accepted > 0);
   if (!latest) return [];
   const { fr, en } = teamWords.acceptedIn;
-  return [{ path: queuePath, label: { fr: fr(latest.year), en: en(latest.year) }, value: latest.accepted }];
+  const note = { fr: fr(latest.year), en: en(latest.year) };
+  return [{ path: queuePath, label: introductionWords.title, value: latest.accepted, note }];
 }

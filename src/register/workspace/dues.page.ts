@@ -4,7 +4,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { HomeLine, Task } from '#kit/http/workspace.ts';
+import type { Task } from '#kit/http/workspace.ts';
 import { mailPath } from '#kit/lists/list.ts';
 import { cachedByActor } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -19,7 +19,6 @@ import {
 import { readUnreachableDues } from './dues.queries.ts';
 
 export const duesWords = {
-  title: { fr: 'Cotisations', en: 'Dues' },
   unpaid: {
     fr: (count: number, year: number) =>
       `${counted(count, 'fr', 'cotisation impayée', 'cotisations impayées')} en ${year}`,
@@ -34,12 +33,12 @@ export const duesWords = {
     fr: (member: string) => `Trouver une adresse valide pour la cotisation de « ${member} »`,
     en: (member: string) => `Find a working address for the dues of “${member}”`,
   },
-  remind: { fr: 'Relancer', en: 'Send a reminder' },
+  remind: { fr: 'Relancer', en: 'Remind' },
 } as const;
 
 const yearsShown = 3;
 
-function yearLine(year: number, unpaid: readonly Membership[]): HomeLine[] {
+function yearLine(year: number, unpaid: readonly Membership[]): Task[] {
   const owing = unpaid.filter(owesDues);
   if (owing.length === 0) return [];
   const amounts = owing.flatMap((one) => amountDue(one) ?? []);
@@ -55,7 +54,9 @@ function yearLine(year: number, unpaid: readonly Membership[]): HomeLine[] {
   const query = `annee=${year}&paiement=non${withoutFree}`;
   return [
     {
-      card: duesWords.title,
+      due: null,
+      // Waiting for a payment is no badge on the members' entry.
+      count: 0,
       path: `${membersPath}?${query}`,
       label: { fr: duesWords.unpaid.fr(owing.length, year), en: duesWords.unpaid.en(owing.length, year) },
       detail: { fr: detail('fr'), en: detail('en') },
@@ -65,9 +66,9 @@ function yearLine(year: number, unpaid: readonly Membership[]): HomeLine[] {
 }
 
 /** One line for each of the latest years that have any. */
-export const unpaidDues: (ctx: Reader) => Promise<readonly HomeLine[]> = cachedByActor({
+const unpaidDues: (ctx: Reader) => Promise<readonly Task[]> = cachedByActor({
   reloadOn: ['membership', 'merge', 'merge_undo'],
-  load: async (ctx): Promise<readonly HomeLine[]> => {
+  load: async (ctx): Promise<readonly Task[]> => {
     const unpaid = withoutDuplicates(await readMemberships(ctx)).filter((one) => !one.paid);
     return [...Map.groupBy(unpaid, (one) => one.year)]
       .sort(([a], [b]) => b - a)
@@ -76,6 +77,10 @@ export const unpaidDues: (ctx: Reader) => Promise<readonly HomeLine[]> = cachedB
   },
   update: async (before) => before,
 });
+
+export async function unpaidDuesTasks(ctx: Ctx): Promise<readonly Task[]> {
+  return hasArea(ctx, 'members') ? unpaidDues(ctx) : [];
+}
 
 const unreachableShown = 10;
 

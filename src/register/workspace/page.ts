@@ -1,5 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -39,7 +39,7 @@ import { editWords } from '../editing/messages.ts';
 import { exposureWords } from '../exposures/messages.ts';
 import { exposuresPath } from '../exposures/page.ts';
 import { countExposures } from '../exposures/queries.ts';
-import { followUpsCard } from '../follow-ups/home.page.tsx';
+import { followUpRows } from '../follow-ups/home.page.tsx';
 import { inboxPath } from '../inbox/decision.rules.ts';
 import { inboxWords } from '../inbox/messages.ts';
 import { inboxTasks } from '../inbox/origins.page.ts';
@@ -48,7 +48,6 @@ import { queuePath as introductionsPath } from '../introductions/rules.ts';
 import { introductionFigures, introductionTasks } from '../introductions/workspace.component.ts';
 import { countMatchesToReview } from '../matching/queue.queries.ts';
 import { membersPath } from '../memberships/rules.ts';
-import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { companySettingsWords } from '../own-page/settings.messages.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { summariesPath } from '../settings/summaries-path.rules.ts';
@@ -60,7 +59,8 @@ import { subscribeSettingsPath } from '../subscribers/rules.ts';
 import { campaignWords } from '../survey/messages.ts';
 import { countToTranslate } from '../translations/queries.ts';
 import { countStale } from '../updates/review.queries.ts';
-import { unpaidDues, unreachableDuesTasks } from './dues.page.ts';
+import { communityFigures, communityHappenings } from './community.page.ts';
+import { unpaidDuesTasks, unreachableDuesTasks } from './dues.page.ts';
 import { countListed, draftImports, hasActors, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
@@ -184,16 +184,14 @@ const changes: readonly ChangeKind[] = [
 export const workspace: SourceWithCards = {
   dependsOn: ['register', 'sirene'],
   // An empty directory has its first steps instead.
-  cards: async (visit) =>
+  taskRows: async (visit) =>
     visit.ctx.territory &&
     may(visit.viewer, registerPermissions, 'actor.edit') &&
     (await hasActors(visit.ctx))
-      ? [await followUpsCard(visit)]
+      ? [await followUpRows(visit)]
       : [],
-  lines: async (ctx, viewer) =>
-    ctx.territory && may(viewer, registerPermissions, 'actor.edit') && hasArea(ctx, 'members')
-      ? unpaidDues(ctx)
-      : [],
+  happenings: async (ctx, viewer) =>
+    ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? communityHappenings(ctx) : [],
   changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),
   figures: async (ctx, viewer) =>
     ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? figures(ctx) : [],
@@ -229,18 +227,19 @@ export const workspace: SourceWithCards = {
         label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },
         due: null,
       })),
+      ...inbox,
       ...introductions,
-      ...inbox.map((task) => ({ ...task, card: inboxWords.title })),
-      ...queue(doubtsPath, doubts, countingWords.task),
+      ...(await unpaidDuesTasks(ctx)),
+      ...housekeeping(doubtsPath, doubts, countingWords.task),
       ...queue('/acteurs/rapprochements', matches, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
       }),
-      ...queue('/acteurs/a-revoir', stale, {
+      ...housekeeping('/acteurs/a-revoir', stale, {
         fr: 'Revoir les informations anciennes',
         en: 'Review old information',
       }),
-      ...queue(
+      ...housekeeping(
         summaries > 0 ? summariesPath : translationsPath,
         summaries + untranslated.length,
         translationWords.task,
@@ -255,19 +254,23 @@ function queue(path: string, count: number, { fr, en }: Said): Task[] {
     : [{ path, label: { fr: `${fr} (${count})`, en: `${en} (${count})` }, due: null, count }];
 }
 
+function housekeeping(path: string, count: number, label: Said): Task[] {
+  return queue(path, count, label).map((task) => ({ ...task, isHousekeeping: true }));
+}
+
 async function figures(ctx: Ctx): Promise<KeyFigure[]> {
   const { all, startups } = await countListed(ctx);
   return [
     {
       path: '/acteurs',
-      label: { fr: 'Organisations dans l’annuaire', en: 'Organisations in the directory' },
+      label: sections.directory.label,
       value: all,
+      note: {
+        fr: `dont ${counted(startups, 'fr', 'start-up', 'start-up')}`,
+        en: `including ${counted(startups, 'en', 'start-up')}`,
+      },
     },
-    {
-      path: addressOf('/acteurs', { filters: { ...everyActor, kind: ['startup'] } }),
-      label: { fr: 'Start-up', en: 'Start-ups' },
-      value: startups,
-    },
+    ...(await communityFigures(ctx)),
     ...(await introductionFigures(ctx)),
   ];
 }

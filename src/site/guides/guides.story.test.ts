@@ -83,7 +83,6 @@ onEmpty('a person is offered the guide of their role, and an unknown guide is no
   const visitor = await leadOfNewTerritory(world, 'Trégor');
   const lead = newUser(world, visitor);
   await lead.open('/mon-espace');
-  assert.ok(textsOf(lead, 'h2').includes('Guides'));
   assert.deepEqual(textsOf(lead, guideLinks), ['Guide de l’équipe d’un territoire']);
   await lead.follow('Guide de l’équipe');
   lead.sees('Importer une liste d’organisations');

@@ -4,6 +4,7 @@ import { formWords } from '#kit/forms/messages.ts';
 import { newsMailPath } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { mailingRefusals, mailingWords } from '#people/outbox/mailing.messages.ts';
+import { workspaceWords } from '#people/workspace/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { deliveredMail } from '../../../test/harness/sent-mail.ts';
@@ -63,6 +64,11 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   }
   assert.match(mail?.listId ?? '', /^[\w-]+\.localhost$/);
   assert.ok(mail?.text.endsWith(`\n${mail.unsubscribeUrl}`));
+
+  (await team.get('/mon-espace'))
+    .find('region', workspaceWords.community)
+    .shows(mail?.subject ?? '?', 'Levée *record*')
+    .lacks('Secret');
 
   // A colleague had opened the page before it was sent.
   const warned = await team.send(late.form(mailingWords.send));

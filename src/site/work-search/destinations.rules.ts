@@ -56,6 +56,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/enquetes': 'réponse relancer answer response',
   '/territoire/espace-entreprises?partie=cotisations': 'tarif cotisation helloasso',
   '/territoire/evenements': 'inscrit',
+  '/territoire/evenements/nouveau': 'publier',
   '/territoire/frequentation': 'site statistique vue livret booklet',
   '/territoire/identite': 'modifier logo couleur nom site titre renommer favicon name rename',
   '/territoire/logos/import': 'organisation',
@@ -161,13 +162,6 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       path: '/territoire/adherents',
       label: { fr: 'Écrire aux adhérents', en: 'Write to the members' },
       words: 'envoyer courriel',
-    },
-  ],
-  '/territoire/evenements': [
-    {
-      path: '/territoire/evenements/nouveau',
-      label: { fr: 'Créer un événement', en: 'Create an event' },
-      words: 'publier',
     },
   ],
   '/territoire/enquetes': [

@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
-import { eventsTitled, firstDayOf, registrants } from '#events/public.ts';
+import { eventPermissions, eventsTitled, firstDayOf, registrants } from '#events/public.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { splitScope } from '#kit/context/scope.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -110,7 +111,8 @@ export async function workResults(visit: Visit, query: string): Promise<VNode | 
 }
 
 async function eventSuggestions({ ctx, viewer, lang, href }: Visit, query: string): Promise<object[]> {
-  return (await eventsTitled(ctx, viewer, query.split(/\s+/))).slice(0, eventsShown).map((event) => ({
+  const isTeam = !!ctx.territory && mayWithAny(viewer, eventPermissions, 'event.manage', ctx.territory.id);
+  return (await eventsTitled(ctx, query.split(/\s+/), { isTeam })).slice(0, eventsShown).map((event) => ({
     href: href(event.path),
     name: event.title,
     kind: words.event[lang],

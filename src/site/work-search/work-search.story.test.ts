@@ -122,7 +122,7 @@ story('two actions or settings never share a name', async (world) => {
     for (const lang of ['fr', 'en'] as const)
       for (const page of ['/mon-espace', '/reglages'])
         for (const link of (await who.get(addressIn(lang, page))).root.querySelectorAll(
-          '.settings-list a, .page-actions a, [aria-labelledby=outils] a',
+          '.settings-list a, .page-actions a',
         ))
           links.push({
             path: link.getAttribute('href')?.replace(/^\/en\//, '/') ?? '',

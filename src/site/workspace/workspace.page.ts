@@ -1,13 +1,17 @@
 import { allFigures } from '#evidence/public.ts';
 import { listPublishedCalls, newCallPath } from '#intake/public.ts';
+import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import { may, roles, type Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import {
   type ChangeKind,
   type FirstStep,
+  type Happening,
+  type KeyFigure,
   setting,
   shortcut,
   type Task,
@@ -18,7 +22,7 @@ import {
 import { firstApplication, labelStarts } from '#label/public.ts';
 import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
-import { directorySize, territoryAbroad, territoryPerimeter } from '#register/public.ts';
+import { directorySize, territoryAbroad, territoryPerimeter, viewsByMonth } from '#register/public.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { auditExpiry } from '../core/legal.rules.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
@@ -39,9 +43,11 @@ import { siteWords } from '../posts/messages.ts';
 import { listPosts } from '../posts/queries.ts';
 import { checklistWords, settingsWords } from '../settings/messages.ts';
 
-export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks };
+export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks, figures, happenings };
 
 const words = {
+  published: { fr: '· actualité publiée', en: '· news item published' },
+  views: { fr: 'Pages vues', en: 'Page views' },
   news: { fr: 'Actualités', en: 'News' },
   identity: {
     fr: 'Ce que les visiteurs voient en haut de chaque page.',
@@ -112,20 +118,58 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   ];
 }
 
+function postFinder(kind: 'news' | 'page'): NonNullable<ChangeKind['find']> {
+  return async (ctx, subject) => {
+    const id = subject.split('/').at(-1) ?? '';
+    const [post] = isId(id) ? await listPosts(ctx, { kind, id }) : [];
+    return post ? { name: post.title, path: post.path } : null;
+  };
+}
+
+const postsShown = 2;
+
+async function happenings(ctx: Ctx, viewer: Viewer): Promise<Happening[]> {
+  if (!ctx.territory || !may(viewer, sitePermissions, 'post.write')) return [];
+  // A post that was entered lately about an earlier year is no news.
+  const since = addDays(civilDay(ctx.now()), -90);
+  const posts = (await listPosts(ctx, { limit: postsShown })).filter(
+    ({ happenedOn }) => !happenedOn || happenedOn >= since.slice(0, happenedOn.length),
+  );
+  return posts.map(({ path, title, publishedAt }) => ({
+    path,
+    name: title,
+    label: words.published,
+    day: civilDay(publishedAt),
+    icon: 'megaphone',
+  }));
+}
+
+/** The views of the last month that is over, or else of this one. */
+async function figures(ctx: Ctx, viewer: Viewer): Promise<KeyFigure[]> {
+  if (!ctx.territory || !may(viewer, sitePermissions, 'views.keep')) return [];
+  const months = (await viewsByMonth(ctx)).filter(({ fr }) => fr !== null);
+  const shown = months.find(({ month }) => month < civilDay(ctx.now()).slice(0, 7)) ?? months[0];
+  if (!shown) return [];
+  const { month, fr, en } = shown;
+  const note = { fr: `en ${formatPartialDate(month, 'fr')}`, en: `in ${formatPartialDate(month, 'en')}` };
+  return [{ path: `${viewsPath}?mois=${month}`, label: words.views, value: (fr ?? 0) + (en ?? 0), note }];
+}
+
 function changes(viewer: Viewer): ChangeKind[] {
   if (!may(viewer, sitePermissions, 'post.write')) return [];
   return [
     {
-      event: 'post.published',
-      path: '/actualites',
-      label: { fr: 'Actualité publiée', en: 'News item published' },
-    },
-    {
       event: 'post.corrected',
       path: '/actualites',
       label: { fr: 'Actualité modifiée', en: 'News item edited' },
+      find: postFinder('news'),
     },
-    { event: 'own_page.published', path: pageListPath, label: { fr: 'Page publiée', en: 'Page published' } },
+    {
+      event: 'own_page.published',
+      path: pageListPath,
+      label: { fr: 'Page publiée', en: 'Page published' },
+      find: postFinder('page'),
+    },
     { event: 'page.saved', path: '/', label: { fr: 'Page du site modifiée', en: 'Site page edited' } },
   ];
 }

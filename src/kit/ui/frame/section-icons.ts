@@ -35,6 +35,6 @@ const sectionIcons: Readonly<Record<MenuEntry['section'], IconName>> = {
   settings: 'settings',
 };
 
-export function iconOf({ section }: MenuEntry): IconName {
+export function iconOf({ section }: Pick<MenuEntry, 'section'>): IconName {
   return sectionIcons[section];
 }
