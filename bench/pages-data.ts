@@ -61,14 +61,14 @@ async function journalled(ctx: Ctx, work: (tx: Tx) => Promise<unknown>): Promise
 }
 
 /**
- * A candidature that waits for its decision, and a labelled one with a commitment. Through forms, a committee would sit only days
+ * Thirty dossiers, of which one waits for its decision and one is labelled, with a commitment. Through forms, a committee would sit only days
  * after being convened, and an audit would open only a year after the label.
  */
 async function addAdvised(ctx: Ctx): Promise<void> {
-  await addJury({ ctx }, [
-    [2, 2],
-    [3, 2],
-  ]);
+  await addJury(
+    { ctx },
+    Array.from({ length: 30 }, (_, rank) => [rank + 2, 2] as const),
+  );
   await journalled(ctx, async (tx) => {
     await sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(tx);
     await sql`update label.candidature set state = 'labelled_trial' where slug = ${dossierSlug(3)}`.execute(

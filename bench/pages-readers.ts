@@ -68,6 +68,8 @@ const notPages = [
 export const alsoRead: readonly Page[] = [
   { path: '/mon-espace', role: 'fund_manager' },
   { path: '/mon-espace', role: 'programme_office' },
+  { path: '/instruction/dossier-4', role: 'programme_office' },
+  { path: '/decisions/dossier-2', role: 'deciding_authority' },
   { path: '/recherche?q=p', role: 'fund_manager' },
   { path: '/financements?par=beneficiaire', role: 'operator' },
   { path: '/financements/appels/premiers-tickets-repetition', role: 'operator' },

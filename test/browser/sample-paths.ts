@@ -283,6 +283,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   // Nothing is advised in the example, so nothing waits for a decision: src/label/decisions/decision.story.test.ts goes there.
   '/decisions/:slug': null,
   '/decisions/:slug/projet': null,
+  '/decisions/:slug/suspension': null,
   '/candidatures/:slug/decision': `${rehearsal}/decision`,
   '/candidatures/:slug/decisions/:number/acte.pdf': null,
   '/candidatures/:slug/dossier/echanges': `${rehearsal}/dossier/echanges`,

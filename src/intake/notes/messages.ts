@@ -4,7 +4,6 @@ export const noteWords = {
     fr: 'Ni les candidats ni le jury ne les voient.',
     en: 'Neither applicants nor those who score can see them.',
   },
-  none: { fr: 'Aucune note.', en: 'No notes.' },
   erased: { fr: 'compte supprimé', en: 'deleted account' },
   write: { fr: 'Écrire une note', en: 'Write a note' },
   newNote: { fr: 'Nouvelle note', en: 'New note' },

@@ -1,13 +1,14 @@
 import type { VNode } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatInstant } from '#kit/dates/instant.ts';
+import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { formContent } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Activity } from '#kit/ui/record/activity.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { noteWords } from './messages.ts';
 import { listNotes } from './queries.ts';
@@ -42,24 +43,28 @@ export async function notesSection(
   const isInPanel = listQuery !== '';
   const notes = await listNotes(visit.ctx, application);
   return (
-    <section aria-labelledby="notes" class="no-print">
+    <section aria-labelledby="notes" class={isInPanel ? 'no-print' : 'panel no-print'}>
       <h2 id="notes">{w.notes}</h2>
       <p class="muted">{w.hint}</p>
-      {notes.length === 0 && !isInPanel && <p>{w.none}</p>}
-      {notes.map((note) => (
-        <article key={note.id} class="panel">
-          <p class="muted">
-            {note.by ?? w.erased},{' '}
-            <time datetime={note.at.toISOString()}>{formatInstant(note.at, lang)}</time>{' '}
-            <CorrectionLink
-              visit={visit}
-              path={`${notesPath(application)}/${note.id}`}
-              about={formatInstant(note.at, lang)}
-            />
-          </p>
-          <TypedText text={note.said} />
-        </article>
-      ))}
+      <Activity
+        lang={lang}
+        entries={notes.map(({ id, by, at, said }) => ({
+          kind: 'note',
+          text: `${by ?? w.erased},`,
+          day: civilDay(at),
+          when: formatInstant(at, lang),
+          details: (
+            <>
+              <TypedText text={said} />
+              <CorrectionLink
+                visit={visit}
+                path={`${notesPath(application)}/${id}`}
+                about={formatInstant(at, lang)}
+              />
+            </>
+          ),
+        }))}
+      />
       <FormView
         visit={visit}
         declaration={noteForm}

@@ -11,13 +11,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { toLeads } from '../candidatures/mailed.component.ts';
-import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { standingOn } from '../candidatures/shown-state.rules.ts';
-import { StateBadge } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { type Audit, asReported, readAudit } from '../decisions/audit.queries.ts';
-import { deskTabs } from '../examination/desk.component.tsx';
+import { deskFrame } from '../examination/desk.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
@@ -158,15 +156,13 @@ export async function showAudit(visit: Visit): Promise<Response> {
   const candidature = await knownCandidature(visit);
   const audit = await readAudit(ctx, candidature.id);
   return page(visit, {
-    title: w.title,
-    crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
-    tabs: deskTabs({ visit, file: candidature }),
-    heading: {
-      kicker: candidature.title[lang],
-      lead: w.lead,
-      state: <StateBadge visit={visit} candidature={candidature} />,
-    },
-    body: audit === null ? await notOpened(visit, candidature) : await opened(visit, candidature, audit),
+    ...(await deskFrame(visit, candidature, 'audit')),
+    body: (
+      <>
+        <p>{w.lead}</p>
+        {audit === null ? await notOpened(visit, candidature) : await opened(visit, candidature, audit)}
+      </>
+    ),
   });
 }
 

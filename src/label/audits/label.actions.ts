@@ -44,7 +44,7 @@ interface Input {
 
 /**
  * Opens a label's renewal, then renews it or ends it (T21–T23). Every reason for refusing is told at once. What else is decided on a label
- * goes by the decision's page (`decisions/signing.actions.ts`, `suspension.actions.ts`).
+ * goes by the decision's page (`decisions/signing.actions.ts`, `decisions/suspension/actions.ts`).
  */
 export async function actOnLabel(
   ctx: Ctx,

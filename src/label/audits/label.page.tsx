@@ -19,20 +19,18 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { grantedLabelField } from '../candidatures/label-field.component.ts';
 import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toLeads, toTeam } from '../candidatures/mailed.component.ts';
-import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { asAuthority } from '../candidatures/route-guards.page.ts';
 import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
-import { StateBadge } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { readNotices } from '../decisions/audit.queries.ts';
 import { keepAct } from '../decisions/document.page.ts';
 import { hintWithTerm } from '../decisions/next-term.messages.ts';
 import { type NextTerm, nextTerm } from '../decisions/next-term.rules.ts';
 import { RulesTable } from '../dossier/governance/label-request.component.tsx';
-import { deskTabs } from '../examination/desk.component.tsx';
+import { deskFrame } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
 import { renewalEnd } from '../model/label-deadlines.rules.ts';
 import type { LabelRequest, NamedLabel } from '../model/label-request.rules.ts';
@@ -172,16 +170,10 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
   const term = acts.includes('renewed') ? await renewalTerm(ctx, candidature) : null;
   const announces = acts.includes('not_renewed');
   return page(visit, {
-    title: w.title,
-    crumbs: publicCrumbs(lang, slug, candidature.title),
-    tabs: deskTabs({ visit, file: candidature }),
-    heading: {
-      kicker: candidature.title[lang],
-      lead: acts.length > 0 ? w.lead : undefined,
-      state: <StateBadge visit={visit} candidature={candidature} />,
-    },
+    ...(await deskFrame(visit, candidature, 'label')),
     body: (
       <>
+        {acts.length > 0 && <p>{w.lead}</p>}
         {end !== null && <RenewalNotice {...{ visit, end, lacksCall }} />}
         {elsewhere && (
           <Notice kind="info">

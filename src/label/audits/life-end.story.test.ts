@@ -68,7 +68,8 @@ story('the authority gives up a withdrawal, and another one is told anew', async
   const authority = await world.enter('mandate/deciding-authority');
   const told = await authority.submit(await authority.get(decision), 'Prévenir le candidat');
   assert.equal((await office.post(`${decision}/abandon`, {})).status, 422);
-  assert.match((await authority.submit(told, 'Maintenir le label')).text, /Aucun retrait n’est envisagé/);
+  const kept = (await authority.submit(told, 'Maintenir le label')).withStatus(200);
+  assert.ok(told.root.querySelector('#draft') && !kept.root.querySelector('#draft'));
   assert.match(await mailed(world), /renonce au retrait/);
   const late = await (await world.enter('mandate/essai-lead')).post(`${own}/reponse`, {
     reply: 'Elle renaît.',

@@ -2,12 +2,13 @@ import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import { toTeam } from '../candidatures/mailed.component.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { deskOf } from '../examination/access.page.ts';
-import { DeskHead, deskCrumbs } from '../examination/desk.component.tsx';
+import { deskFrame } from '../examination/desk.component.tsx';
 import { type ProposalRefusal, proposalRefusals } from '../model/request-life.rules.ts';
 import { openVisits } from '../site-visits/queries.ts';
 import { proposeCandidature } from './proposal.actions.ts';
@@ -35,12 +36,9 @@ export async function showProposal(visit: Visit): Promise<Response> {
   const visits = await openVisits(ctx, file.id);
   const refusals = proposalRefusals({ state: file.state, open: file.open, visits, lastDeposit: version });
   return page(visit, {
-    title: w.proposal,
-    crumbs: deskCrumbs(lang, file),
-    headers: { 'cache-control': 'private, no-store' },
+    ...(await deskFrame(visit, file, 'proposal')),
     body: (
-      <>
-        <DeskHead visit={visit} file={file} title={w.proposal} />
+      <Card title={w.proposal}>
         <p>{w.proposeLead}</p>
         {version !== null && (
           <p>
@@ -53,7 +51,7 @@ export async function showProposal(visit: Visit): Promise<Response> {
           ) : (
             <proposal.Form visit={visit} thing={{ slug: file.slug, seen: String(version) }} />
           ))}
-      </>
+      </Card>
     ),
   });
 }

@@ -44,6 +44,7 @@ export const dossierWords = {
   check: { fr: 'Vérifier le dossier', en: 'Check the application' },
   file: { fr: 'Déposer', en: 'Submit' },
   download: { fr: 'Télécharger le dossier', en: 'Download the application' },
+  pdfButton: { fr: 'Dossier (PDF)', en: 'Application (PDF)' },
   completePdf: { fr: 'PDF complet, avec les pièces signées', en: 'Complete PDF, with the signed papers' },
   withAttachments: { fr: 'ZIP avec les pièces', en: 'ZIP with attachments' },
   earlierValues: { fr: 'Valeurs antérieures :', en: 'Earlier values:' },

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Icon } from '#kit/ui/icons/icon.tsx';
 import { dossierWords } from './dossier.messages.ts';
 
 interface Props {
@@ -51,5 +52,15 @@ export function DownloadLinks(props: Props): VNode {
       <strong>{dossierWords.download[props.visit.lang]}</strong>
       {fileLinks(props)}
     </p>
+  );
+}
+
+/** For a page's header. */
+export function PdfButton({ visit, folder }: { readonly visit: Visit; readonly folder: string }): VNode {
+  return (
+    <a class="button" data-kind="secondary" href={visit.href(`${folder}/dossier.pdf`)} data-turbo="false">
+      <Icon name="download" />
+      {dossierWords.pdfButton[visit.lang]}
+    </a>
   );
 }

@@ -36,4 +36,16 @@ export const labelRequestWords = {
   broken: { fr: 'Règles non respectées', en: 'Rules not met' },
   unknown: { fr: 'Règles non vérifiables', en: 'Rules that cannot be checked' },
   kept: { fr: 'Règles respectées', en: 'Rules met' },
+  share: {
+    fr: {
+      broken: (count: number, all: number) => `${count} sur ${all} non respectée${count > 1 ? 's' : ''}`,
+      unknown: (count: number, all: number) => `${count} sur ${all} non vérifiable${count > 1 ? 's' : ''}`,
+      kept: () => 'Toutes respectées',
+    },
+    en: {
+      broken: (count: number, all: number) => `${count} of ${all} not met`,
+      unknown: (count: number, all: number) => `${count} of ${all} not checked`,
+      kept: () => 'All met',
+    },
+  },
 } as const;

@@ -34,6 +34,7 @@ export const instructionWords = {
   open: { fr: 'Demandes ouvertes', en: 'Open requests' },
   // The desk of one file.
   desk: { fr: 'Vue d’ensemble', en: 'Overview' },
+  checks: { fr: 'Instruction', en: 'Checks and requests' },
   completeness: { fr: 'Complétude', en: 'Completeness' },
   requests: { fr: 'Demandes', en: 'Requests' },
   waivers: { fr: 'Dispenses', en: 'Waivers' },
@@ -44,7 +45,6 @@ export const instructionWords = {
   label: { fr: 'Renouvellement du label', en: 'Label renewal' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   toDecide: { fr: 'Passer à la décision', en: 'Go to the decision' },
-  youMay: { fr: 'Ce que vous pouvez faire maintenant', en: 'What you can do now' },
   toCheck: { fr: 'Vérifier la complétude', en: 'Check that the application is complete' },
   toAsk: { fr: 'Adresser une demande', en: 'Send a request' },
   toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },

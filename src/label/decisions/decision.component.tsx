@@ -159,10 +159,12 @@ interface DecisionNotifiedProps {
   readonly visit: Visit;
   readonly candidature: Candidature;
   readonly decision: Decision & { readonly act: DecisionAct };
+  /** Shown before the reasons. */
+  readonly children?: ComponentChildren;
 }
 
 /** A decision as it was notified: what, when, in which capacity, until when the label holds, why. It names nobody. */
-export function DecisionNotified({ visit, candidature, decision }: DecisionNotifiedProps) {
+export function DecisionNotified({ visit, candidature, decision, children }: DecisionNotifiedProps) {
   const { lang } = visit;
   const w = inLang(teamDecisionWords, lang);
   const said = inLang(noticeWords, lang);
@@ -185,6 +187,7 @@ export function DecisionNotified({ visit, candidature, decision }: DecisionNotif
           (act.until === null ? said.untilUnknown : valid(formatPartialDate(act.until, lang)))}
         {end !== null && end !== act.until && ` ${said.untilSince(formatPartialDate(end, lang))}`}
       </p>
+      {children}
       <DecisionSaid visit={visit} call={candidature.call.content} text={text} />
     </>
   );

@@ -287,7 +287,15 @@ story('the authority suspends a label with reasons, then lifts it back to where 
   await bringToAdvice(world);
   await moveTo(world, 'confirmed');
   const authority = await world.enter('mandate/deciding-authority');
-  const page = await authority.get(decided);
+  const held = await authority.get(decided);
+  const menu = async (who) => (await who.get(decided)).root.querySelectorAll('#page-menu [data-destroys]');
+  const office = await world.enter('mandate/programme-office');
+  assert.deepEqual(
+    (await menu(office)).map((one) => one.getAttribute('href')),
+    [`${decided}/projet`],
+  );
+  assert.equal(held.root.querySelector('main #draft'), null, 'no section proposes a withdrawal');
+  const page = await authority.follow(held, 'Suspendre le label');
   const silent = await authority.submit(page, 'Suspendre le label');
   assert.match(silent.text, /Saisissez votre texte/);
   await authority.submit(page, 'Suspendre le label', { Motifs: 'Le totem a brûlé.' });

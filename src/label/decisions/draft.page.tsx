@@ -7,6 +7,8 @@ import { sentenceOf } from '#kit/forms/fields.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import type { PageAction } from '#kit/ui/page-head.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
@@ -18,7 +20,7 @@ import { replyPeriod, usualReplyDays } from '../model/reply-period.rules.ts';
 import { DecisionSaid, OtherLabelWarning } from './decision.component.tsx';
 import { type DecisionText, isAdverse, outcomesFrom, periodOf } from './decision.rules.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from './decision-signing.rules.ts';
-import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
+import { decisionPath, draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
 import { isExceeded, LabelLimits, type ShownLimit } from './label-limit.page.tsx';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
 import { decisionName } from './names.messages.ts';
@@ -57,9 +59,8 @@ export function DecisionApprovals({ visit, decision, names }: DecisionApprovalsP
   const present = decision.signatures.filter((one) => one.version === version);
   const earlier = decision.signatures.filter((one) => one.version !== version);
   return (
-    <>
-      <h3 id="approvals">{w.approvals}</h3>
-      <ol class="timeline" data-wide="yes">
+    <Card id="approvals" title={w.approvals}>
+      <ol class="timeline">
         {decision.steps.map((step, rank) => {
           const signed = present.find((one) => one.rank === rank + 1);
           const waiting = decision.state === 'in_approval' || present.length === 0;
@@ -95,7 +96,7 @@ export function DecisionApprovals({ visit, decision, names }: DecisionApprovalsP
           </ul>
         </details>
       )}
-    </>
+    </Card>
   );
 }
 
@@ -203,9 +204,9 @@ export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }
     buttons.push({ label: w.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
   return (
     <section class="stack" aria-labelledby="sign">
-      <h3 id="sign" tabindex={-1}>
+      <h2 id="sign" tabindex={-1}>
         {w.sign}
-      </h3>
+      </h2>
       {choosesLabel && step.answers.includes('requires_modification') && (
         <p>{labelRequestWords.howToChange[lang]}</p>
       )}
@@ -258,7 +259,6 @@ function DraftTerm({ visit: { ctx, lang }, candidature, text }: DraftTermProps):
 
 export interface DraftProps {
   readonly visit: Visit;
-  readonly path: string;
   readonly file: DecisionFile;
   /** The chain that a draft would follow, where there is none. */
   readonly steps: readonly ChainStep[];
@@ -266,22 +266,45 @@ export interface DraftProps {
   /** The preview of the draft's letter. */
   readonly letter: VNode | null;
   readonly asked: NamedLabel | null;
-  readonly names: ReadonlyMap<string, string | null>;
 }
 
-/** The draft decision: what it says, who approves it, what the candidate was told; and the act of whoever is waited for. */
-export function DecisionDraft({ visit, path, file, steps, names, limits, letter, asked }: DraftProps) {
+/** A label is held, and nobody has drafted its withdrawal. */
+export function isUndisputed({ draft, candidature }: DecisionFile): boolean {
+  return !draft && outcomesFrom(candidature.state).includes('revoked');
+}
+
+/** The link to the draft's form, for its writer. On a label that is held, it starts a withdrawal. */
+export function draftAction(visit: Visit, file: DecisionFile, steps: readonly ChainStep[]): PageAction {
+  const { lang, viewer } = visit;
+  const { draft, candidature } = file;
+  const isPossible = draft ? draft.state !== 'in_approval' : outcomesFrom(candidature.state).length > 0;
+  if (!isPossible || !mandateFor((draft?.steps ?? steps)[0], viewer)) return null;
+  const path = `${decisionPath(visit)}/projet`;
+  return isUndisputed(file)
+    ? { path, label: withdrawalWords.title[lang], destroys: true }
+    : { path, label: decisionWords[draft ? 'rewrite' : 'write'][lang], main: true };
+}
+
+/** The draft decision: what it proposes and why, and what the candidate was told. */
+export function DecisionDraft({ visit, file, steps, limits, letter, asked }: DraftProps): VNode {
   const { lang, viewer } = visit;
   const w = inLang(decisionWords, lang);
-  const { draft, candidature, reports } = file;
+  const { draft, candidature } = file;
   const first = (draft?.steps ?? steps)[0];
-  const mayWrite = draft?.state !== 'in_approval' && mandateFor(first, viewer) !== null;
   const text = draft && presentText(draft);
-  const idle = !draft && outcomesFrom(candidature.state).includes('revoked');
   return (
-    <section aria-labelledby="draft">
-      <h2 id="draft">{idle ? withdrawalWords.title[lang] : w.draft}</h2>
-      <p class="muted">{text ? w.draftSecret : idle ? withdrawalWords.how[lang] : w.draftNone}</p>
+    <Card id="draft" title={w.draft}>
+      {text && (
+        <p class="result-verdict">
+          {w.outcome}
+          {lang === 'fr' ? '\u00a0: ' : ': '}
+          <strong>
+            {text.outcome === null ? w.outcomeNone : decisionName(text.outcome, text.label, lang)}
+          </strong>
+        </p>
+      )}
+      {text && <OtherLabelWarning lang={lang} text={text} asked={asked} />}
+      {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}
       <LabelLimits visit={visit} limits={limits} />
       {candidature.renews !== null && (
         <Notice kind="info">
@@ -292,17 +315,6 @@ export function DecisionDraft({ visit, path, file, steps, names, limits, letter,
           </p>
         </Notice>
       )}
-      {text && (
-        <p>
-          {w.outcome}
-          {lang === 'fr' ? '\u00a0: ' : ': '}
-          <strong>
-            {text.outcome === null ? w.outcomeNone : decisionName(text.outcome, text.label, lang)}
-          </strong>
-        </p>
-      )}
-      {text && <OtherLabelWarning lang={lang} text={text} asked={asked} />}
-      {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}
       {text && <DecisionSaid visit={visit} call={candidature.call.content} text={text} />}
       {letter}
       {mandateFor(first, viewer) && steps.slice(1).some((step) => mandateFor(step, viewer)) && (
@@ -312,29 +324,32 @@ export function DecisionDraft({ visit, path, file, steps, names, limits, letter,
           </p>
         </Notice>
       )}
-      {mayWrite && (
-        <p>
-          <a class="button" data-kind={idle ? 'secondary' : undefined} href={visit.href(`${path}/projet`)}>
-            {text ? w.rewrite : w.write}
-          </a>
-        </p>
+      {draft && <DecisionReply visit={visit} candidature={candidature} draft={draft} />}
+      <p class="field-hint">{text ? w.draftSecret : w.draftNone}</p>
+    </Card>
+  );
+}
+
+type SigningProps = Pick<DraftProps, 'visit' | 'file' | 'limits'> & Pick<DecisionApprovalsProps, 'names'>;
+
+/** For the side column: the form of whoever is awaited, then the approvals. */
+export function DraftSigning({ visit, file, limits, names }: SigningProps): VNode | null {
+  const { draft, candidature, reports } = file;
+  if (!draft) return null;
+  const { version, outcome } = presentText(draft);
+  return (
+    <>
+      <DecisionSignForm
+        visit={visit}
+        version={version}
+        exceedsLimit={limits.some(isExceeded)}
+        own={signaturesBy(draft, visit.viewer.personId)}
+        standing={standingOf(draft, candidature, reports)}
+      />
+      {outcome === 'revoked' && mayWithAny(visit.viewer, officePermissions, 'decision.take') && (
+        <withdrawalDrop.Form visit={visit} thing={null} />
       )}
-      {draft && text && (
-        <>
-          <DecisionApprovals visit={visit} decision={draft} names={names} />
-          <DecisionReply visit={visit} candidature={candidature} draft={draft} />
-          <DecisionSignForm
-            visit={visit}
-            version={text.version}
-            exceedsLimit={limits.some(isExceeded)}
-            own={signaturesBy(draft, viewer.personId)}
-            standing={standingOf(draft, candidature, reports)}
-          />
-          {text.outcome === 'revoked' && mayWithAny(viewer, officePermissions, 'decision.take') && (
-            <withdrawalDrop.Form visit={visit} thing={null} />
-          )}
-        </>
-      )}
-    </section>
+      <DecisionApprovals visit={visit} decision={draft} names={names} />
+    </>
   );
 }

@@ -23,6 +23,7 @@ import type { NamedLabel } from '../model/label-request.rules.ts';
 import {
   type FirstDraft,
   outcomesFor,
+  outcomesFrom,
   overallKey,
   periodOf,
   readDecisionForm,
@@ -34,7 +35,7 @@ import { decisionPath, fileOfVisit } from './forms.page.ts';
 import { LabelLimits, limitsOf, type ShownLimit } from './label-limit.page.tsx';
 import { letterQuestions, readLetter } from './letter.page.tsx';
 import { decisionPlace, signerNotice } from './mail-link.page.ts';
-import { decisionWords, writeDecisionRefusals, writeDecisionWords } from './messages.ts';
+import { decisionWords, withdrawalWords, writeDecisionRefusals, writeDecisionWords } from './messages.ts';
 import { reasonHeading, reasonWords } from './names.messages.ts';
 import { hintWithTerm } from './next-term.messages.ts';
 import { type NextTerm, nextTerm } from './next-term.rules.ts';
@@ -101,7 +102,9 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     };
     return {
       title: w.title,
-      lead: w.lead,
+      lead: outcomesFrom(candidature.state).includes('revoked')
+        ? `${withdrawalWords.how[lang]} ${w.lead}`
+        : w.lead,
       crumbs: [
         { path: '/decisions', label: decisionWords.title[lang] },
         { path: decisionPath(visit), label: candidature.title[lang] },

@@ -17,7 +17,7 @@ import { decisionPlace, signerNotice } from './mail-link.page.ts';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
 import { type DecisionFile, findDecisionFile, standingOf } from './queries.ts';
 import { signDecision } from './signing.actions.ts';
-import { suspendLabel } from './suspension.actions.ts';
+import { suspendLabel } from './suspension/actions.ts';
 
 export async function fileOfVisit(visit: Visit): Promise<DecisionFile> {
   return found(await findDecisionFile(visit.ctx, visit.params['slug'] ?? ''));

@@ -45,14 +45,12 @@ export const decisionWords = {
   candidature: { fr: 'Candidature', en: 'Application' },
   goTo: {
     fr: {
-      draft: 'Aller à la rédaction',
       sign: 'Aller à la signature',
       reply: 'Aller à l’envoi au candidat',
       taken: 'Aller au recours',
       suspension: 'Aller à la suspension',
     },
     en: {
-      draft: 'Go to the draft',
       sign: 'Go to signing',
       reply: 'Go to the applicant’s notice',
       taken: 'Go to the appeal',
@@ -100,6 +98,7 @@ export const decisionWords = {
     fr: (count: number) => counted(count, 'fr', 'point'),
     en: (count: number) => counted(count, 'en', 'item'),
   },
+  openPointsShort: { fr: 'Vides ou dispensés', en: 'Blank or waived' },
   openPointsNone: { fr: 'Aucun', en: 'None' },
   blankPoint: {
     fr: (name: string, reason: string) => `${name} : laissé vide (${reason})`,
@@ -173,6 +172,7 @@ export const decisionWords = {
     fr: (number: number) => `Décision n° ${number}`,
     en: (number: number) => `Decision no. ${number}`,
   },
+  grantedOn: { fr: 'Accordé le', en: 'Granted on' },
   actPdf: { fr: 'Télécharger la décision (PDF)', en: 'Download the decision (PDF)' },
   appealReasons: { fr: 'Motifs de la réponse', en: 'Reasons for your reply' },
   uphold: { fr: 'Accueillir le recours', en: 'Uphold the appeal' },
@@ -323,8 +323,8 @@ export const decisionRefusals = {
 export const withdrawalWords = {
   title: { fr: 'Retirer le label', en: 'Withdraw the label' },
   how: {
-    fr: 'Aucun retrait n’est envisagé. Un retrait suit le circuit d’approbation habituel, et le territoire peut répondre avant la signature.',
-    en: 'No withdrawal is being considered. A withdrawal follows the usual approval steps, and the territory’s team can reply before it is signed.',
+    fr: 'Un retrait suit le circuit d’approbation habituel, et le territoire peut répondre avant la signature.',
+    en: 'A withdrawal follows the usual approval steps, and the territory’s team can reply before it is signed.',
   },
   drop: { fr: 'Maintenir le label', en: 'Keep the label' },
 } as const;

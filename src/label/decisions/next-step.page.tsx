@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny, type Viewer } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { SectionButton } from '#kit/forms/section-button.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { mandateFor } from '../model/approval-chain.rules.ts';
@@ -12,7 +11,7 @@ import { decisionWords } from './messages.ts';
 import { signaturesBy } from './queries.ts';
 import type { DecisionLine } from './record.queries.ts';
 
-const sectionOfWait = { writer: 'draft', signature: 'sign', telling: 'reply' } as const;
+const sectionOfWait = { writer: null, signature: 'sign', telling: 'reply' } as const;
 
 type Section = keyof typeof decisionWords.goTo.fr;
 
@@ -26,20 +25,15 @@ function ownSection(viewer: Viewer, { waits, draft, appeals, candidature }: Deci
   return candidature.state === 'suspended' ? 'suspension' : null;
 }
 
-/** At the top of a decision's page: who is awaited, and a link to the reader's own step. */
-export function DecisionNextStep({
-  visit: { lang, viewer },
-  line,
-}: {
-  visit: Visit;
-  line: DecisionLine;
-}): VNode {
+/** For the page's header: a link to the reader's own form, which may follow a long text. */
+export function ownStepLink({ lang, viewer }: Visit, line: DecisionLine): VNode | null {
   const section = ownSection(viewer, line);
   return (
-    <>
-      {line.waits && <Awaited lang={lang} waits={line.waits} />}
-      {section && <SectionButton to={section} label={decisionWords.goTo[lang][section]} />}
-    </>
+    section && (
+      <a class="button" data-kind="secondary" href={`#${section}`}>
+        {decisionWords.goTo[lang][section]}
+      </a>
+    )
   );
 }
 

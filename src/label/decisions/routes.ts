@@ -7,6 +7,7 @@ import { downloadDecision } from './document.page.ts';
 import { decisionDraft } from './edit.page.tsx';
 import { appealAnswer, intention, suspension, withdrawalDrop } from './forms.page.ts';
 import { showDecisions } from './list.page.tsx';
+import { showSuspension } from './suspension/page.tsx';
 import { appealForm, replyForm, showTeamDecision } from './team.page.tsx';
 
 const instructionRead = hidden(officePermissions, 'instruction.read');
@@ -20,7 +21,8 @@ export const decisionsRoutes: readonly Route[] = [
   at('POST', '/decisions/:slug/reponse', instructionRead, postDraftAnswer),
   at('POST', '/decisions/:slug/intention', instructionRead, intention.postOn(showDecision)),
   at('POST', '/decisions/:slug/recours/:id', instructionRead, appealAnswer.postOn(showDecision)),
-  at('POST', '/decisions/:slug/suspension', instructionRead, suspension.postOn(showDecision)),
+  at('GET', '/decisions/:slug/suspension', instructionRead, showSuspension),
+  at('POST', '/decisions/:slug/suspension', instructionRead, suspension.postOn(showSuspension)),
   at('POST', '/decisions/:slug/abandon', instructionRead, withdrawalDrop.postOn(showDecision)),
   at('GET', '/candidatures/:slug/decision', signedIn(), showTeamDecision),
   at('POST', '/candidatures/:slug/decision/reponse', signedIn(), replyForm.postOn(showTeamDecision)),

@@ -6,11 +6,11 @@ import type { Visit } from '#kit/http/visit.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import { findLabelRequest } from '../candidatures/label-request.queries.ts';
 import { toTeam, toTeamAndContact } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { LabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import type { CallItem } from '../model/call-items.rules.ts';
@@ -100,25 +100,26 @@ export async function showCheck(visit: Visit): Promise<Response> {
   const asked = items.filter(({ kind }) => kind !== 'criterion');
   const possible = eventsFor(visit.viewer.acting?.role, file.state).includes('completeness_accepted');
   return page(visit, {
-    ...deskFrame(visit, file, w.completeness),
+    ...(await deskFrame(visit, file, 'completeness')),
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
-        <p>{w.checkLead}</p>
-        {content && (
-          <p>
-            <strong>
-              {checklistWords.blanks[lang](
-                asked.filter((item) => isBlankItem(item, content)).length,
-                asked.length,
-              )}
-            </strong>{' '}
-            <a href={visit.href(`/candidatures/${file.slug}/depots/${content.number}`)}>
-              {w.readVersion(content.number)}
-            </a>
-          </p>
-        )}
-        <LabelAndRules lang={lang} request={await findLabelRequest(visit.ctx, file.id)} />
+        <Card title={w.completeness}>
+          <p>{w.checkLead}</p>
+          {content && (
+            <p>
+              <strong>
+                {checklistWords.blanks[lang](
+                  asked.filter((item) => isBlankItem(item, content)).length,
+                  asked.length,
+                )}
+              </strong>{' '}
+              <a href={visit.href(`/candidatures/${file.slug}/depots/${content.number}`)}>
+                {w.readVersion(content.number)}
+              </a>
+            </p>
+          )}
+          <LabelAndRules lang={lang} request={await findLabelRequest(visit.ctx, file.id)} />
+        </Card>
         {possible ? (
           <>
             <section aria-labelledby="missing">

@@ -36,3 +36,11 @@ export function roomsOf(state: CandidatureState): readonly DeskRoom[] {
   };
   return deskRooms.filter((room) => exists[room] ?? true);
 }
+
+/** These pages share one tab. */
+export const checkRooms: readonly DeskRoom[] = ['completeness', 'requests', 'waivers', 'visits'];
+
+/** The page on which that tab opens. */
+export function firstCheckRoom(state: CandidatureState): DeskRoom {
+  return state === 'filed' ? 'completeness' : 'requests';
+}

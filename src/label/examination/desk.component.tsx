@@ -1,16 +1,28 @@
 import type { VNode } from 'preact';
-import type { Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatDayOfYear } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb, PageOptions } from '#kit/ui/page.tsx';
-import { PageHead, type Tab, Tabs } from '#kit/ui/page-head.tsx';
+import type { Tab } from '#kit/ui/page-head.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
+import type { Stage } from '#kit/ui/record/stages.tsx';
+import type { Expectation } from '../candidatures/expected-now.rules.ts';
+import { candidatureHistory, type RecordedStep } from '../candidatures/history.queries.ts';
+import { expectedSentence, expectedWords } from '../candidatures/progress.messages.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
-import { ExpectedLine, StateBadge } from '../candidatures/status.component.tsx';
+import { StateBadge } from '../candidatures/status.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { type DeskRoom, roomsOf } from './desk-tabs.rules.ts';
+import { checkRooms, type DeskRoom, firstCheckRoom, roomsOf } from './desk-tabs.rules.ts';
+import { stageWords } from './stages.messages.ts';
+import { reviewStages } from './stages.rules.ts';
+
+type ShownFile = Pick<FileNow, 'id' | 'slug' | 'title' | 'state' | 'standing' | 'label'> &
+  Partial<Pick<FileNow, 'open' | 'expected'>>;
 
 /** Where a file stands in one word, and whether it is a rehearsal. */
-export function FileBadges({ visit, file }: { visit: Visit; file: FileNow }) {
+export function FileBadges({ visit, file }: { visit: Visit; file: ShownFile }) {
   return (
     <>
       <StateBadge visit={visit} candidature={file} />
@@ -38,64 +50,124 @@ const places: Readonly<Record<DeskRoom, (slug: string) => string>> = {
   label: (slug) => `/instruction/${slug}/label`,
 };
 
-interface DeskRoomsProps {
-  readonly visit: Visit;
-  readonly file: Pick<FileNow, 'slug' | 'state' | 'standing'>;
+/** A past candidature was reviewed elsewhere, and has no tabs. */
+function deskTabs(visit: Visit, { slug, state, standing, open }: ShownFile, current: DeskRoom): Tab[] {
+  if (standing === 'historical') return [];
+  const w = inLang(instructionWords, visit.lang);
+  return roomsOf(state).flatMap((room): Tab[] => {
+    const path = places[room](slug);
+    if (!checkRooms.includes(room)) return [{ path, label: w[room], current: room === current }];
+    if (room !== firstCheckRoom(state)) return [];
+    return [{ path, label: w.checks, count: open, current: checkRooms.includes(current) }];
+  });
 }
 
-/** The pages of a candidature's review. A past candidature was reviewed elsewhere, and has none. */
-export function deskTabs({ visit, file }: DeskRoomsProps): Tab[] {
-  if (file.standing === 'historical') return [];
-  return roomsOf(file.state).map((room) => ({
-    path: places[room](file.slug),
-    label: instructionWords[room][visit.lang],
+function awaitedText({ by, due, days }: Expectation, lang: Lang): string {
+  const w = inLang(stageWords, lang);
+  if (due === null || days === null) return w.awaits[by];
+  return `${w.awaits[by]}, ${days < 0 ? w.late(-days) : w.due(formatDayOfYear(due, lang))}`;
+}
+
+function deskStages(
+  lang: Lang,
+  file: ShownFile,
+  steps: readonly RecordedStep[],
+  awaited?: string | null,
+): Stage[] {
+  if (file.standing === 'historical' || !steps.some(({ event }) => event === 'deposited')) return [];
+  const [next] = file.expected ?? [];
+  return reviewStages(file.state, steps, file.label.isGrantedRenewal).map(({ key, state, at }) => ({
+    label: stageWords[key][lang],
+    state,
+    detail: state === 'current' ? (awaited ?? (next && awaitedText(next, lang))) : at && formatDay(at, lang),
   }));
 }
 
-export function DeskRooms(props: DeskRoomsProps): VNode | null {
-  const tabs = deskTabs(props);
-  return tabs.length > 0 ? <Tabs visit={props.visit} tabs={tabs} /> : null;
+export async function recordedSteps({ ctx }: Visit, candidatureId: string): Promise<RecordedStep[]> {
+  return (await candidatureHistory(ctx, candidatureId)).flatMap((one) =>
+    one.kind === 'known' ? one.step : [],
+  );
 }
 
-/** The options of `page` that the review pages of a candidature share. */
-export function deskFrame(visit: Visit, file: FileNow, title: string): Omit<PageOptions, 'body'> {
-  const { lang } = visit;
-  return {
-    title,
-    heading: {
-      kicker: title === file.title[lang] ? instructionWords.title[lang] : file.title[lang],
-      details: (
-        <p class="row">
-          <FileBadges visit={visit} file={file} />
-        </p>
-      ),
-    },
-    tabs: deskTabs({ visit, file }),
-    crumbs: deskCrumbs(lang, file),
-    headers: { 'cache-control': 'private, no-store' },
-  };
+export function NextStep({ lang, file }: { readonly lang: Lang; readonly file: ShownFile }): VNode {
+  const sentences = (file.expected ?? []).map((one) => expectedSentence(one, lang));
+  return <>{sentences.join(' ') || expectedWords.nothing[lang]}</>;
 }
 
-type DeskHeadProps = { readonly visit: Visit; readonly file: FileNow; readonly title: string };
-
-/** The same heading and tabs, for a page that draws them in its body. */
-export function DeskHead({ visit, file, title }: DeskHeadProps): VNode {
+function CheckPages({ visit, file, current }: { visit: Visit; file: ShownFile; current: DeskRoom }): VNode {
+  const w = inLang(instructionWords, visit.lang);
+  const rooms = roomsOf(file.state).filter((room) => checkRooms.includes(room));
   return (
     <>
-      <PageHead
-        visit={visit}
-        title={title}
-        heading={deskFrame(visit, file, title).heading ?? {}}
-        actions={[]}
-      />
-      <DeskRooms visit={visit} file={file} />
-      <ExpectedLine visit={visit} expected={file.expected} />
+      <Card>
+        <nav class="side-links" aria-label={w.checks}>
+          {rooms.map((room) => (
+            <a
+              key={room}
+              href={visit.href(places[room](file.slug))}
+              aria-current={room === current || undefined}
+            >
+              {w[room]}
+            </a>
+          ))}
+        </nav>
+      </Card>
+      <Card title={w.expected}>
+        <p>
+          <NextStep lang={visit.lang} file={file} />
+        </p>
+      </Card>
     </>
   );
 }
 
+interface FrameOptions {
+  /** If the page has already read them. */
+  readonly steps?: readonly RecordedStep[];
+  /** Said under the current stage, where the page knows more than who is awaited. */
+  readonly awaited?: string | null | undefined;
+}
+
+/** The options of `page` that the review pages of a candidature share. */
+export async function deskFrame(
+  visit: Visit,
+  file: ShownFile,
+  room: DeskRoom,
+  { steps, awaited }: FrameOptions = {},
+): Promise<Omit<PageOptions, 'body'>> {
+  const { lang } = visit;
+  const name = file.title[lang];
+  // The example has its own badge.
+  const badges = visit.site.example ? (
+    <StateBadge visit={visit} candidature={file} />
+  ) : (
+    <FileBadges visit={visit} file={file} />
+  );
+  return {
+    title: room === 'desk' ? name : `${instructionWords[room][lang]} · ${name}`,
+    heading: { text: name, state: badges },
+    stages: deskStages(lang, file, steps ?? (await recordedSteps(visit, file.id)), awaited),
+    tabs: deskTabs(visit, file, room),
+    side: checkRooms.includes(room) && <CheckPages visit={visit} file={file} current={room} />,
+    crumbs: deskCrumbs(lang, file).slice(0, 1),
+    headers: { 'cache-control': 'private, no-store' },
+  };
+}
+
+/** The same for one request or one visit, which has its own title. */
+export async function deskItemFrame(
+  visit: Visit,
+  file: ShownFile,
+  room: DeskRoom,
+  title: string,
+): Promise<Omit<PageOptions, 'body'>> {
+  const list = { path: places[room](file.slug), label: instructionWords[room][visit.lang] };
+  const crumbs = [...deskCrumbs(visit.lang, file), list];
+  return { ...(await deskFrame(visit, file, room)), title, heading: {}, crumbs };
+}
+
 /** The way from the office’s list to a page of a file’s desk. */
-export function deskCrumbs(lang: Lang, file: FileNow): Crumb[] {
+export function deskCrumbs(lang: Lang, file: ShownFile): Crumb[] {
   return [
     { path: '/instruction', label: instructionWords.title[lang] },
     { path: `/instruction/${file.slug}`, label: file.title[lang] },

@@ -80,7 +80,7 @@ story('notes are the office’s: dated, signed, and nobody else’s in any way',
   const kept = await office.submit(desk, 'Ajouter la note', { 'Nouvelle note': 'Budget à surveiller' });
   assert.match(
     kept.text,
-    /Chargé de mission 1 \(fictif\), 23 novembre 2026 à 10:00 Modifier \([^)]+\) Budget à surveiller/,
+    /Chargé de mission 1 \(fictif\), 23 novembre 2026 à 10:00 Budget à surveiller Modifier \([^)]+\)/,
   );
   const state = await world.enter('mandate/deciding-authority');
   const readers: [Visitor, string][] = [

@@ -6,14 +6,12 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { toTeam } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
-import { instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import type { CallItem } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
 import { actionInput, deskWithItems } from './access.page.ts';
-import { deskCrumbs, deskFrame } from './desk.component.tsx';
+import { deskItemFrame } from './desk.component.tsx';
 import { requestRefusals, requestWords } from './messages.ts';
 import { aboutWhat, wording } from './request-thread.component.tsx';
 import { repeatRequest, resolveRequest } from './requests.actions.ts';
@@ -61,14 +59,9 @@ export async function showRequest(visit: Visit): Promise<Response> {
   const again = ends.length > 0 && eventsFor(viewer.acting?.role, file.state).includes('round_opened');
   const title = w.request(request.number);
   return page(visit, {
-    ...deskFrame(visit, file, title),
-    crumbs: [
-      ...deskCrumbs(lang, file),
-      { path: `/instruction/${file.slug}/demandes`, label: instructionWords.requests[lang] },
-    ],
+    ...(await deskItemFrame(visit, file, 'requests', title)),
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
         <section aria-labelledby="about">
           <h2 id="about">{aboutWhat(request, items, lang)}</h2>
           <RequestSigns wording={wording} visit={visit} request={request} />

@@ -6,8 +6,8 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { toTeam } from '../candidatures/mailed.component.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
@@ -57,12 +57,13 @@ export async function showRequests(visit: Visit): Promise<Response> {
   const requests = await listRequests(ctx, labelRequests, file.id);
   const title = instructionWords.requests[lang];
   return page(visit, {
-    ...deskFrame(visit, file, title),
+    ...(await deskFrame(visit, file, 'requests')),
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
-        <p>{w.listLead}</p>
-        {requests.length === 0 && <p>{w.none}</p>}
+        <Card title={title}>
+          <p>{w.listLead}</p>
+          {requests.length === 0 && <p>{w.none}</p>}
+        </Card>
         {requests.map((request) => (
           <article key={request.id} class="panel">
             <h2 class="panel-title">

@@ -6,8 +6,8 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { toTeam } from '../candidatures/mailed.component.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { listWaivers } from '../candidatures/waivers.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
@@ -53,12 +53,13 @@ export async function showWaivers(visit: Visit): Promise<Response> {
     (one) => one.kind === 'label/waiver',
   );
   return page(visit, {
-    ...deskFrame(visit, file, w.waivers),
+    ...(await deskFrame(visit, file, 'waivers')),
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
-        <p>{w.waiverLead}</p>
-        {waivers.length === 0 && <p>{w.noWaiver}</p>}
+        <Card title={w.waivers}>
+          <p>{w.waiverLead}</p>
+          {waivers.length === 0 && <p>{w.noWaiver}</p>}
+        </Card>
         {waivers.map((waiver) => (
           <section key={waiver.item}>
             <h2>{items.find((one) => one.key === waiver.item)?.name[lang] ?? waiver.item}</h2>

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Declared, Measure } from './call-content.rules.ts';
+import type { CallCriterion, Declared, Measure } from './call-content.rules.ts';
 
 /** Who holds a seat, as far as the rules of a call look at it (F2.5–F2.9). */
 export const holders = {
@@ -85,4 +85,18 @@ export function colleges(
 
 function count(seats: readonly SeatGroup[], isCounted: (one: SeatGroup) => boolean): number {
   return seats.filter(isCounted).reduce((sum, one) => sum + one.seats, 0);
+}
+
+/** What experts read of a steering body. */
+export function withoutNames({ seats, means }: GovernanceContent): GovernanceContent {
+  return { seats: seats.map((one) => ({ ...one, name: null })), means };
+}
+
+/** The first criterion that speaks of the steering body in its name, or else in what it assesses or asks. */
+export function governanceCriterion(criteria: readonly CallCriterion[]): CallCriterion | undefined {
+  const speaks = ({ fr, en }: Said): boolean => /gou?vernance|pilotage|steering/i.test(`${fr} ${en}`);
+  return (
+    criteria.find((one) => speaks(one.name)) ??
+    criteria.find((one) => speaks(one.looksAt) || one.questions.some(({ ask }) => speaks(ask)))
+  );
 }

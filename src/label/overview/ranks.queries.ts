@@ -1,15 +1,20 @@
 import type { JuryResult } from '#intake/public.ts';
 import { cached } from '#journal/public.ts';
+import type { ScoreScale } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { findJury, listSessions } from '../jury/sessions.queries.ts';
-import { rankedDossiers, readResults } from '../scoring/results.queries.ts';
+import type { CallCriterion } from '../model/call-content.rules.ts';
+import { type RankedDossier, rankedDossiers, readResults } from '../scoring/results.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
-interface SessionResult extends JuryResult {
+export interface SessionResult extends JuryResult, Pick<RankedDossier, 'assigned' | 'scored' | 'criteria'> {
   readonly session: string;
+  readonly given: number;
+  readonly scale: ScoreScale;
+  readonly grid: readonly CallCriterion[];
 }
 
 const jurySubjects = ['session', 'review', 'assignment', 'conflict', 'conflicts', 'declaration', 'expert'];
@@ -17,12 +22,17 @@ const jurySubjects = ['session', 'review', 'assignment', 'conflict', 'conflicts'
 /** By the candidature's slug, in the last session that has it. */
 const lastResults = cached({
   dependsOn: ['jury', 'label/candidature', ...jurySubjects.map((one) => `label/${one}`)],
+  // A review counts only once it is given.
+  ignoredEvents: ['review.saved'],
   load: async (ctx: Db): Promise<Map<string, SessionResult>> => {
     const results = new Map<string, SessionResult>();
     for (const { id, slug } of (await listSessions(ctx)).toReversed()) {
       const jury = await findJury(ctx, 'id', id);
-      for (const { slug: key, mean, rank } of jury ? rankedDossiers(jury, await readResults(ctx, jury)) : [])
-        results.set(key, { session: slug, mean, rank });
+      if (!jury) continue;
+      const read = await readResults(ctx, jury);
+      const shared = { session: slug, scale: read.scale, grid: jury.content.criteria };
+      for (const { slug: key, mean, rank, assigned, scored, reviews, criteria } of rankedDossiers(jury, read))
+        results.set(key, { ...shared, mean, rank, assigned, scored, criteria, given: reviews.length });
     }
     return results;
   },
@@ -37,4 +47,14 @@ export async function juryResultsFor(
   if (scored.length === 0) return null;
   const closed = await sessionConflicts(ctx, viewer);
   return new Map(scored.filter(([, one]) => !closed.has(one.session)));
+}
+
+/** Null if no session has this candidature, or if its session also judges one of this person's teams. */
+export async function juryResultOf(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  viewer: Viewer,
+  slug: string,
+): Promise<SessionResult | null> {
+  const result = (await lastResults(ctx)).get(slug);
+  return result && !(await sessionConflicts(ctx, viewer)).has(result.session) ? result : null;
 }

@@ -6,7 +6,7 @@ import { bulkContactForm } from './bulk-contact.page.ts';
 import { bulkStepForm } from './bulk-steps.page.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
-import { contactChange, showDesk } from './desk.page.tsx';
+import { contactChange, showDesk } from './desk/page.tsx';
 import { showFiles } from './files.page.tsx';
 import { filesList } from './files-list.page.tsx';
 import { showDossier } from './team-page/page.tsx';

@@ -69,7 +69,6 @@ export function reviewForm(load: (visit: Visit) => Promise<ReviewedFile>): Decla
         hidden: gridVersions(criteriaOf(file), lines),
         values: { lines },
         savedNote: savedNote(lines, lang),
-        intro: <p class="muted">{reviewWords.giveMeans[lang]}</p>,
         button: [
           { label: reviewWords.save[lang], kind: 'secondary', name: 'act', value: 'save' },
           { label: reviewWords.give[lang], name: 'act', value: 'give' },

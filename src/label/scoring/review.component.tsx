@@ -12,17 +12,11 @@ import type { Heading } from '#kit/ui/page-head.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { Cited } from '../core/citation.component.tsx';
-import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
-import {
-  FrozenCriterion,
-  FrozenPieces,
-  FrozenQuestionnaire,
-  FrozenSupport,
-} from '../filing/deposit-content.component.tsx';
+import { labelRequestWords } from '../core/label-request.messages.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
-import type { CallContent } from '../model/call-content.rules.ts';
+import type { CallContent, CallCriterion } from '../model/call-content.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import type { DepositContent } from '../model/deposit-content.rules.ts';
+import { type LabelRequest, labelRequestOf } from '../model/label-request.rules.ts';
 import { namedCriteria, scaleOf } from '../model/score-scale.rules.ts';
 import { reviewWords } from './review.messages.ts';
 import { everyLine, type Review } from './reviews.queries.ts';
@@ -47,18 +41,30 @@ export interface ReviewedFile {
   /** The version that experts read; null where none is known. */
   readonly deposit: Deposit | null;
   readonly review: Review;
+  /** From `reviewMaterial`, when the page is drawn. */
+  readonly material?: ReadonlyMap<string, VNode>;
+}
+
+export function requestOf({ candidature: { call, variant }, deposit }: ReviewedFile): LabelRequest {
+  return labelRequestOf(call.content, deposit?.content.label?.key ?? variant, deposit?.content.governance);
+}
+
+export function isOpen({ review, candidature }: ReviewedFile): boolean {
+  return review.state !== 'given' && takesReviews(candidature.state);
 }
 
 /** Which session, and which version of the application. */
-export function reviewHeading(lang: Lang, { jury, deposit, review }: ReviewedFile): Heading {
+export function reviewHeading(lang: Lang, file: ReviewedFile): Heading {
   const w = inLang(reviewWords, lang);
-  const version = deposit ? w.reads(deposit.number, formatInstant(deposit.at, lang)) : w.noDeposit;
+  const { jury, deposit } = file;
+  const { chosen } = requestOf(file);
   return {
     kicker: w.kicker(jury.title[lang]),
-    lead: review.state === 'given' ? w.leadGiven : w.lead,
     details: (
-      <p>
-        {version} {w.whoReads}
+      <p class="muted">
+        {chosen && <strong>{labelRequestWords.askedIs[lang](chosen.name[lang])} </strong>}
+        {deposit ? w.reads(deposit.number, formatInstant(deposit.at, lang)) : w.noDeposit}{' '}
+        {isOpen(file) && w.lead}
       </p>
     ),
   };
@@ -74,33 +80,30 @@ export function reviewProgress(
   return { value, text: reviewWords.complete[lang](value, criteria.length) };
 }
 
-/** Where this opinion stands. */
-function ReviewHead({ visit, file }: { readonly visit: Visit; readonly file: ReviewedFile }) {
-  const { lang } = visit;
-  const w = inLang(reviewWords, lang);
-  const { jury, candidature, review } = file;
-  const keys = jury.content.criteria.map((one) => one.key);
-  const progress = reviewProgress(lang, keys, review.lines);
-  const stepAt = review.step ? formatInstant(review.step.at, lang) : '';
+/** For the header, while the review is written. */
+export function CompleteCriteria({ visit: { lang }, file }: Props): VNode | null {
+  if (!isOpen(file)) return null;
+  const keys = file.jury.content.criteria.map((one) => one.key);
+  const { value, text } = reviewProgress(lang, keys, file.review.lines);
   return (
-    <>
-      {review.state === 'given' ? (
-        <Notice kind="success" role="status" title={w.given} text={w.givenOn(stepAt)} />
-      ) : !takesReviews(candidature.state) ? (
-        <Notice kind="info" text={w.closed} />
-      ) : (
-        <div class="progress" data-autosave-progress="">
-          <p class="progress-text" id="review-progress">
-            {progress.text}
-          </p>
-          <progress max={keys.length} value={progress.value} aria-labelledby="review-progress" />
-        </div>
-      )}
-      {review.state === 'reopened' && (
-        <Notice kind="warning" title={w.reopened} text={w.reopenedWhy(stepAt, review.step?.said ?? '')} />
-      )}
-    </>
+    <div class="progress" data-autosave-progress="">
+      <p class="progress-text" id="review-progress">
+        {text}
+      </p>
+      <progress max={keys.length} value={value} aria-labelledby="review-progress" />
+    </div>
   );
+}
+
+/** Says that the review is given, reopened or no longer accepted. */
+function ReviewNotice({ visit: { lang }, file: { candidature, review } }: Props): VNode | null {
+  const w = inLang(reviewWords, lang);
+  const stepAt = review.step ? formatInstant(review.step.at, lang) : '';
+  if (review.state === 'given')
+    return <Notice kind="success" role="status" title={w.given} text={w.givenOn(stepAt)} />;
+  if (!takesReviews(candidature.state)) return <Notice kind="info" text={w.closed} />;
+  if (review.state !== 'reopened') return null;
+  return <Notice kind="warning" title={w.reopened} text={w.reopenedWhy(stepAt, review.step?.said ?? '')} />;
 }
 
 interface Props {
@@ -108,76 +111,50 @@ interface Props {
   readonly file: ReviewedFile;
 }
 
-const none: Pick<DepositContent, 'answers' | 'figures' | 'pieces' | 'letters' | 'commitments'> = {
-  ...{ answers: [], figures: [], pieces: [], letters: [], commitments: [] },
-};
-
-/** The deposited dossier beside the grid; read only once the review is given or the committee has advised. */
+/** The form holds the dossier, criterion by criterion. A review that can no longer change is read beside it. */
 export function ReviewPage({ visit, file, form }: Props & { readonly form: VNode }): VNode {
   const { lang } = visit;
-  const { jury, candidature, review } = file;
+  const notice = <ReviewNotice visit={visit} file={file} />;
+  if (isOpen(file))
+    return (
+      <div class="stack">
+        {notice}
+        {form}
+      </div>
+    );
   return (
-    <ScoringGrid
-      lang={lang}
-      progress={<ReviewHead visit={visit} file={file} />}
-      application={<Dossier visit={visit} file={file} />}
-    >
-      {review.state !== 'given' && takesReviews(candidature.state) ? (
-        form
-      ) : (
-        <ExpertReview lang={lang} call={jury.content} lines={everyLine(review)} />
-      )}
+    <ScoringGrid lang={lang} progress={notice} application={[...(file.material?.values() ?? [])]}>
+      <ExpertReview lang={lang} call={file.jury.content} lines={everyLine(file.review)} />
     </ScoringGrid>
   );
 }
 
-function Dossier({ visit, file }: Props): VNode {
+export function Guidance({
+  visit,
+  criterion,
+}: {
+  readonly visit: Visit;
+  readonly criterion: CallCriterion;
+}): VNode {
   const { lang } = visit;
-  const { jury, candidature, deposit, review } = file;
-  const address = `/expertise/${review.assignmentId}`;
-  const frozen = {
-    ...{ visit, slug: candidature.slug, call: candidature.call.content, content: deposit?.content ?? none },
-    images: `${address}/images`,
-    pieceAt: (id: string) => `${address}/pieces/${id}`,
-    letterAt: (id: string) => `${address}/lettres/${id}`,
-  };
   return (
-    <>
-      <VersionLabelAndRules
-        lang={lang}
-        call={frozen.call}
-        content={deposit?.content ?? {}}
-        variant={candidature.variant}
-      />
-      <FrozenQuestionnaire {...frozen} />
-      {jury.content.criteria.map((criterion) => (
-        <section key={criterion.key} class="stack" aria-labelledby={`c-${criterion.key}`}>
-          <h2 id={`c-${criterion.key}`}>
-            {criterion.key}. {criterion.name[lang]}
-          </h2>
-          <div class="panel stack" data-gap="small">
-            <h3>{reviewWords.looksAt[lang]}</h3>
-            <p>{criterion.looksAt[lang]}</p>
-            {criterion.guidance && <p>{criterion.guidance[lang]}</p>}
-            <Cited visit={visit} sources={criterion.sources} />
-          </div>
-          <FrozenCriterion {...frozen} criterion={criterion} />
-        </section>
-      ))}
-      <FrozenPieces {...frozen} />
-      <FrozenSupport {...frozen} />
-    </>
+    <div class="field-hint">
+      <p>
+        <b>{reviewWords.looksAt[lang]}.</b> {criterion.looksAt[lang]} {criterion.guidance?.[lang]}
+      </p>
+      <Cited visit={visit} sources={criterion.sources} />
+    </div>
   );
 }
 
-/** A score and its reason. After a conflict, it also shows what another window saved. */
+/** A score and its reason, beside their material. After a conflict, it also shows what another window saved. */
 export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string): Question {
   const { lang } = visit;
   const w = inLang(reviewWords, lang);
   const call = file.jury.content;
   const scale = scaleOf(call);
   const isWhole = criterion === wholeKey;
-  const title = call.criteria.find((one) => one.key === criterion)?.name[lang];
+  const judged = call.criteria.find((one) => one.key === criterion);
   const score = {
     label: w.score(formatNumber(scale.min, lang), formatNumber(scale.max, lang)),
     abstention: w.noOpinion,
@@ -186,26 +163,36 @@ export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string
     ? [reasonQuestion(criterion, { label: w.wholeLabel, lines: 4, optional: true })]
     : [
         scoreQuestion(lang, criterion, scale, score),
-        reasonQuestion(criterion, { label: w.reason, lines: 4 }),
+        {
+          ...reasonQuestion(criterion, { label: w.reason, lines: 4 }),
+          hint: judged === call.criteria[0] ? w.whoReads : undefined,
+        },
       ];
   const draw = ({ state, ask }: Drawing): VNode => {
     const isStale =
       wasRefusedWith(visit, 'STALE') && state.faults.some((one) => one.field === `reason-${criterion}`);
     const theirs = isStale && everyLine(file.review).find((one) => one.criterion === criterion);
     return (
-      <fieldset class="review-line">
-        <legend>{isWhole ? w.whole : [w.onCriterion(criterion), title].filter(Boolean).join(', ')}</legend>
-        {questions.map(ask)}
-        {theirs && (
-          <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
-            <ExpertReview lang={lang} call={call} lines={[theirs]} isExcerpt />
-            <p>{w.conflictChoice}</p>
-            <button type="submit" class="button" data-kind="secondary" name="take" value={criterion}>
-              {w.takeTheirs}
-            </button>
-          </Notice>
-        )}
-      </fieldset>
+      <div class="jury-review">
+        <div class="stack">{file.material?.get(criterion)}</div>
+        <div class="jury-grid">
+          <fieldset class="review-line">
+            <legend>{isWhole ? w.whole : w.onCriterion(criterion)}</legend>
+            {judged && <Guidance visit={visit} criterion={judged} />}
+            {questions.map(ask)}
+            {isWhole && <p class="field-hint">{w.giveMeans}</p>}
+            {theirs && (
+              <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
+                <ExpertReview lang={lang} call={call} lines={[theirs]} isExcerpt />
+                <p>{w.conflictChoice}</p>
+                <button type="submit" class="button" data-kind="secondary" name="take" value={criterion}>
+                  {w.takeTheirs}
+                </button>
+              </Notice>
+            )}
+          </fieldset>
+        </div>
+      </div>
     );
   };
   // A fault names its criterion, since every line has the same labels.

@@ -3,10 +3,10 @@ import { counted } from '#kit/base/grammar.ts';
 export const reviewWords = {
   kicker: { fr: (session: string) => `Expertise, ${session}`, en: (session: string) => `Review, ${session}` },
   lead: {
-    fr: 'Lisez le dossier et notez chaque critère. Votre saisie est enregistrée automatiquement. Elle n’est prise en compte qu’une fois l’avis rendu.',
-    en: 'Read the application and score each criterion. Your entries are saved automatically. They count only once you submit the review.',
+    fr: 'Vos notes comptent une fois l’avis rendu.',
+    en: 'Your scores count once you submit the review.',
   },
-  leadGiven: { fr: 'Vous avez rendu votre avis.', en: 'You have submitted your review.' },
+  rest: { fr: 'Le reste du dossier', en: 'The rest of the application' },
   reads: {
     fr: (number: number, when: string) => `Vous lisez la version ${number}, déposée le ${when}.`,
     en: (number: number, when: string) => `You are reading version ${number}, submitted on ${when}.`,

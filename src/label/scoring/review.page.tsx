@@ -5,18 +5,17 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
-import { DownloadLinks } from '../core/download-links.component.tsx';
+import { PdfButton } from '../core/download-links.component.tsx';
 import { type DossierVersion, expertVersion } from '../downloads/queries.ts';
-import { laterVotes } from '../filing/later-votes.component.tsx';
-import { territoryAndVotes } from '../filing/territory-and-votes.component.tsx';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { letterPdf } from '../letters/files/page.tsx';
 import { LetterSheet } from '../letters/letter.component.tsx';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
+import { reviewMaterial } from './material.component.tsx';
 import { entrustedReview } from './review.actions.ts';
-import { type ReviewedFile, ReviewPage, reviewHeading } from './review.component.tsx';
+import { CompleteCriteria, type ReviewedFile, ReviewPage, reviewHeading } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
 import { reviewForm } from './review-form.page.tsx';
 import { entrustedDeposit, findReview, type Review } from './reviews.queries.ts';
@@ -51,20 +50,18 @@ const grid = reviewForm(entrustedFile);
 
 export const postReview: Screen = grid.postOn(draw);
 
-async function draw(visit: Visit, file: ReviewedFile): Promise<Response> {
+async function draw(visit: Visit, read: ReviewedFile): Promise<Response> {
+  const file = { ...read, material: await reviewMaterial(visit, read) };
   return page(visit, {
     title: file.candidature.title[visit.lang],
     crumbs: [{ path: '/expertise', label: expertiseWords.title[visit.lang] }],
     headers: { 'cache-control': 'private, no-store' },
     heading: reviewHeading(visit.lang, file),
-    body: (
-      <>
-        {file.deposit && <DownloadLinks visit={visit} folder={`/expertise/${file.review.assignmentId}`} />}
-        {file.deposit && (await territoryAndVotes(visit, file.candidature.id, file.deposit))}
-        {file.deposit && (await laterVotes(visit, file.candidature.id, file.deposit.at))}
-        <ReviewPage visit={visit} file={file} form={<grid.Form visit={visit} thing={file} />} />
-      </>
-    ),
+    actions: [
+      <CompleteCriteria key="progress" visit={visit} file={file} />,
+      file.deposit && <PdfButton visit={visit} folder={`/expertise/${file.review.assignmentId}`} />,
+    ],
+    body: <ReviewPage visit={visit} file={file} form={<grid.Form visit={visit} thing={file} />} />,
   });
 }
 
@@ -100,7 +97,7 @@ export const downloadEntrustedPiece: Screen = async (visit) => {
   return found(await pieceStream(visit.ctx, found(await findPiece(visit.ctx, id))));
 };
 
-/** The version that this expert reads, to download. As on their page, it leaves out the steering body. */
+/** The version that this expert reads, to download. It leaves out the steering body. */
 export async function entrustedVersion(visit: Visit): Promise<DossierVersion> {
   const { candidature, deposit } = await entrustedFile(visit);
   return expertVersion(visit.ctx, candidature, found(deposit));

@@ -250,15 +250,16 @@ story('files and letters of the deposited version open for the expert, and no ot
   assert.deepEqual(
     links.map((one) => one.text),
     [
+      'Application (PDF)',
+      'deposee.pdf',
+      'Structure 1 (fictive)',
       'PDF',
       'Complete PDF, with the signed papers',
       'DOCX',
       'ZIP with attachments',
-      'deposee.pdf',
-      'Structure 1 (fictive)',
     ],
   );
-  const [piece = '', letter = ''] = links.slice(-2).map((one) => one.getAttribute('href') ?? '');
+  const [piece = '', letter = ''] = links.slice(1, 3).map((one) => one.getAttribute('href') ?? '');
   assert.equal((await expert.raw(piece)).headers.get('content-type'), 'application/pdf');
   assert.match((await expert.get(letter)).text, /Nous soutenons cette candidature/);
   const [after] = await rowsOf(world, "select id from evidence.piece where filename = 'apres.pdf'");

@@ -5,9 +5,8 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
-import { deskCrumbs, deskFrame } from '../examination/desk.component.tsx';
+import { deskItemFrame } from '../examination/desk.component.tsx';
 import { visitWords } from './messages.ts';
 import { declareNotesForm, type NotesDraft } from './notes-form.page.tsx';
 import { VisitBadge, VisitPlanFacts } from './plan.component.tsx';
@@ -41,22 +40,18 @@ export async function showSiteVisit(visit: Visit): Promise<Response> {
 }
 
 /** Until it is closed, a report is between the office and the team: the deciding authority reads the plan, then the final report. */
-function draw(visit: Visit, thing: NotesDraft, status = 200): Response {
+async function draw(visit: Visit, thing: NotesDraft, status = 200): Promise<Response> {
   const { lang, viewer } = visit;
   const w = inLang(visitWords, lang);
   const { file, site, call } = thing;
   const office = mayInstruct(viewer);
   const read = `/candidatures/${file.slug}/dossier/visites/${site.id}`;
   return page(visit, {
-    ...deskFrame(visit, file, w.of(formatDay(site.plan.startsAt, lang))),
+    ...(await deskItemFrame(visit, file, 'visits', w.of(formatDay(site.plan.startsAt, lang)))),
     status,
-    crumbs: [...deskCrumbs(lang, file), { path: `/instruction/${file.slug}/visites`, label: w.title }],
+    heading: { state: <VisitBadge state={site.state} lang={lang} /> },
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
-        <p>
-          <VisitBadge state={site.state} lang={lang} />
-        </p>
         <VisitPlanFacts visit={visit} site={site} call={call} names={office ? site.names : null} />
         {office && site.state === 'planned' && <BeforeSending visit={visit} thing={thing} read={read} />}
         {office && site.state === 'sent' && <BeforeClosing visit={visit} thing={thing} read={read} />}

@@ -4,9 +4,9 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { toTeam } from '../candidatures/mailed.component.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { actionInput, deskOf } from '../examination/access.page.ts';
 import { deskFrame } from '../examination/desk.component.tsx';
@@ -44,22 +44,23 @@ export async function showSiteVisits(visit: Visit): Promise<Response> {
   const path = `/instruction/${file.slug}/visites`;
   const may = mayInstruct(viewer) && eventsFor(viewer.acting?.role, file.state).includes('visit_reported');
   return page(visit, {
-    ...deskFrame(visit, file, w.title),
+    ...(await deskFrame(visit, file, 'visits')),
     body: (
       <>
-        <ExpectedLine visit={visit} expected={file.expected} />
-        <p>{w.lead}</p>
-        {visits.length === 0 && <p>{w.none}</p>}
-        {visits.length > 0 && (
-          <ul class="stack" data-gap="small">
-            {visits.map(({ id, state: standing, plan }) => (
-              <li key={id}>
-                <a href={visit.href(`${path}/${id}`)}>{w.of(formatInstant(plan.startsAt, lang))}</a>{' '}
-                <VisitBadge state={standing} lang={lang} />
-              </li>
-            ))}
-          </ul>
-        )}
+        <Card title={w.title}>
+          <p>{w.lead}</p>
+          {visits.length === 0 && <p>{w.none}</p>}
+          {visits.length > 0 && (
+            <ul class="stack" data-gap="small">
+              {visits.map(({ id, state: standing, plan }) => (
+                <li key={id}>
+                  <a href={visit.href(`${path}/${id}`)}>{w.of(formatInstant(plan.startsAt, lang))}</a>{' '}
+                  <VisitBadge state={standing} lang={lang} />
+                </li>
+              ))}
+            </ul>
+          )}
+        </Card>
         {may ? (
           <section aria-labelledby="nouvelle">
             <h2 id="nouvelle">{w.planOne}</h2>

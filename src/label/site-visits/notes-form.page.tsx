@@ -36,7 +36,7 @@ export interface NotesDraft extends VisitOnDesk {
 
 /** The report while it is written. `onClash` draws the page with both people's texts put together. */
 export function declareNotesForm(
-  onClash: (visit: Visit, draft: NotesDraft) => Response,
+  onClash: (visit: Visit, draft: NotesDraft) => Promise<Response>,
 ): DeclaredForm<NotesDraft> {
   return declareForm({
     load: async (visit): Promise<NotesDraft> => {
@@ -77,7 +77,7 @@ export function declareNotesForm(
         sent,
       });
       const refusal = done.ok ? null : done.refusals[0];
-      return refusal?.code === 'CLASH' ? ok(onClash(visit, { ...draft, ...refusal })) : done;
+      return refusal?.code === 'CLASH' ? ok(await onClash(visit, { ...draft, ...refusal })) : done;
     },
     refusals: visitFormRefusals,
     next: (clash, _, { here }) => clash ?? `${here}#report`,

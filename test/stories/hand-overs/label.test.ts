@@ -60,6 +60,13 @@ onPeople('each value that a team enters reaches those who need it, and no other 
   compare('briefingPdf', await readPdfs(expert, inBothLanguages(`${briefing}.pdf`)));
 
   compare('actMail', await grantLabel(world, office, applicant));
+  // The overviews alone may lack values, but show none that the office could not read in the filed version.
+  const authority = await world.enter('mandate/deciding-authority');
+  const overviews = [`/instruction/${slug}`, `/decisions/${slug}`];
+  compare(
+    'officePage',
+    await readPages(authority, inBothLanguages(...overviews, filed, `${path}/dossier/${letter}`)),
+  );
   compare('act', await readPdfs(lead, [`${path}/decisions/1/acte.pdf`]));
 
   await setUpMission(world, filler, applicant);

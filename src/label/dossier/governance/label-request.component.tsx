@@ -1,8 +1,9 @@
 // The label that a dossier asks for, and the result of each rule. Nothing here names a member of the steering body.
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { measureSaid, needSaid } from '../../calls/terms.component.tsx';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
@@ -13,7 +14,7 @@ import {
   type Verdict,
 } from '../../model/call-content.rules.ts';
 import type { Frozen } from '../../model/deposit-content.rules.ts';
-import { type LabelRequest, labelRequestOf } from '../../model/label-request.rules.ts';
+import { type LabelRequest, labelRequestOf, worstVerdict } from '../../model/label-request.rules.ts';
 
 const tones = { kept: 'success', broken: 'error', unknown: 'blank' } as const;
 
@@ -121,6 +122,32 @@ export function LabelAndRules(props: Props): VNode {
       <AskedLabel {...props} />
       <RulesTable {...props} />
     </>
+  );
+}
+
+export function RulesCard({
+  children,
+  ...props
+}: Props & { readonly children?: ComponentChildren }): VNode | null {
+  if (props.request.rules.length === 0 && !props.request.chosen && !children) return null;
+  return (
+    <Card id="rules" title={labelRequestWords.rules[props.lang]}>
+      <LabelAndRules {...props} />
+      {children}
+    </Card>
+  );
+}
+
+/** How many rules have the worst result. It leads to `RulesCard`. */
+export function RulesBadge({ lang, request: { rules } }: Props): VNode | null {
+  const verdict = worstVerdict(rules);
+  const count = rules.filter((one) => one.verdict === verdict).length;
+  return (
+    verdict && (
+      <a class="badge" data-tone={tones[verdict]} href="#rules">
+        {labelRequestWords.share[lang][verdict](count, rules.length)}
+      </a>
+    )
   );
 }
 

@@ -54,7 +54,8 @@ export const pledge: Readers = examinersAnd('committee', 'mission');
 export const councilPledge: Readers = examinersAnd('committee', 'mission', 'council', 'slides');
 export const mission: Readers = only(['mission'], 'The mission is set up after the decision.');
 export const seat: Readers = only(
-  ['office', 'filed'],
-  'Only the office reads the steering body. The jury gets each rule’s result.',
+  ['office', 'filed', 'expertPage'],
+  'Experts read the seats on their page. Their files, which are issued once, and the briefing give each rule’s result.',
 );
+export const seatHolder: Readers = only(['office', 'filed'], 'Only the office reads who holds a seat.');
 export const teamOnly: Readers = only([], 'It is the team’s own work or correspondence.');

@@ -13,6 +13,7 @@ import {
   pledge,
   type Reader,
   seat,
+  seatHolder,
   teamOnly,
 } from './audiences.ts';
 
@@ -141,7 +142,7 @@ export const forms = {
       'college-0': marked('Collège Sureau', seat),
       'holder-0': marked('academic', seat, /recherche ou enseignement/i),
       'capacity-0': marked('Doyenne Tilleul', seat),
-      'name-0': marked('Ursule Verveine', seat),
+      'name-0': marked('Ursule Verveine', seatHolder),
       'byRight-0': marked('oui', seat, /Tilleul.{0,60}de droit/),
       'presides-0': marked(true, seat, /Tilleul.{0,40}préside/i),
       'seats-0': unmarked('A named member has one seat. The next row marks this field.', '1'),

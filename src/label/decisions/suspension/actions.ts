@@ -4,13 +4,13 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { tellTeam } from '../candidatures/notifications.queries.ts';
-import { takeStep } from '../candidatures/steps.actions.ts';
-import { officePermissions } from '../core/office.permissions.ts';
-import { letterFaults, type WrittenFault } from '../model/reply-period.rules.ts';
-import { lastAppealDay } from './appeal-clock.rules.ts';
-import { type MailPlace, suspensionMail } from './mail.messages.ts';
-import { findDecisionFile } from './queries.ts';
+import { tellTeam } from '../../candidatures/notifications.queries.ts';
+import { takeStep } from '../../candidatures/steps.actions.ts';
+import { officePermissions } from '../../core/office.permissions.ts';
+import { letterFaults, type WrittenFault } from '../../model/reply-period.rules.ts';
+import { lastAppealDay } from '../appeal-clock.rules.ts';
+import { type MailPlace, suspensionMail } from '../mail.messages.ts';
+import { findDecisionFile } from '../queries.ts';
 
 export interface SuspensionInput {
   readonly slug: string;

@@ -1,0 +1,183 @@
+import type { VNode } from 'preact';
+import { hasSides } from '#council/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Unknown } from '#kit/ui/fact.tsx';
+import { Card, CardColumns, CardRows } from '#kit/ui/record/card.tsx';
+import { FigureRow, type RowFigure } from '#kit/ui/record/figure-row.tsx';
+import { PartsBar } from '#kit/ui/record/parts-bar.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { Logo } from '#register/parts.tsx';
+import { AreaLink } from '../../core/area-link.component.tsx';
+import { figureText } from '../../dossier/figures/figure.component.tsx';
+import { letterAddress } from '../../dossier/pieces/slots.component.tsx';
+import { laterVoteWords } from '../../filing/later-votes.messages.ts';
+import { langOf, textIn } from '../../letters/model/rules.ts';
+import type { DepositContent } from '../../model/deposit-content.rules.ts';
+import { blocksOf, fileId } from '../../model/rich-answer.rules.ts';
+import { caseWords } from '../case.messages.ts';
+import type { ComparedFigure } from './figures.rules.ts';
+import { overviewWords } from './messages.ts';
+import type { Overview, ShownVote } from './queries.ts';
+import { ScoresCard } from './scores.component.tsx';
+
+const figuresShown = 3;
+const rowsShown = 4;
+
+interface VersionProps {
+  readonly visit: Visit;
+  readonly content: DepositContent;
+  /** The version's page. */
+  readonly path: string;
+}
+
+export function OverviewCards({ visit, overview }: { visit: Visit; overview: Overview }): VNode | null {
+  const { file, deposit, figures, votes, scores } = overview;
+  if (!deposit) return null;
+  const w = inLang(overviewWords, visit.lang);
+  const { content } = deposit;
+  const version = { visit, content, path: `/candidatures/${file.slug}/depots/${deposit.number}` };
+  const href = visit.href(version.path);
+  const letters = {
+    label: w.letters,
+    value: formatNumber(content.letters.length, visit.lang),
+    note: content.commitments.length > 0 ? w.commitments(content.commitments.length) : null,
+    href: `${href}#frozen-letters`,
+  };
+  const sizes = figures.slice(0, figuresShown).map((one) => rowFigure(one, href, visit.lang));
+  return (
+    <>
+      <Project {...version} />
+      <FigureRow label={w.figures} figures={[...sizes, letters]} />
+      <CardColumns>
+        <ScoresCard visit={visit} scores={scores} />
+        <div class="stack">
+          <Card title={w.vote}>
+            {votes.length === 0 && <p class="muted">{w.noVote}</p>}
+            {votes.map((one) => (
+              <Vote key={one.vote.id} visit={visit} {...one} />
+            ))}
+          </Card>
+          <Champions {...version} />
+        </div>
+      </CardColumns>
+      <Supporters {...version} slug={file.slug} />
+    </>
+  );
+}
+
+function Project({ visit, content: { summary, number }, path }: VersionProps): VNode {
+  const { lang } = visit;
+  const w = inLang(overviewWords, lang);
+  return (
+    <Card title={caseWords.project[lang]} link={{ href: visit.href(path), label: w.read(number) }}>
+      {summary ? (
+        <TypedText text={textIn(summary, lang)} lang={langOf(summary, lang)} />
+      ) : (
+        <p class="muted">{w.noSummary}</p>
+      )}
+    </Card>
+  );
+}
+
+function rowFigure({ name, criterion, own, others }: ComparedFigure, version: string, lang: Lang): RowFigure {
+  const w = inLang(overviewWords, lang);
+  const figure = { label: name[lang], href: `${version}#frozen-${criterion ?? 'governance'}` };
+  if (!own) return { ...figure, value: null, detail: <Unknown text={w.notGiven} /> };
+  if (own.value === null) return { ...figure, value: null, detail: figureText(own, lang) };
+  // The label says what is counted, unless it is money or a share.
+  const unit = /[€%$]/.test(own.unit.fr) ? own.unit : { fr: '', en: '' };
+  const exact = (value: number): string => figureText({ value, unit, precision: 'exact', text: null }, lang);
+  const value = exact(own.value);
+  const precision = figureText({ ...own, unit }, lang)
+    .replace(value, '')
+    .trim();
+  const day = own.asOf && w.inYear(own.asOf.slice(0, 4));
+  return {
+    ...figure,
+    value: (
+      <>
+        {precision && <small>{precision} </small>}
+        {value}
+      </>
+    ),
+    detail: day,
+    note: others && w.median(exact(others.median), others.count),
+  };
+}
+
+function Champions({ visit, content, path }: VersionProps): VNode {
+  const w = inLang(overviewWords, visit.lang);
+  const block = blocksOf(content).find(({ kind }) => kind === 'champions');
+  const items = block?.[visit.lang].items ?? [];
+  const rows = items.slice(0, rowsShown).map(({ label, text }, rank) => {
+    const logo = block?.logos?.[rank];
+    const src = logo ? visit.href(`${path}/images/${fileId(logo)}`) : null;
+    return { picture: <Logo name={label} logo={null} src={src} />, text: <b>{label}</b>, end: text };
+  });
+  return (
+    <Card
+      title={w.champions}
+      link={items.length > rows.length && { href: visit.href(path), label: w.allChampions(items.length) }}
+    >
+      {rows.length === 0 ? <p class="muted">{w.noChampion}</p> : <CardRows rows={rows} />}
+    </Card>
+  );
+}
+
+function Supporters({
+  visit,
+  content: { letters },
+  path,
+  slug,
+}: VersionProps & { readonly slug: string }): VNode {
+  const w = inLang(overviewWords, visit.lang);
+  const rows = letters
+    .slice(0, rowsShown)
+    .map(({ id, structure }) => ({ text: structure, href: visit.href(letterAddress(slug, id)) }));
+  const all = { href: `${visit.href(path)}#frozen-letters`, label: w.allLetters(letters.length) };
+  return (
+    <Card title={w.supporters} link={letters.length > rows.length && all}>
+      {rows.length === 0 ? <p class="muted">{w.noSupporter}</p> : <CardRows rows={rows} />}
+    </Card>
+  );
+}
+
+const senses = [
+  ['for', 'for'],
+  ['against', 'against'],
+  ['abstain', 'abstention'],
+] as const;
+
+/** The bar is drawn only if its three counts are known. */
+function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: Visit }): VNode {
+  const { lang } = visit;
+  const parts = senses.flatMap(([sense, tone]) => {
+    const { value } = vote.counts[sense];
+    return value === null ? [] : { label: overviewWords[sense][lang], value, text: String(value), tone };
+  });
+  const name = [vote.assembly.name, vote.date && formatPartialDate(vote.date, lang)]
+    .filter(Boolean)
+    .join(', ');
+  const isInForce = change !== 'withdrawn';
+  return (
+    <div class="stack" data-gap="small">
+      {isInForce && hasSides(vote) && parts.length === senses.length && <PartsBar parts={parts} />}
+      <p class="field-hint">
+        {isInForce ? (
+          <AreaLink visit={visit} path={`/conseil/deliberations/${vote.slug}`}>
+            {name}
+          </AreaLink>
+        ) : (
+          name
+        )}
+        {' – '}
+        {vote.wording[lang]}.{' '}
+        {change && at && <strong>{laterVoteWords[change][lang](formatDay(at, lang))}</strong>}
+      </p>
+    </div>
+  );
+}
