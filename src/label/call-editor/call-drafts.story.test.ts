@@ -201,6 +201,9 @@ story('a draft goes out and comes back as JSON; what is no call is refused whole
   });
   assert.equal(done.path, draft, 'the address stays that of the draft');
   assert.match(done.text, /Capitales de 2027/);
+  const outdated = await office.submit(page, 'Remplacer le brouillon', {});
+  assert.ok(outdated.status >= 400);
+  assert.match((await office.get(draft)).text, /Capitales de 2027/);
 });
 
 story('a draft does not exist for anybody but the programme office', async ({ enter, visitor }) => {

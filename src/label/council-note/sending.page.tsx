@@ -71,7 +71,7 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
     return {
       path: `${back(visit, sendable)}/envoi`,
       hidden: { seen: sha256(papers.note), seenSlides: deckHash(sendable.deck), checksOwners: 'yes' },
-      values: { council: councils.find(isMeant), slides: !note.sent || note.sent.deck !== undefined },
+      saved: { council: councils.find(isMeant), slides: !note.sent || note.sent.deck !== undefined },
       intro: note.sent ? w.changed : w.sendHint,
       button: note.sent ? w.sendAgain : w.send,
     };

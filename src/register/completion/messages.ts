@@ -5,6 +5,12 @@ export const completionWords = {
     en: 'Fill in what you have. A field left empty changes nothing.',
   },
   back: { fr: 'Retour', en: 'Back' },
+  filledMeanwhile: {
+    fr: (name: string) =>
+      `Quelqu’un a complété la page de ${name} entre-temps. Ses réponses sont conservées. Enregistrez de nouveau s’il reste des champs.`,
+    en: (name: string) =>
+      `Somebody has completed the page of ${name} in the meantime. Their answers are kept. Save again if any fields remain.`,
+  },
   nothingMissing: { fr: 'Il n’y a rien à compléter.', en: 'There is nothing to complete.' },
   logo: { fr: 'Logo', en: 'Logo' },
   french: { fr: 'Présentation en français', en: 'Description in French' },

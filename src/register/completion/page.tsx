@@ -98,8 +98,21 @@ function organisationField(one: Organisation, year: number, lang: Lang): FormFie
       .askedIf(one.lacksHeadcount),
     address: ask.email(w.address).optional().named(`contact_email-${slug}`).askedIf(gaps.includes('address')),
   };
+  const noLongerAsked = (['summary', 'english', 'website', 'headcount', 'address'] as const).filter(
+    (key) => fields[key].parts.questions(key, lang).length === 0,
+  );
+  // A post of release 0.9 has no `fillsGaps`, and replaces what is stored.
   return ask
-    .group(ask.section(name, fields, { kind: 'group' }))
+    .group({ ...ask.section(name, fields, { kind: 'group' }), fillsGaps: ask.hidden() })
+    .check(
+      (typed) =>
+        typed.fillsGaps !== '' &&
+        noLongerAsked.some((key) => typed[key] !== null) && {
+          field: null,
+          code: 'FILLED_MEANWHILE',
+          sentence: w.filledMeanwhile(name),
+        },
+    )
     .map(({ logo, summary, headcount, english, works, website, address }) => ({
       id,
       slug,
@@ -135,6 +148,7 @@ export const completionForm: ActScreens = fieldScreens({
         ? null
         : w.nothingMissing,
       texts: { saved: Object.fromEntries(outdated.map((one) => [`summary_en-${one.slug}`, one.english])) },
+      hidden: { fillsGaps: 'yes' },
       button: w.save,
     };
   },
@@ -142,6 +156,7 @@ export const completionForm: ActScreens = fieldScreens({
   mails: null,
   act: (visit, _, sent) => completePages(visit, sent),
   refusals: { ...logoRefusals, ...completionRefusals },
+  statuses: { FILLED_MEANWHILE: 409 },
   files: logoLimits,
   takesPlainPost: true,
 });
