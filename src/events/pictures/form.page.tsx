@@ -28,7 +28,7 @@ export const pictureForm: ActScreens = fieldScreens({
     lead: w.lead[visit.lang],
     crumbs: [{ path: registrationsPath(event), label: event.title }],
     before: <EventPicture visit={visit} event={event} />,
-    saved: event.picture,
+    saved: event.picture ?? {},
     button: eventWords.save[visit.lang],
   }),
   act: async ({ ctx }, event, { values: { files, alt, credit, remove }, key }) => {

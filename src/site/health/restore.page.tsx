@@ -86,11 +86,11 @@ export const restoreScreens: FormScreens = fieldScreens({
     crumbs: [{ path: healthPath, label: backupWords.health[lang] }],
     lead: modeWords[state.mode][lang],
     before: <Losses state={state} lang={lang} />,
-    values: {
+    saved: {
       ...state.typedNumbers,
       mode: state.mode === 'live' || state.mode === 'copy' ? state.mode : undefined,
-      discardsMail: state.mode === 'copy',
     },
+    values: { discardsMail: state.mode === 'copy' },
     button: w.save[lang],
   }),
   act: (visit, { issued }, { values }) => {

@@ -42,7 +42,7 @@ export const statementForm: ActScreens = fieldScreens({
     ...formFrame(visit, 'statement'),
     lead: w.statementLead[visit.lang],
     before: <MissingFacts visit={visit} legal={legal} page="contact" />,
-    saved: legal.statement,
+    saved: legal.statement ?? {},
   }),
   act: ({ ctx }, _, { values }) => saveLegalSetting(ctx, 'statement', values),
   refusals: siteRefusals,
@@ -82,7 +82,7 @@ export const auditForm: ActScreens = fieldScreens({
         <a href={visit.href(legalPaths.auditRemoval)}>{w.remove[visit.lang]}</a>
       </p>
     ),
-    saved: audit,
+    saved: audit ?? {},
   }),
   act: ({ ctx }, _, { values }) => saveLegalSetting(ctx, 'audit', values),
   refusals: { ...siteRefusals, ...auditRefusals },

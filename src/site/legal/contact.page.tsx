@@ -52,7 +52,7 @@ export const contactsForm: ActScreens = fieldScreens({
     ...formFrame(visit, 'contacts'),
     lead: w.lead[visit.lang],
     before: legal.contacts && <MissingFacts visit={visit} legal={legal} />,
-    saved: legal.contacts,
+    saved: legal.contacts ?? {},
   }),
   act: ({ ctx }, _, { values }) => saveLegalSetting(ctx, 'contacts', values),
   refusals: siteRefusals,
