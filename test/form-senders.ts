@@ -81,7 +81,7 @@ export function untriedRoutes(tried: readonly TriedForm[]): string[] {
 /** Where two processes tried one form, keeps the story that allowed more of its checks. */
 export function sendersOf(files: readonly string[], tried: readonly TriedForm[]): FormSenders {
   const checksOf = ({ checks }: TriedForm): number =>
-    (checks?.firstEdit ? 100 : 0) + (checks?.longLists.length ?? 0);
+    (checks?.twoEdits?.played.length ? 100 : 0) + (checks?.longLists.length ?? 0);
   const sorted = tried.toSorted((a, b) => a.key.localeCompare(b.key, 'en') || checksOf(a) - checksOf(b));
   return {
     files: Object.fromEntries(files.map((file) => [file, hashOf(file)])),

@@ -102,3 +102,9 @@ export const sharedReferences: ReadonlySet<string> = new Set([
   'council.seat.person_id',
   'council.member_commune.person_id',
 ]);
+
+/** Edit forms in which `two-edits.ts` can make no second save, each with the test of its conflict. */
+export const conflictTests: Readonly<Record<string, string>> = {
+  '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
+  '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',
+};

@@ -28,7 +28,7 @@ function otherText(control: HTMLElement, text: string): string | null {
   if (type === 'url' || /^https?:/.test(text)) return `${text || 'https://exemple.invalid'}/autre`;
   if (/^\d{4}-\d\d-\d\d$/.test(text))
     return new Date(Date.parse(text) - 86_400_000).toISOString().slice(0, 10);
-  if (/^\d[\d\s,.:]*$/.test(text)) return text.replace(/\d(?=\D*$)/, (last) => (last === '1' ? '2' : '1'));
+  if (/^\d[\d\s,.:]*$/.test(text)) return text.replace(/\d(?=\D*$)/, (last) => (last === '1' ? '30' : '1'));
   if (type === 'date' || type === 'time') return null;
   return control.hasAttribute('inputmode') ? '2' : `${text} bis`.trim();
 }

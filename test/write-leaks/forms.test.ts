@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { root } from '../kinds.ts';
+import { conflictTests } from './exceptions.ts';
 import { fewSteps, listLength } from './long-lists.ts';
 import type { Probe } from './probe.ts';
 
@@ -29,21 +32,35 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
         );
       }
     });
-  const edits = own.flatMap(({ checks }) => checks.firstEdit ?? []);
+  const edits = own.flatMap(({ checks }) => checks.twoEdits ?? []);
   if (edits.length > 0)
-    test(`POST ${route} keeps the first of two edits`, () => {
+    test(`POST ${route}, sent after a second person's save, keeps that save or says that there is a conflict`, () => {
       assert.deepEqual(
-        edits.filter((one) => !one.kept),
+        edits.flatMap((one) => one.lost),
         [],
         'give the form its stored values as `saved`, or name its hidden version number `version`',
+      );
+      assert.ok(
+        edits.some((one) => one.played.length > 0) || route in conflictTests,
+        'no second save could be made: test its conflict, and name that file in `conflictTests`',
       );
     });
 }
 
 test('the forms that edit a record are found', () => {
-  const edited = probes.filter(({ checks }) => checks.firstEdit).map(({ route }) => route);
-  for (const route of ['/territoire/registre', '/territoire/identite'])
+  const edited = probes.filter(({ checks }) => checks.twoEdits?.played.length).map(({ route }) => route);
+  for (const route of ['/territoire/registre', '/territoire/identite', '/financements/dossiers/:id/parties'])
     assert.ok(edited.includes(route), route);
+});
+
+test('each edit form that is not played names an existing route and a test file', () => {
+  for (const [route, file] of Object.entries(conflictTests)) {
+    assert.ok(
+      probes.some((one) => one.route === route),
+      route,
+    );
+    assert.ok(file.endsWith('.test.ts') && existsSync(join(root, file)), file);
+  }
 });
 
 test('every kind of list is found', () => {
