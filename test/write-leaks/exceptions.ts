@@ -107,4 +107,5 @@ export const sharedReferences: ReadonlySet<string> = new Set([
 export const conflictTests: Readonly<Record<string, string>> = {
   '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
   '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',
+  '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
 };
