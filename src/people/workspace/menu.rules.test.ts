@@ -60,6 +60,11 @@ test('a page without a prefix shares the entry of its section', () => {
   assert.deepEqual([menu?.entries.length, menu?.tabs.length], [3, 2]);
 });
 
+test('a tab whose address has a query is listed on its page', () => {
+  const pages = menuPagesOf([held('a', [tab('mail', '/write?all=yes', said('Write'))])]);
+  assert.equal(menuAt(pages, { path: '/write', scope: undefined, isPublic: false })?.isListed, true);
+});
+
 test('a public page has the menu only when it is part of the reader’s own work', () => {
   const pages = menuPagesOf([territory('armor', 1), held('site', [tab('site', '/journal', said('Log'))])]);
   const hasMenu = (path: string, slug?: string) =>

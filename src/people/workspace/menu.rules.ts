@@ -139,7 +139,7 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
     settings,
     tabs: links(false),
     rareTabs: links(true),
-    isListed: current?.kind === 'tab' && splitScope(current.path).path === place.path,
+    isListed: current?.kind === 'tab' && splitScope(current.path).path.split('?')[0] === place.path,
   };
 }
 
