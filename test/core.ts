@@ -1,7 +1,7 @@
 // What `.ci/run` always runs. Every other test waits in its queue.
 import type { Kind } from './kinds.ts';
 
-const [oldestRelease, newestRelease] = ['2431bf4', 'dca61ab00'];
+const [oldestRelease, newestRelease] = ['2431bf4', 'c2007be21'];
 
 /** Of the kinds that are otherwise queued: how the paths start. */
 export const coreFiles: readonly string[] = [

@@ -1,3 +1,3 @@
 import { testRequests } from './requests/replay.ts';
 
-testRequests('dca61ab00', { rewords: true });
+testRequests('dca61ab00');

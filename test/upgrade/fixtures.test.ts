@@ -11,6 +11,7 @@ const releases = [
   { previous: 'd53429cc', latest: '99730aa7', filledByMigration: [] },
   { previous: '99730aa7', latest: '7153cd828', filledByMigration: [] },
   { previous: '7153cd828', latest: 'dca61ab00', filledByMigration: [] },
+  { previous: 'dca61ab00', latest: 'c2007be21', filledByMigration: [] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

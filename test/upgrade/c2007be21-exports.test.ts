@@ -1,0 +1,3 @@
+import { testExports } from './exports/replay.ts';
+
+testExports('c2007be21');

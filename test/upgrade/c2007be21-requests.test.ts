@@ -1,0 +1,3 @@
+import { testRequests } from './requests/replay.ts';
+
+testRequests('c2007be21', { rewords: true });
