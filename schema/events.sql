@@ -88,6 +88,7 @@ CREATE TABLE events.registration (
   answers jsonb,
   answers_version integer,
   revision integer NOT NULL DEFAULT 0,
+  repeats jsonb,
   PRIMARY KEY (id),
   CONSTRAINT registration_seat_once UNIQUE (event_id, seat),
   FOREIGN KEY (event_id) REFERENCES events.event(id) ON DELETE CASCADE,

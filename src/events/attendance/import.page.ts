@@ -17,6 +17,7 @@ import { importRegistrations, storeImported } from '../registrations/actions.ts'
 import { toWaitingList } from '../registrations/mailed.component.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { readRegistrations } from '../registrations/queries.ts';
+import { storeRepeats } from '../registrations/repeats.actions.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { newPrefix, planImport } from './import.rules.ts';
 import { attendeesTarget } from './import-target.rules.ts';
@@ -69,7 +70,7 @@ export const attendeesImport: UnstoredImportSpec<Place, Attendee, never> = {
     return MailNote({ visit, mails: mails && { ...mails, when: mailConditions.notified } });
   },
   write: ({ ctx }, write, { event }) => importRegistrations(ctx, event.id, write),
-  apply: async (tx, { ctx }, { id, sent, place: { event, site } }, items) => {
+  apply: async (tx, { ctx }, { id, sent, place: { event, site } }, items, repeated) => {
     await importedSubscribers.store(
       tx,
       ctx,
@@ -79,6 +80,7 @@ export const attendeesImport: UnstoredImportSpec<Place, Attendee, never> = {
     const rows = items.map(({ subscriber: _stored, ...row }) =>
       row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row,
     );
+    await storeRepeats(tx, id, repeated);
     await storeImported(
       { ctx, site, isSilent: !notifies(sent) },
       tx,

@@ -143,7 +143,7 @@ function heldFinder(held: readonly Held[], { rows, ask }: ImportFile): (person: 
 function groupsOf(
   held: readonly Held[],
   file: ImportFile,
-  preview: PreviewRow[],
+  { rows: preview, repeated }: { readonly rows: PreviewRow[]; readonly repeated: ImportedRegistration[] },
   isErased: IsErased,
 ): Group[] {
   const { lang, ask } = file;
@@ -174,6 +174,7 @@ function groupsOf(
       preview.push({ line, name: name ?? email ?? '', outcome, detail });
     const said = statementOf(row);
     const exact = 'attended' in said ? exactOf(row, said) : undefined;
+    if (exact) repeated.push({ ...exact, imported: { state: exact.state, attended: exact.attended } });
     if (exact) note(exact, 'unchanged', describe(exact, lang));
     else if (!('attended' in said)) note(personOf(row), 'skipped', said[lang]);
     else
@@ -232,30 +233,33 @@ export function planImport(
 ): ImportPlan<ImportedRegistration> {
   const { lang, ask } = file;
   const rows: PreviewRow[] = [];
+  const repeated: ImportedRegistration[] = [];
   const addresses = new Set(held.filter(isActive).map((row) => row.email));
-  const items = groupsOf(held, file, rows, isErased).flatMap((group, rank): ImportedRegistration | [] => {
-    const { person, held: known } = group;
-    const name = person.name ?? known?.name ?? '';
-    const entry = mainEntry(group, ask);
-    const note = (outcome: PreviewRow['outcome'], detail: string, { line } = entry): unknown =>
-      rows.push({ line, name, outcome, detail });
-    for (const other of group.entries.filter((one) => one !== entry))
-      note(other.why ? 'skipped' : 'merged', (other.why ?? personWords.sameAsRow(entry.line))[lang], other);
-    const decision = known
-      ? decide(known, entry, ask)
-      : (entry.why ?? { state: entry.state ?? 'registered', attended: entry.attended });
-    if (decision === 'unchanged') note('unchanged', known ? describe(known, lang) : '');
-    else if (!('state' in decision)) note('skipped', decision[lang]);
-    if (decision === 'unchanged' || !('state' in decision)) return [];
-    const isKept = known !== undefined && isActive(known);
-    // An address has one registration: whoever shares it is added without it.
-    const email = addresses.has(person.email) ? null : person.email;
-    if (!isKept) addresses.add(email);
-    const organisation = isKept ? null : person.organisation && settleName(person.organisation);
-    const base = isKept ? known : { name, email, organisation, id: `${newPrefix}${rank}`, lang };
-    const row = { ...base, ...decision, imported: decision };
-    note(isKept ? 'updated' : 'added', describe(row, lang));
-    return row;
-  });
-  return { items, rows };
+  const items = groupsOf(held, file, { rows, repeated }, isErased).flatMap(
+    (group, rank): ImportedRegistration | [] => {
+      const { person, held: known } = group;
+      const name = person.name ?? known?.name ?? '';
+      const entry = mainEntry(group, ask);
+      const note = (outcome: PreviewRow['outcome'], detail: string, { line } = entry): unknown =>
+        rows.push({ line, name, outcome, detail });
+      for (const other of group.entries.filter((one) => one !== entry))
+        note(other.why ? 'skipped' : 'merged', (other.why ?? personWords.sameAsRow(entry.line))[lang], other);
+      const given = { state: entry.state ?? 'registered', attended: entry.attended };
+      const decision = known ? decide(known, entry, ask) : (entry.why ?? given);
+      if (known && decision === 'unchanged' && !entry.why) repeated.push({ ...known, imported: given });
+      if (decision === 'unchanged') note('unchanged', known ? describe(known, lang) : '');
+      else if (!('state' in decision)) note('skipped', decision[lang]);
+      if (decision === 'unchanged' || !('state' in decision)) return [];
+      const isKept = known !== undefined && isActive(known);
+      // An address has one registration: whoever shares it is added without it.
+      const email = addresses.has(person.email) ? null : person.email;
+      if (!isKept) addresses.add(email);
+      const organisation = isKept ? null : person.organisation && settleName(person.organisation);
+      const base = isKept ? known : { name, email, organisation, id: `${newPrefix}${rank}`, lang };
+      const row = { ...base, ...decision, imported: decision };
+      note(isKept ? 'updated' : 'added', describe(row, lang));
+      return row;
+    },
+  );
+  return { items, rows, repeated };
 }

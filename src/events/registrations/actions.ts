@@ -36,6 +36,7 @@ import { eventMail, urlOf } from './mail.rules.ts';
 import { admits, wasMemberLastYear } from './members.queries.ts';
 import { mailWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
+import { keepRepeated } from './repeats.actions.ts';
 import {
   enteredValues,
   type ImportedRegistration,
@@ -322,23 +323,25 @@ export async function storeImported(
   if (rows.some((row) => row.state === 'cancelled' && seated.has(row.id))) await fillSeats(locked);
 }
 
-/** Rows that were changed again since are left as they are, and nobody loses a seat that they were given. */
+/** Rows that were changed again since, or that a later file gave too, are left as they are, and nobody loses a seat that they were given. */
 export function undoChange(sender: Sender, eventId: string, changeId: string, once: string): Done<null> {
   return change(
     sender,
     { eventId, allowed: team, name: 'registrations.undone', once },
     async (locked, held) => {
       const changed = held.filter((row) => row.changeId === changeId);
+      const kept = await keepRepeated(locked, changed, changeId);
+      const undone = changed.filter((row) => !kept.has(row.id));
       if (changed.length > 0) await forgetChoices(locked.tx, changeId);
       const { territory } = sender.ctx;
       if (changed.length > 0 && territory) await undoImportedSubscribers(locked.tx, sender.ctx, changeId);
-      const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
+      const added = undone.filter((row) => row.earlier === null).map((row) => row.id);
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
       if (changed.length > 0 && territory)
         await undoRefusalsOfList(locked.tx, sender.ctx, territory.id, changeId);
       await store(
         locked,
-        changed.flatMap((row) => (row.earlier ? [{ ...row, ...row.earlier }] : [])),
+        undone.flatMap((row) => (row.earlier ? [{ ...row, ...row.earlier }] : [])),
       );
       await fillSeats(locked);
       return ok(null);

@@ -22,7 +22,7 @@ export const registrationsData: DataDeclaration = {
     },
     'events.registration': {
       page: "'/territoire/evenements/' || event_id || '/inscrits/' || id",
-      plain: 'state lang change_id earlier imported',
+      plain: 'state lang change_id earlier imported repeats',
       personal: 'name organisation answers',
       people: {
         email: {

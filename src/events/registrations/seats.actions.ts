@@ -61,7 +61,7 @@ export async function store(
     from jsonb_to_recordset(${given}::jsonb) as given
       (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text, imported jsonb, revision int)
     on conflict (id) do update set state = excluded.state, seat = excluded.seat, attended = excluded.attended,
-      change_id = excluded.change_id, imported = excluded.imported, revision = excluded.revision,
+      change_id = excluded.change_id, imported = excluded.imported, revision = excluded.revision, repeats = null,
       earlier = jsonb_build_object('state', r.state, 'attended', r.attended, 'imported', r.imported)
     returning id, earlier is null as "isNew"`.execute(tx);
   const added = stored.rows.flatMap(({ id, isNew }) => (isNew ? { id, before: null } : []));

@@ -190,5 +190,5 @@ export async function applyDraft<Place, Open extends { readonly place: Place }, 
   await spec.mailRefusals?.store(tx, hand.ctx, refusals, id);
   return plan.items.length === 0
     ? ok({ added: [], events: [], isOnlyRefusals: true })
-    : spec.apply(tx, hand, open, plan.items);
+    : spec.apply(tx, hand, open, plan.items, plan.repeated ?? []);
 }

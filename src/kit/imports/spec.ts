@@ -44,6 +44,8 @@ export interface ImportFile {
 export interface ImportPlan<Item> {
   /** What `apply` writes. The same file and data must give the same items: no new id, no time. */
   readonly items: readonly Item[];
+  /** What the file gives that is stored already. `apply` may note it, so that undoing an earlier import leaves it. */
+  readonly repeated?: readonly Item[];
   /** The refusals of mail that are not recorded yet. `planDraft` adds them. */
   readonly mailRefusals?: readonly MailRefusal[];
   /** What becomes of each row. A row may have several. */
@@ -94,5 +96,6 @@ export interface ImportSpec<Place, Open extends { readonly place: Place }, Item,
     hand: ActionContext,
     open: Open,
     items: readonly Item[],
+    repeated: readonly Item[],
   ): ImportResult<{ readonly added: readonly string[]; readonly events: readonly Event[] }>;
 }
