@@ -131,10 +131,13 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
   });
   const cells = undone.filter((cell) => cell.key !== 'added');
   await withdrawAdded(writer, [...addedActors(undone)]);
+  const isListedSince = await listedSince(writer, change, cells);
   await restoreSources(writer, change, cells);
   await writeCells(
     { ...writer, isSilent: true, isUndo: true },
-    cells.map((cell) => ({ ...cell, before: cell.value, value: cell.before })),
+    cells
+      .filter((cell) => !isListedSince(cell))
+      .map((cell) => ({ ...cell, before: cell.value, value: cell.before })),
     writeFields,
   );
   return undone;
@@ -168,6 +171,25 @@ async function undoInBatches(writer: Writer, change: StoredChange): Promise<Chan
 /** An own column may have changed its type, or lost a choice, since it held this value. */
 function fits(field: Field, value: CellValue): boolean {
   return !field.own || field.parse(field.show(value, 'fr'), 'fr').ok;
+}
+
+/** The cells in which the typed value hides one that a later import gave. Without the typed value, their sources decide. */
+async function listedSince(
+  { db }: Writer,
+  { at, mandateId }: StoredChange,
+  cells: readonly CellPlace[],
+): Promise<(cell: CellPlace) => boolean> {
+  if (cells.length === 0) return () => false;
+  const standing = sql`select from register.field_value as v where v.actor_id = cell."actorId" and v.field = cell.key
+    and not exists (select from register.value_withdrawal where value_id = v.id)`;
+  const { rows } = await sql<CellPlace>`
+    select "actorId", key from jsonb_to_recordset(${JSON.stringify(cells)}::jsonb) as cell ("actorId" uuid, key text)
+    where exists (${standing} and v.import_id is not null and v.entered_at > ${at}::timestamptz)
+      and exists (${standing} and v.import_id is null and v.entered_at = ${at}::timestamptz and v.mandate_id = ${mandateId}::uuid)`.execute(
+    db,
+  );
+  const places = new Set(rows.map(({ actorId, key }) => `${actorId} ${key}`));
+  return ({ actorId, key }) => places.has(`${actorId} ${key}`);
 }
 
 /** Withdraws what the change entered and brings back what it replaced, so that an earlier value keeps its own source. */
