@@ -46,6 +46,7 @@ import { ownProgramme } from '../harness/own-programme.ts';
 import { followOfficeAt } from '../harness/own-site-steps.ts';
 import { runTask } from '../harness/scheduler.ts';
 import { outbox } from '../harness/stored.ts';
+import { applyPreview } from '../harness/subscriber-steps.ts';
 import { serve, withOtherSite } from '../harness/two-sites.ts';
 import type { SeenPage } from '../harness/visitor.ts';
 import { filled } from '../harness/wording.ts';
@@ -390,5 +391,9 @@ story('the example’s accelerator shows its startups, and can replace its list'
   const question = twice.root.querySelector('[name^="since-"]')?.getAttribute('name') ?? '';
   const chosen = await who.send(twice.form(choiceWords.check), { [question]: '2025-03' });
   await saveStartups(who, chosen, 2);
-  (await who.get(`${path}/rapport`)).shows('Neuve · mars 2025');
+  const listed = (await who.get(`${path}/rapport`)).shows('Neuve · mars 2025');
+
+  const again = await previewStartups(who, path, 'Nom;Entrée\nNeuve;2025-03\nNeuve;2025-09-01');
+  await applyPreview(who, await who.send(again.form(choiceWords.check), { [question]: '2025-03' }));
+  assert.equal((await who.get(`${path}/rapport`)).text, listed.text);
 });
