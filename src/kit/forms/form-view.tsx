@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useContext, useId } from 'preact/hooks';
+import { boxesField, newerBoxes } from '../fields/newer-fields.ts';
 import type { FormState } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import { AutosaveStatus } from './autosave-status.tsx';
@@ -8,7 +9,6 @@ import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
 import { MailNote } from './mail-note.tsx';
-import { boxesField, newerBoxes } from './newer-fields.ts';
 import { formsOfPage } from './page-forms.tsx';
 import { Asked, fieldsOf, type Question } from './questions.tsx';
 

@@ -1,4 +1,5 @@
 // Amounts that cannot be in the unit that their file states, such as a round of 7 under « Total Funding (EUR) ».
+import { numberIn } from '../base/parse-number.ts';
 import type { Form } from '../http/form.ts';
 import { checksUnitsField } from './questions.ts';
 import type { ColumnChoice, TargetField } from './target.ts';
@@ -7,11 +8,10 @@ const smallestLarge = 1_000;
 /** Reached by amounts in euros under a heading in millions. */
 const largestAmount = 1e11;
 
-/** NaN for a cell with its own unit. A mark before three digits separates thousands, unless it follows a lone zero. */
+/** NaN for a cell with its own unit. Of two readings, as for « 1,200 », the larger. */
 function sizeOf(cell: string): number {
-  const digits = cell.replace(/[\s'’]/g, '');
-  const whole = /^0[.,]/.test(digits) ? digits : digits.replace(/[.,](?=\d{3}(?!\d))/g, '');
-  return Number(whole.replace(',', '.'));
+  const readings = ([',', '.'] as const).map((mark) => Math.abs(numberIn(cell, 'number', mark, 9)));
+  return readings.filter(Number.isFinite).toSorted((a, b) => b - a)[0] ?? Number.NaN;
 }
 
 /** `cells` are the first amounts of the column, without zeros. */
@@ -20,7 +20,7 @@ export function isImplausible(
   cells: readonly string[],
   power: number,
 ): boolean {
-  const sizes = cells.map((cell) => Math.abs(sizeOf(cell)) * 10 ** power);
+  const sizes = cells.map((cell) => sizeOf(cell) * 10 ** power);
   const most = (test: (size: number) => boolean): boolean => sizes.filter(test).length * 2 > sizes.length;
   if (power > 0) return most((size) => size >= largestAmount);
   // One young company may have a turnover of a few hundred euros.
