@@ -28,7 +28,7 @@ function confirmation<Place extends ListPlace, Item>(
     ...spec,
     apply: (tx, hand, open, items) => {
       const code = whyRefused(open.sent, items, open.place);
-      return code === null ? spec.apply(tx, hand, open, items) : Promise.resolve(refuse(code));
+      return code === null ? spec.apply(tx, hand, open, items, []) : Promise.resolve(refuse(code));
     },
   };
   return async (visit) => {
