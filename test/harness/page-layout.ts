@@ -5,7 +5,7 @@ export function layoutFaults(root: HTMLElement): string[] {
   const main = root.querySelector('main');
   const inView = (selector: string): HTMLElement[] =>
     (main?.querySelectorAll(selector) ?? []).filter((one) => !isFolded(one));
-  const rows = inView('.view-tabs').filter((one) => !isViews(one));
+  const rows = inView('.view-tabs, .section-tabs').filter((one) => !isViews(one));
   const dark = inView('.button').filter(
     (one) => !['data-kind', 'aria-disabled', 'disabled'].some((name) => one.hasAttribute(name)),
   );

@@ -44,6 +44,7 @@ export function ShellHeader({ visit, menu }: Props): VNode {
             <Icon name="external" />
             {frameWords.viewSite[visit.lang]}
           </a>
+          <LanguageSwitch visit={visit} />
           <AccountMenu visit={visit} />
         </div>
       </div>
@@ -62,7 +63,6 @@ function AccountMenu({ visit }: { visit: Visit }): VNode {
       <div>
         <ActingAs visit={visit} />
         <a href={visit.href('/mon-compte')}>{w.account}</a>
-        <LanguageSwitch visit={visit} />
         <SignOut visit={visit} />
         <hr />
         {referencePages.map(([path, label]) => (
@@ -105,7 +105,7 @@ export function SectionTabs({ visit: { lang }, menu }: Props): VNode {
   const { entries, tabs, rareTabs } = menu;
   return (
     <nav class="shell-tabs" aria-label={entries.find((one) => one.current)?.label[lang]}>
-      <ul class="view-tabs">
+      <ul class="section-tabs">
         {tabs.map((tab) => (
           <li key={tab.path}>
             <MenuAnchor lang={lang} link={tab} owner={null} />
