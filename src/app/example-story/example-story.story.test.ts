@@ -93,10 +93,18 @@ async function realRecords(world: World): Promise<unknown[]> {
   return records;
 }
 
+/** A figure stands before or after its label. */
+const companyCount = /(?:(\d+)\s*Companies|Companies\s*(\d+))\s*in the/;
+
 async function assertOneCount(who: Visitor): Promise<void> {
   const counts: string[] = [];
   for (const path of ['/en', `/en${applicationPath}`, `/en${applicationPath}/dossier/lecture`])
-    counts.push(/(\d+)\s*Companies\s*in the/.exec((await who.get(path)).text)?.[1] ?? path);
+    counts.push(
+      companyCount
+        .exec((await who.get(path)).text)
+        ?.slice(1)
+        .join('') ?? path,
+    );
   assert.equal(new Set(counts).size, 1, counts.join());
 }
 

@@ -69,11 +69,5 @@ export const stageWords = {
 export const homeWords = {
   title: { fr: (title: string) => `Candidature : ${title}`, en: (title: string) => `Application: ${title}` },
   open: { fr: 'Ouvrir le dossier', en: 'Open the application' },
-  since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
-  filed: { fr: 'Dépôt', en: 'Submission' },
-  checked: { fr: 'Complétude', en: 'Completeness' },
-  examined: { fr: 'Instruction', en: 'Review' },
-  advised: { fr: 'Comité', en: 'Committee' },
-  decided: { fr: 'Décision', en: 'Decision' },
   signed: { fr: 'a signé sa lettre de soutien', en: 'signed a letter of support' },
 } as const;

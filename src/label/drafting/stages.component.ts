@@ -6,8 +6,10 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Stage } from '#kit/ui/record/stages.tsx';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
+import type { FileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { dossierNavWords } from '../core/dossier.messages.ts';
+import { deskStages, recordedSteps } from '../examination/desk.component.tsx';
 import { isFiledAtOffice } from '../model/office-application.rules.ts';
 import { stageWords } from './messages.ts';
 import { type DraftProgress, draftProgress } from './progress.queries.ts';
@@ -50,6 +52,11 @@ export async function draftStages(visit: Visit, draft: Candidature): Promise<Sta
     },
   ];
   return stages.filter((one) => one !== null);
+}
+
+/** From the filing to the decision, as the office sees them. None before the filing. */
+export async function filedStages(visit: Visit, file: FileNow): Promise<Stage[]> {
+  return deskStages(visit.lang, file, await recordedSteps(visit, file.id));
 }
 
 type Standing = Pick<Stage, 'state' | 'detail'>;

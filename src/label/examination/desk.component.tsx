@@ -68,7 +68,7 @@ function awaitedText({ by, due, days }: Expectation, lang: Lang): string {
   return `${w.awaits[by]}, ${days < 0 ? w.late(-days) : w.due(formatDayOfYear(due, lang))}`;
 }
 
-function deskStages(
+export function deskStages(
   lang: Lang,
   file: ShownFile,
   steps: readonly RecordedStep[],

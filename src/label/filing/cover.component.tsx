@@ -1,12 +1,8 @@
 import type { VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { DepositContent } from '../model/deposit-content.rules.ts';
-import { type Cover, fileId } from '../model/rich-answer.rules.ts';
-
-export interface CoverContent extends Pick<DepositContent, 'title' | 'carrier'> {
-  readonly cover?: Cover | undefined;
-}
+import type { CoverContent } from '../model/deposit-content.rules.ts';
+import { fileId } from '../model/rich-answer.rules.ts';
 
 interface Props {
   readonly visit: Visit;

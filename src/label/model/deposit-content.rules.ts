@@ -177,6 +177,8 @@ export interface DraftToFreeze {
   readonly cover?: Cover;
 }
 
+export type CoverContent = Pick<DraftToFreeze, 'title' | 'carrier' | 'cover'>;
+
 export type Frozen = Pick<
   DepositContent,
   | 'answers'

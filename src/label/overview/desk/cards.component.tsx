@@ -153,7 +153,7 @@ const senses = [
 ] as const;
 
 /** The bar is drawn only if its three counts are known. */
-function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: Visit }): VNode {
+export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: Visit }): VNode {
   const { lang } = visit;
   const parts = senses.flatMap(([sense, tone]) => {
     const { value } = vote.counts[sense];

@@ -8,7 +8,6 @@ import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import { hiddenFromDemo, teamOf } from '#people/public.ts';
 import { Logo } from '#register/parts.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
-import { AreaLink } from '../../core/area-link.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { noteWords } from '../../council-note/messages.ts';
 import { notePath } from '../../council-note/rules.ts';
@@ -25,6 +24,7 @@ import { fileId } from '../../model/rich-answer.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { teamWords } from '../../team/messages.ts';
 import { outsideVoteWords } from '../../team/outside-vote.messages.ts';
+import { Vote } from '../desk/cards.component.tsx';
 import { teamPageWords } from './messages.ts';
 
 const missingShown = 3;
@@ -101,18 +101,12 @@ function Letters({ visit: { lang, href }, candidature, progress }: Props): VNode
 
 function Votes({ visit, candidature: { slug, state }, progress: { votes } }: Props): VNode {
   const { lang, href } = visit;
-  const rows = votes.map(({ slug: vote, title, assembly, date, wording }) => ({
-    text: (
-      <AreaLink visit={visit} path={`/conseil/deliberations/${vote}`}>
-        {title[lang]}
-      </AreaLink>
-    ),
-    detail: `${assembly.name}, ${formatPartialDate(date, lang)} – ${wording[lang]}`,
-  }));
   return (
     <Card id="council-support" title={teamPageWords.vote[lang]}>
-      {rows.length === 0 && <p class="muted">{teamPageWords.noVote[lang]}</p>}
-      <CardRows rows={rows} />
+      {votes.length === 0 && <p class="muted">{teamPageWords.noVote[lang]}</p>}
+      {votes.map((vote) => (
+        <Vote key={vote.id} visit={visit} vote={vote} />
+      ))}
       {mayStillChange(state) && (
         <p class="teamwork-line no-print">
           <a href={href(notePath(slug))}>{noteWords.title[lang]}</a>

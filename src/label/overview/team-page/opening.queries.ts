@@ -5,10 +5,9 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { draftImages } from '../../dossier/answers/rules.ts';
 import type { SavedDraft } from '../../dossier/draft.queries.ts';
 import { coverAmong, readAssets } from '../../dossier/embeds/queries.ts';
-import type { CoverContent } from '../../filing/cover.component.tsx';
 import { chosenFigures, frozenFigure } from '../../filing/queries.ts';
 import { projectSummary } from '../../letters/model/queries.ts';
-import { type Frozen, frozenPart } from '../../model/deposit-content.rules.ts';
+import { type CoverContent, type Frozen, frozenPart } from '../../model/deposit-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 
 /** What the first pages of a dossier hold. */

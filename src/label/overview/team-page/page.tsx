@@ -14,12 +14,7 @@ import { externalCall } from '../../candidatures/external.queries.ts';
 import { dossierFrame, publicCrumbs } from '../../candidatures/navigation.component.tsx';
 import { fileNow } from '../../candidatures/progress.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
-import {
-  ExpectedLine,
-  StandingBadge,
-  StandingNotice,
-  StateBadge,
-} from '../../candidatures/status.component.tsx';
+import { StandingBadge, StandingNotice, StateBadge } from '../../candidatures/status.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { DownloadCard } from '../../core/download-links.component.tsx';
@@ -29,7 +24,8 @@ import { readDraft, type SavedDraft } from '../../dossier/draft.queries.ts';
 import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
 import { visibleTeamwork } from '../../dossier/writing/access.page.ts';
 import { draftProgress } from '../../drafting/progress.queries.ts';
-import { draftStages } from '../../drafting/stages.component.ts';
+import { draftStages, filedStages } from '../../drafting/stages.component.ts';
+import { NextStep } from '../../examination/desk.component.tsx';
 import { requestWords } from '../../examination/messages.ts';
 import { externalWords } from '../../external/messages.ts';
 import { askedLabelForm } from '../../external/office-call.page.tsx';
@@ -77,8 +73,9 @@ export const showDossier: Screen = async (visit) => {
           <StandingBadge visit={visit} candidature={candidature} />
         </>
       ),
+      lead: file && <NextStep lang={lang} file={file} />,
     },
-    stages: isPast ? [] : await headerStages(visit, candidature),
+    stages: file ? await filedStages(visit, file) : await headerStages(visit, candidature),
     actions: [
       ...(isOpen ? nextSteps(visit, candidature, draft) : []),
       mayWithdraw && {
@@ -90,7 +87,6 @@ export const showDossier: Screen = async (visit) => {
     body: (
       <>
         {isPast && <StandingNotice visit={visit} candidature={candidature} />}
-        {file && <ExpectedLine visit={visit} expected={file.expected} />}
         {await newerCall(visit, candidature)}
         <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, candidature.id)} />
         {isOpen && (await missingCard(visit, candidature, draft))}
@@ -115,7 +111,7 @@ export const showDossier: Screen = async (visit) => {
   });
 };
 
-/** Without their links, since the tabs are just below. */
+/** A draft's, without their links, since the tabs are just below. */
 async function headerStages(visit: Visit, candidature: Candidature): Promise<Stage[]> {
   const stages = candidature.state === 'draft' ? await draftStages(visit, candidature) : [];
   return stages.map(({ href: _, ...stage }) => stage);

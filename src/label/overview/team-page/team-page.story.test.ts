@@ -52,7 +52,7 @@ story(
     assert.equal(own.root.querySelector('.stages'), null);
 
     const outline = (await writer.get(`${file}/dossier/questions/projet`)).root.querySelectorAll(
-      '.dossier-outline a',
+      '.dossier-outline [data-state]',
     );
     assert.equal(outline.length, 12);
     assert.equal(outline[0]?.getAttribute('data-state'), 'in-progress');
@@ -63,3 +63,26 @@ story(
     );
   },
 );
+
+story('once filed, the team’s page and its home show the stages of the review', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const office = await world.enter('mandate/programme-office');
+  await office.post('/instruction', {});
+  const team = world.visitor();
+  await team.submit(await team.get('/entrer-comme'), 'Entrer comme Porteur 3 (fictif)');
+  const path = '/candidatures/vague-2014-grenoble';
+  for (const address of [`${path}/dossier`, '/mon-espace']) {
+    const stages = (await team.get(address)).root.querySelectorAll('.stages li');
+    assert.deepEqual(
+      stages.map((one) => one.getAttribute('data-state')),
+      ['done', 'current', 'to-come', 'to-come', 'to-come'],
+    );
+  }
+  const { root } = await office.get(`${path}/depots/1`);
+  assert.ok(root.querySelector('.page-main > .dossier-cover:first-child'));
+  assert.match(
+    root.querySelector('.page-side [data-kind=properties] .hash')?.text ?? '',
+    /^sha256:[0-9a-f]{64}$/,
+  );
+  assert.equal((await lead.get(`${path}/dossier`)).status, 404);
+});
