@@ -6,6 +6,9 @@ export {
   exclusionCheck,
   exclusionRefusals,
 } from './deciding/exclusions.component.tsx';
+export { JuryCards } from './overview/cards.component.tsx';
+export { ScoreRange } from './overview/range.component.tsx';
+export { ReviewStageCounts, StageCounts } from './overview/stages.component.tsx';
 export {
   addressRefusals,
   InvitedNotice,
@@ -13,7 +16,6 @@ export {
   jurorsField,
   juryWords as sharedJuryWords,
 } from './panels/invitations.component.tsx';
-export { ReviewProgress } from './panels/progress.component.tsx';
 export {
   abstentionsColumn,
   criterionColumns,

@@ -30,6 +30,8 @@ export {
 } from './model/call.rules.ts';
 export type { Deciding, Round, RowCheck, Standing } from './model/deciding.rules.ts';
 export { type Grid, gridIn, type ReadyCriterion, readyGrid } from './model/grid.rules.ts';
+export { juryOverviewFor } from './overview/queries.ts';
+export type { JuryOverview } from './overview/rules.ts';
 export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
 export { gridToCopy, scoringProgress } from './panels/call.queries.ts';
 export { ownApplicant } from './panels/interest.queries.ts';

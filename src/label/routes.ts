@@ -24,6 +24,7 @@ import { juryRoutes } from './jury/routes.ts';
 import { lettersRoutes } from './letters/routes.ts';
 import { networkRoutes } from './network/routes.ts';
 import { openingRoutes } from './opening/routes.ts';
+import { callOverview, sessionOverview } from './overview/round/page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastRoutes } from './past/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
@@ -36,7 +37,7 @@ const routes: readonly Route[] = [
   ...assignmentRoutes,
   ...auditsRoutes,
   ...callEditorRoutes,
-  ...callsRoutes,
+  ...callsRoutes(callOverview),
   ...campaignRoutes,
   ...committeeRoutes,
   ...conflictsRoutes,
@@ -52,7 +53,7 @@ const routes: readonly Route[] = [
   ...filingRoutes,
   ...followUpRoutes,
   ...importRoutes,
-  ...juryRoutes,
+  ...juryRoutes(sessionOverview),
   ...lettersRoutes,
   ...networkRoutes,
   ...openingRoutes,

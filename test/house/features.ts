@@ -205,6 +205,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'model',
     'panels',
     'ranking',
+    'overview',
     'meetings',
     'shortlist',
     'deciding',

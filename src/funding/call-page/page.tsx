@@ -18,8 +18,9 @@ import { stateOf } from '../model/application-state.rules.ts';
 import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { callState } from '../model/call.rules.ts';
 import { grantCallHead } from './head.page.ts';
+import { callOverview } from './overview.component.tsx';
 
-/** GET /financements/appels/:slug: its rules and its laureates; nothing of the other applications, not even their number. */
+/** GET /financements/appels/:slug: its rules and its laureates; for a visitor, nothing of the other applications, not even their number. */
 export const showCall: Screen = async (visit) => {
   const { ctx, lang, url } = visit;
   const w = inLang(callWords, lang);
@@ -35,8 +36,10 @@ export const showCall: Screen = async (visit) => {
     ['reglement', w.rulesAdded],
     ['refus', w.signUpRejected],
   ]).get(url.searchParams.get('fait') ?? '');
+  const head = await grantCallHead(visit, call);
+  const overview = head.tabs && (await callOverview(visit, call));
   return page(visit, {
-    ...callFrame(visit, await grantCallHead(visit, call)),
+    ...callFrame(visit, { ...head, undecided: overview?.undecided }),
     notice: rehearsalNotice(call.envelope.standing, visit.lang),
     body: (
       <>
@@ -54,6 +57,7 @@ export const showCall: Screen = async (visit) => {
         {isLast && awards.length > 0 && callState(call, ctx.now()) === 'open' && (
           <Notice kind="info" text={w.openAfterAwards} />
         )}
+        {overview?.cards}
         <CallSummary visit={visit} call={call} />
         <Tracks lang={lang} call={call} />
         <Preparation visit={visit} call={call} />

@@ -19,6 +19,7 @@ import {
   type NextStep,
   stepTabs,
 } from './rules.ts';
+import { callStages } from './stages.component.ts';
 
 export { nextStepNames, words as callPageWords };
 
@@ -71,22 +72,31 @@ export interface CallHead {
   /** Null when the page has nothing to offer, or has its own dark button. */
   readonly main: CallLink | null;
   readonly others: readonly CallLink[];
+  /** How many applications await a decision. With it, the call's dates are drawn as stages. */
+  readonly undecided?: number | undefined;
 }
 
 export function callFrame(
   visit: Visit,
-  { call, tabs, main, others }: CallHead,
+  { call, tabs, main, others, undecided }: CallHead,
   current: TabName = 'overview',
-): Pick<PageOptions, 'title' | 'heading' | 'crumbs' | 'tabs' | 'actions'> {
+): Pick<PageOptions, 'title' | 'heading' | 'crumbs' | 'stages' | 'tabs' | 'actions'> {
   const { lang } = visit;
-  const details = (
+  const badge = <PhaseBadge lang={lang} phase={call.phase} />;
+  const stages = undecided === undefined ? undefined : callStages(call, undecided, lang);
+  const details = !stages && (
     <p class="call-state">
-      <PhaseBadge lang={lang} phase={call.phase} /> <span>{keyDate(call, lang)}</span>
+      {!tabs && badge} <span>{keyDate(call, lang)}</span>
     </p>
   );
   return {
     title: call.title[lang],
-    heading: { kicker: callOrigin(call, lang), details },
+    heading: {
+      kicker: callOrigin(call, lang),
+      state: tabs && <span class="call-phase">{badge}</span>,
+      details,
+    },
+    stages,
     crumbs: [allCallsCrumb(lang)],
     tabs: tabs ? callTabs(lang, tabs, current) : undefined,
     actions: mainAndMenu(visit, main && keepingDetails(visit, main), others, tabs !== null),

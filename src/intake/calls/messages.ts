@@ -30,6 +30,13 @@ export const callPageWords = {
   closesOn: { fr: (day: string) => `Date limite : ${day}`, en: (day: string) => `Deadline: ${day}` },
   keptOpen: { fr: 'Appel passé, laissé ouvert pour s’exercer', en: 'Past call, kept open for rehearsal' },
   noDeadline: { fr: 'Sans date limite', en: 'No deadline' },
+  opening: { fr: 'Ouverture', en: 'Opening' },
+  filing: { fr: 'Dépôt des candidatures', en: 'Submissions' },
+  deciding: { fr: 'Examen et décision', en: 'Review and decision' },
+  undecided: {
+    fr: (count: number) => `${count} sans décision`,
+    en: (count: number) => `${count} not decided`,
+  },
   count: {
     fr: (count: number) => counted(count, 'fr', 'candidature'),
     en: (count: number) => counted(count, 'en', 'application'),

@@ -13,6 +13,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import { type CallKind, jurorPath, newLinkPath } from '../model/call.rules.ts';
 import {
   criteriaOf,
@@ -27,7 +28,6 @@ import {
 import { employerFields } from '../panels/employer.component.ts';
 import { toReplacements } from '../panels/mailed.component.ts';
 import { juryWords, taskStateNames } from '../panels/messages.ts';
-import { ReviewProgress } from '../panels/progress.component.tsx';
 import { readJury } from '../panels/queries.ts';
 import { hundredths, scoresIn } from '../ranking/ranking.rules.ts';
 import { reviewScore } from '../ranking/results.rules.ts';
@@ -67,7 +67,7 @@ export function Progress({
 }): VNode {
   const done = tasks.filter((one) => !isPending(one)).length;
   return (
-    <ReviewProgress
+    <ProgressBar
       text={scoringWords.progress[visit.lang](done, tasks.length)}
       done={done}
       total={tasks.length}

@@ -23,6 +23,9 @@ import {
   type Task,
   tasksByJuror,
 } from '../model/jury.rules.ts';
+import { JuryCards } from '../overview/cards.component.tsx';
+import { overviewOf } from '../overview/rules.ts';
+import { ReviewStageCounts } from '../overview/stages.component.tsx';
 import { juryFrame, type Managed } from '../panels/access.page.ts';
 import { InvitedNotice } from '../panels/invitations.component.tsx';
 import { juryWords } from '../panels/messages.ts';
@@ -81,7 +84,7 @@ function Jurors(props: Props): VNode {
   const tasksOf = tasksByJuror(jury);
   return (
     <section>
-      <h2>{w.jurors}</h2>
+      <h2 id="jures">{w.jurors}</h2>
       <DataTable
         caption={w.jurors}
         hideCaption
@@ -163,9 +166,6 @@ function Notices({ visit, jury, forms }: Props): VNode {
       />
       {reminded > 0 && <Notice {...mailOutcome(visit, w.reminded(reminded))} />}
       {url.searchParams.has('fait') && <Notice kind="success" text={w.done} />}
-      {closedAt && (
-        <Notice kind="info" text={worded(setupWords.closedOn, { day: civilDay(closedAt) }, lang)} />
-      )}
       <AbstentionNotice visit={visit} call={jury.call} rows={rank(jury)} />
       {canAssign && (
         <Notice kind="warning" text={w.unassigned}>
@@ -198,28 +198,34 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
     });
   const props = { visit, jury, forms };
   const Reminder = reminderOf(visit, forms);
-  const tasksOf = tasksByJuror(jury);
-  const tasks = seatedJurors(jury).flatMap((one) => tasksOf(one.id));
+  const overview = overviewOf(jury);
+  const { closedAt } = jury.panel;
   return page(visit, {
     ...frame,
     title: juryWords[call.firstRound ? 'secondJury' : 'jury'][lang],
+    heading: {
+      state: (
+        <span class="badge" data-tone={closedAt ? undefined : 'info'}>
+          {closedAt ? worded(setupWords.closedOn, { day: civilDay(closedAt) }, lang) : w.running}
+        </span>
+      ),
+    },
     body: (
       <>
         <Notices {...props} />
-        <dl class="facts">
-          <Fact term={w.applications}>{jury.applications.length}</Fact>
-          <Fact term={w.given}>{progressOf(visit, jury, tasks)}</Fact>
-        </dl>
-        <div class="row">
-          {jury.panel.closedAt ? (
-            <forms.reopen.Form visit={visit} thing={thing} />
-          ) : (
-            <>
-              <Reminder visit={visit} thing={thing} />
-              <forms.close.Form visit={visit} thing={thing} />
-            </>
-          )}
-        </div>
+        <ReviewStageCounts visit={visit} jury={overview} />
+        <JuryCards visit={visit} jury={overview}>
+          <div class="row">
+            {closedAt ? (
+              <forms.reopen.Form visit={visit} thing={thing} />
+            ) : (
+              <>
+                <Reminder visit={visit} thing={thing} />
+                <forms.close.Form visit={visit} thing={thing} />
+              </>
+            )}
+          </div>
+        </JuryCards>
         <Jurors {...props} />
         <GridSummary {...props} />
         <Conflicts visit={visit} jury={jury} />

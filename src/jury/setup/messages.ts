@@ -53,7 +53,6 @@ export const setupWords = {
     en: 'Jurors are told this date. You close the scoring yourself.',
   },
   scale: { fr: 'Échelle', en: 'Scale' },
-  applications: { fr: 'Dossiers', en: 'Applications' },
   given: { fr: 'Avis rendus', en: 'Reviews given' },
   settings: { fr: 'Critères et répartition', en: 'Criteria and assignment' },
   correctSettings: {
@@ -118,10 +117,8 @@ export const setupWords = {
   removeNow: { fr: 'Retirer ce juré', en: 'Remove this juror' },
   close: { fr: 'Clore la notation', en: 'Close the scoring' },
   reopen: { fr: 'Rouvrir la notation', en: 'Reopen the scoring' },
-  closedOn: {
-    fr: 'Notation close le {day}. Les jurés ne peuvent plus modifier leurs notes.',
-    en: 'Scoring closed on {day}. Jurors can no longer change their scores.',
-  },
+  running: { fr: 'Notation en cours', en: 'Scoring under way' },
+  closedOn: { fr: 'Notation close le {day}', en: 'Scoring closed on {day}' },
   unassigned: {
     fr: 'Des dossiers attendent un juré, après une abstention, un nouveau conflit d’intérêts ou un dossier remis à l’examen.',
     en: 'Some applications need a juror, after an abstention, a new conflict of interest or a reopened application.',

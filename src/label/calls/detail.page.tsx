@@ -5,11 +5,12 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { labelWords } from '../core/messages.ts';
@@ -223,8 +224,11 @@ export function CriterionScoring({
   );
 }
 
+/** What the programme reads above the call's text. */
+export type CallOverview = (visit: Visit, call: Call) => Promise<{ undecided: number; cards: VNode }>;
+
 /** GET /appels/:slug?version=…&format=json: what the call asks for, with the source of each item. */
-export const showCall: Screen = async (visit) => {
+export async function showCall(visit: Visit, overviewOf: CallOverview): Promise<Response> {
   const { lang, url } = visit;
   const w = inLang(labelWords, lang);
   const asked = url.searchParams.get('version');
@@ -243,13 +247,20 @@ export const showCall: Screen = async (visit) => {
     });
   const isByInvitation =
     !call.content.parameters.selfSignUp && callDoor(call, visit.ctx.now()).kind === 'open';
+  const lead = (
+    <>
+      <p>{w.callLead(call.content.territory[lang])}</p>
+      {isByInvitation && <p>{callWords.byInvitation[lang]}</p>}
+    </>
+  );
+  const overview = head.tabs && (await overviewOf(visit, call));
   return page(visit, {
-    ...callFrame(visit, head),
+    ...callFrame(visit, { ...head, undecided: overview?.undecided }),
     description: w.callLead(call.content.territory[lang]),
     body: (
       <>
-        <p>{w.callLead(call.content.territory[lang])}</p>
-        {isByInvitation && <p>{callWords.byInvitation[lang]}</p>}
+        {overview?.cards}
+        {overview ? <Card>{lead}</Card> : lead}
         <CallTerms visit={visit} call={call} />
         <CallVersions
           {...{ visit, call, before: before?.call ?? null, last: versions.at(-1) ?? call.version }}
@@ -266,7 +277,7 @@ export const showCall: Screen = async (visit) => {
       </>
     ),
   });
-};
+}
 
 /** What an applicant answers and attaches. */
 function Asked({ visit, call }: CallRulesProps): VNode {

@@ -21,10 +21,6 @@ export const juryWords = {
   session: { fr: 'Séance', en: 'Meeting' },
   call: { fr: 'Appel', en: 'Call' },
   day: { fr: 'Jour de la séance', en: 'Meeting date' },
-  sitsOn: {
-    fr: (day: string) => `Jour de la séance : ${day}.`,
-    en: (day: string) => `Meeting date: ${day}.`,
-  },
   dayHint: {
     fr: 'Laissez vide si la date n’est pas encore fixée.',
     en: 'Leave blank if the date is not set yet.',
@@ -42,9 +38,11 @@ export const juryWords = {
   standing: { fr: 'Nature', en: 'Type' },
   rehearsal: { fr: 'Séance d’essai', en: 'Rehearsal' },
   real: { fr: 'Séance réelle', en: 'Real meeting' },
-  progress: { fr: 'Avancement', en: 'Progress' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },
-  conflicts: { fr: 'Conflits d’intérêts actuels', en: 'Current conflicts of interest' },
+  conflicts: {
+    fr: (count: number) => `conflits d’intérêts : ${count}`,
+    en: (count: number) => `conflicts of interest: ${count}`,
+  },
   assignments: { fr: 'Avis demandés', en: 'Reviews assigned' },
   given: { fr: 'Avis rendus', en: 'Reviews submitted' },
   outOf: {

@@ -9,27 +9,31 @@ import {
   expertRemoval,
   invitation,
   pastedInvitations,
-  showSession,
+  type SessionOverview,
+  sessionScreen,
 } from './session.page.tsx';
 import { sessionEntry, showSessions } from './sessions.page.tsx';
 
 const juryKeep = those(officePermissions, 'jury.keep');
 const reviewWrite = those(officePermissions, 'review.write');
 
-export const juryRoutes: readonly Route[] = [
-  at('GET', '/jury', juryKeep, showSessions),
-  at('POST', '/jury', juryKeep, sessionEntry.postOn(showSessions)),
-  at('GET', '/jury/experts', juryKeep, showExperts),
-  ...form('/jury/experts/:id', juryKeep, expertProfile),
-  at('GET', '/jury/:session', juryKeep, showSession),
-  ...form('/jury/:session/dossiers/:slug', juryKeep, dossierPlace),
-  at('POST', '/jury/:session/dossiers/:slug/retrait', juryKeep, dossierRemoval.postOn(showSession)),
-  at(
-    'POST',
-    '/jury/:session/experts',
-    juryKeep,
-    byField('act', { paste: pastedInvitations.postOn(showSession), '': invitation.postOn(showSession) }),
-  ),
-  at('POST', '/jury/:session/experts/:id/retrait', juryKeep, expertRemoval.postOn(showSession)),
-  ...form('/expertise/profil', reviewWrite, ownProfile),
-];
+export function juryRoutes(overview: SessionOverview): readonly Route[] {
+  const showSession = sessionScreen(overview);
+  return [
+    at('GET', '/jury', juryKeep, showSessions),
+    at('POST', '/jury', juryKeep, sessionEntry.postOn(showSessions)),
+    at('GET', '/jury/experts', juryKeep, showExperts),
+    ...form('/jury/experts/:id', juryKeep, expertProfile),
+    at('GET', '/jury/:session', juryKeep, showSession),
+    ...form('/jury/:session/dossiers/:slug', juryKeep, dossierPlace),
+    at('POST', '/jury/:session/dossiers/:slug/retrait', juryKeep, dossierRemoval.postOn(showSession)),
+    at(
+      'POST',
+      '/jury/:session/experts',
+      juryKeep,
+      byField('act', { paste: pastedInvitations.postOn(showSession), '': invitation.postOn(showSession) }),
+    ),
+    at('POST', '/jury/:session/experts/:id/retrait', juryKeep, expertRemoval.postOn(showSession)),
+    ...form('/expertise/profil', reviewWrite, ownProfile),
+  ];
+}

@@ -11,10 +11,10 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { toEachAddress, toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
-import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { Stage } from '#kit/ui/record/stages.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { stepPathFor } from '../candidatures/selection.component.ts';
@@ -39,7 +39,7 @@ import {
 } from './session-detail.queries.ts';
 import { briefingPath, meetingKind } from './session-slug.rules.ts';
 import { removeDossier } from './sessions.actions.ts';
-import { findJury, findSession, type JuryDossier } from './sessions.queries.ts';
+import { findJury, findSession, type JuryDossier, type JurySession } from './sessions.queries.ts';
 
 /** What a session looks at, then what waits for one. `path`: `/jury/:session`. */
 export function SessionDossiers({
@@ -264,8 +264,15 @@ function expertColumns(visit: Visit, path: string): Column<SeatedExpert>[] {
 
 export const sessionPath = (visit: Visit) => `/jury/${visit.params['session'] ?? ''}`;
 
+/** The cards above the session's lists. They need its scores, which a later feature reads. */
+export type SessionOverview = (visit: Visit, session: JurySession) => Promise<VNode | null>;
+
+export function sessionScreen(overviewOf: SessionOverview): Screen {
+  return (visit) => showSession(visit, overviewOf);
+}
+
 /** GET /jury/:session: its dossiers, its experts, where conflicts and assignments stand. */
-export async function showSession(visit: Visit): Promise<Response> {
+async function showSession(visit: Visit, overviewOf: SessionOverview): Promise<Response> {
   const { lang } = visit;
   const w = inLang(juryWords, lang);
   const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
@@ -278,18 +285,22 @@ export async function showSession(visit: Visit): Promise<Response> {
     ({ id }) => !desk.dossiers.some((one) => one.candidatureId === id),
   );
   const path = `/jury/${session.slug}`;
+  const isAssigned =
+    desk.dossiers.length + advised.length > 0 && desk.dossiers.every((one) => one.experts > 0);
   return page(visit, {
     title: session.title[lang],
     crumbs: [{ path: '/jury', label: w.sessions }],
     headers: { 'cache-control': 'private, no-store' },
-    heading: {
-      kicker: session.call.name[lang],
-      lead: w.sitsOn(session.sitsOn === null ? w.noDay : formatPartialDate(session.sitsOn, lang)),
-    },
+    heading: { kicker: session.call.name[lang] },
+    stages: sessionStages(visit, session, desk, advised.length),
     actions: [
-      { path: `${path}/affectation`, label: w.toAssignment, main: true },
+      {
+        path: `${path}/affectation`,
+        label: w.toAssignment,
+        ...(isAssigned ? { icon: 'people' as const } : { main: true }),
+      },
       { path: `${path}/conflits`, label: w.toConflicts },
-      { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
+      { path: `${path}/resultats`, label: juryResultsWords.title[lang], main: isAssigned },
       { path: briefingPath(session.slug, 'office'), label: briefingWords.title[lang] },
       { path: `${path}/seance`, label: w.toSitting },
       {
@@ -305,7 +316,7 @@ export async function showSession(visit: Visit): Promise<Response> {
           visit={visit}
           jurors={desk.experts.map(({ expert }) => ({ id: expert.id, label: expert.name ?? '–' }))}
         />
-        <Progress visit={visit} desk={desk} advised={advised.length} />
+        {await overviewOf(visit, session)}
         <SessionDossiers
           visit={visit}
           path={path}
@@ -319,28 +330,36 @@ export async function showSession(visit: Visit): Promise<Response> {
   });
 }
 
-function Progress({ visit, desk, advised }: { visit: Visit; desk: SessionDesk; advised: number }) {
-  const w = inLang(juryWords, visit.lang);
+function sessionStages(
+  { lang }: Visit,
+  { sitsOn }: JurySession,
+  desk: SessionDesk,
+  advised: number,
+): Stage[] {
+  const w = inLang(juryWords, lang);
   const asked = desk.experts.filter((one) => one.state !== 'free').length;
+  const accepted = desk.experts.filter((one) => one.state === 'accepted').length;
   // Conflicts, assignments and reviews are counted only for dossiers that await an opinion.
   const isOver = advised > 0 && desk.dossiers.length === 0;
-  const accepted = desk.experts.filter((one) => one.state === 'accepted').length;
-  return (
-    <section aria-labelledby="progress">
-      <h2 id="progress">{w.progress}</h2>
-      <dl class="facts">
-        <Fact term={w.dossiers}>{desk.dossiers.length + advised}</Fact>
-        <Fact term={w.accepted}>{w.outOf(accepted, asked)}</Fact>
-        {!isOver && (
-          <>
-            <Fact term={w.conflicts}>{desk.conflicts.length}</Fact>
-            <Fact term={w.assignments}>{desk.assignments}</Fact>
-            <Fact term={w.given}>{w.outOf(desk.given, desk.assignments)}</Fact>
-          </>
-        )}
-      </dl>
-    </section>
-  );
+  const steps = [
+    { label: w.accepted, detail: w.outOf(accepted, asked), isDone: accepted > 0 || desk.assignments > 0 },
+    {
+      label: w.assignments,
+      detail: isOver ? null : `${desk.assignments} · ${w.conflicts(desk.conflicts.length)}`,
+      isDone: desk.assignments > 0 && desk.dossiers.every((one) => one.experts > 0),
+    },
+    {
+      label: w.given,
+      detail: isOver ? null : w.outOf(desk.given, desk.assignments),
+      isDone: desk.given === desk.assignments,
+    },
+    { label: w.day, detail: sitsOn === null ? w.noDay : formatPartialDate(sitsOn, lang), isDone: false },
+  ];
+  const current = isOver ? steps.length : steps.findIndex((one) => !one.isDone);
+  return steps.map(({ label, detail }, rank) => {
+    if (rank === current) return { label, detail, state: 'current' };
+    return { label, detail, state: rank < current ? 'done' : 'to-come' };
+  });
 }
 
 /** Looks for conflicts again, then invites if they are still those that were shown. */

@@ -71,6 +71,14 @@ export async function filedByCall(ctx: Pick<Ctx, 'db'>): Promise<Map<string, rea
   return new Map(rows.map(({ slug, ids }) => [slug, ids]));
 }
 
+/** Those of one call, in all its versions. */
+export async function filesOfCall(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): Promise<FileNow[]> {
+  const { rows } = await sql<Parameters<typeof fileOf>[0]>`${withEditions} select ${filesNow}
+    where ${isFiled} and c.edition_id in (select id from label.edition where slug = ${slug})
+    order by c.slug`.execute(ctx.db);
+  return rows.map((row) => fileOf(row, ctx.now()));
+}
+
 /** The slugs of the calls that have a candidature waiting for its decision. */
 export async function callsUnderReview(ctx: Pick<Ctx, 'db'>): Promise<Set<string>> {
   const { rows } = await sql<{ slug: string }>`

@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { ReviewProgress } from '#jury/parts.tsx';
 import { resultsJson, resultsTable } from '#jury/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -16,6 +15,7 @@ import { matchingRows } from '#kit/lists/rows.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { mayKeepJury } from '../core/office.permissions.ts';
 import { officeJury } from '../jury/access.page.ts';
@@ -154,7 +154,7 @@ export function JuryProgress({ visit, jury, results, reminders }: JuryProgressPr
   return (
     <section aria-labelledby="progress">
       <h2 id="progress">{w.progress}</h2>
-      <ReviewProgress text={w.givenOf(given, live.length)} done={given} total={live.length} />
+      <ProgressBar text={w.givenOf(given, live.length)} done={given} total={live.length} />
       <DataTable
         caption={w.entrusted}
         hideCaption

@@ -9,8 +9,8 @@ import {
   signUpApproval,
 } from '#intake/parts.tsx';
 import { type CallLink, type CallTabPaths, closingText, nextStepOf } from '#intake/public.ts';
-import { publicGridSections } from '#jury/parts.tsx';
-import { decisionPath, juryPath, scoringProgress } from '#jury/public.ts';
+import { JuryCards, publicGridSections, StageCounts } from '#jury/parts.tsx';
+import { decisionPath, juryOverviewFor, juryPath, scoringProgress } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, isCompanyRole, may } from '#kit/context/viewer.ts';
@@ -24,11 +24,13 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ClosedTag } from '#register/parts.tsx';
-import { juryCallOf } from '../applications/queries.ts';
+import { juryCallOf, openRequests } from '../applications/queries.ts';
+import { examines } from '../applications/rules.ts';
 import { decideSignUp, signUpCallOf } from '../applications/sign-up.actions.ts';
 import { managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
 import { filedStates, inState, presentName, sirenOf } from '../calls/application.rules.ts';
 import {
+  applicationPath,
   applicationsPath,
   applyPath,
   callCopyPath,
@@ -158,26 +160,61 @@ async function winnersJobs(visit: Visit, call: PlaceCall): Promise<VNode | null>
   return (await visit.site.jobsSince?.(visit, 'sinceAward', winners)) ?? null;
 }
 
+const stateTones = {
+  filed: 'light',
+  chosen: 'dark',
+  waiting: 'medium',
+  refused: 'against',
+  withdrawn: 'rest',
+  renounced: 'abstention',
+} as const;
+
+interface ManagerParts {
+  readonly above: VNode;
+  readonly below: VNode;
+  readonly undecided: number;
+}
+
+/** The requests that wait for an applicant's reply, on the applications that this person examines. */
+async function awaitedReplies(
+  { ctx, viewer }: Visit,
+  call: PlaceCall,
+): Promise<{ title: string; path: string; due: string | null }[]> {
+  const asked = (await openRequests(ctx, [call.id])).filter((one) => one.state === 'asked');
+  const filed = asked.length > 0 ? await filedApplications(ctx, call) : [];
+  return asked.flatMap(({ applicationId, due }) =>
+    filed
+      .filter(
+        (one) => one.id === applicationId && eachMandate(viewer).some((who) => examines(who, call, one)),
+      )
+      .map((one) => ({ title: presentName(one), path: applicationPath(call, one.id), due })),
+  );
+}
+
 /** What the manager reads above the public text, and below it. */
-async function managerParts(visit: Visit, thing: Steered, steps: Steps): Promise<[VNode, VNode]> {
+async function managerParts(visit: Visit, thing: Steered, steps: Steps): Promise<ManagerParts> {
   const { ctx, lang } = visit;
   const { call } = thing;
   const props = { visit, steps, thing };
   const counts = (await stateCounts(ctx, [call])).get(call.id) ?? {};
-  const states = filedStates.filter((state) => counts[state]);
+  const stages = filedStates.map((state) => ({
+    label: stateNames[state][lang],
+    count: counts[state] ?? 0,
+    tone: stateTones[state],
+    states: [state],
+  }));
+  const jury = stages.some((one) => one.count > 0) && (await juryOverviewFor(visit, juryCallOf(call)));
   const above = (
     <div class="stack no-print">
-      {states.length > 0 && (
-        <ul class="tags">
-          {states.map((state) => (
-            <li key={state}>
-              <a class="tag" href={visit.href(`${applicationsPath(call)}?etat=${state}`)}>
-                {stateNames[state][lang]} ({counts[state]})
-              </a>
-            </li>
-          ))}
-        </ul>
+      {call.state !== 'draft' && (
+        <StageCounts
+          visit={visit}
+          stages={stages}
+          listPath={applicationsPath(call)}
+          expected={await awaitedReplies(visit, call)}
+        />
       )}
+      {jury && <JuryCards visit={visit} jury={jury} />}
       {await approval.table(visit, signUpCallOf(call, visit.ctx.now()))}
       <DataTable
         caption={reviewWords.teamDrafts[lang]}
@@ -192,7 +229,7 @@ async function managerParts(visit: Visit, thing: Steered, steps: Steps): Promise
       <NextStep {...props} />
     </div>
   );
-  return [above, <BackSteps key="back" {...props} />];
+  return { above, below: <BackSteps {...props} />, undecided: counts.filed ?? 0 };
 }
 
 /** GET /places/:slug: the public page, with the manager's tools around it. */
@@ -202,16 +239,20 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
   const call = await visibleCall(visit);
   const phase = phaseOf(call, visit.ctx.now());
   const managed = mayManage(visit, call) ? await steered(visit, call) : null;
-  const [above, below] = managed ? await managerParts(visit, managed, steps) : [];
+  const parts = managed && (await managerParts(visit, managed, steps));
   const [main = null, ...others] = managed ? [] : await applicantLinks(visit, call);
   const head = managed ? await managerHead(visit, managed) : { tabs: null, main, others };
   return page(visit, {
-    ...callFrame(visit, { ...head, call: { ...listedCall(call, visit.ctx.now()), kind: placeListing } }),
+    ...callFrame(visit, {
+      ...head,
+      undecided: parts?.undecided,
+      call: { ...listedCall(call, visit.ctx.now()), kind: placeListing },
+    }),
     description: firstParagraph(call.text[lang]),
     notice: phase === 'cancelled' && { kind: 'warning', title: w.cancelled, text: call.cancelReason },
     body: (
       <>
-        {above}
+        {parts?.above}
         <dl class="facts">
           <Fact term={w.prize}>{await prizeOf(visit, call)}</Fact>
           <Fact term={w.places}>{call.places}</Fact>
@@ -234,7 +275,7 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
             allowsFounders={call.allowsFounders}
           />
         )}
-        {below}
+        {parts?.below}
       </>
     ),
   });

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { shortened } from '#champions/public.ts';
-import { scoreText } from '#jury/parts.tsx';
-import type { ScoreScale } from '#jury/public.ts';
+import { ScoreRange, scoreText } from '#jury/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -34,7 +33,7 @@ export function ScoresCard({ visit, scores }: { visit: Visit; scores: SessionRes
         <>
           <b>{scoreText(mean, lang)}</b>
           {mean !== null && (
-            <Range label={range} scale={scores.scale} points={[lowest ?? mean, mean, highest ?? mean]} />
+            <ScoreRange label={range} scale={scores.scale} points={[lowest ?? mean, mean, highest ?? mean]} />
           )}
         </>
       ),
@@ -49,26 +48,5 @@ export function ScoresCard({ visit, scores }: { visit: Visit; scores: SessionRes
     >
       <CardRows rows={rows} />
     </Card>
-  );
-}
-
-interface RangeProps {
-  readonly label: string;
-  readonly scale: ScoreScale;
-  /** The lowest score, the mean and the highest. */
-  readonly points: readonly [number, number, number];
-}
-
-function Range({ label, scale: { min, max }, points }: RangeProps): VNode {
-  const [low = 0, mean = 0, high = 0] = points.map((score) =>
-    Math.round(6 + (70 * (score - min)) / (max - min)),
-  );
-  return (
-    <svg class="parts" width="82" height="12" role="img">
-      <title>{label}</title>
-      <rect data-tone="rest" x="4" y="4" width="74" height="4" rx="2" />
-      <rect data-tone="light" x={low - 4} y="2" width={high - low + 8} height="8" rx="4" />
-      <circle data-tone="dark" cx={mean} cy="6" r="6" />
-    </svg>
   );
 }
