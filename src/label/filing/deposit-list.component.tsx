@@ -32,10 +32,12 @@ export function DepositList({ visit, slug, deposits }: Props) {
             <dt>
               <a href={visit.href(`/candidatures/${slug}/depots/${one.number}`)}>{w.version(one.number)}</a>
             </dt>
-            <dd>
+            <dd class="stack" data-gap="small">
               <time datetime={one.at.toISOString()}>{formatInstant(one.at, visit.lang)}</time>
               <Fingerprint lang={visit.lang} sha256={one.sha256} />
-              <ReceiptLink visit={visit} slug={slug} number={one.number} />
+              <p>
+                <ReceiptLink visit={visit} slug={slug} number={one.number} />
+              </p>
             </dd>
           </div>
         ))}
