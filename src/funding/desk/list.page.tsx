@@ -43,7 +43,9 @@ async function panelOf(visit: Visit, list: DeskList<Application>, id: string): P
 }
 
 /** The list of one call's applications is a tab of that call. */
-async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs' | 'heading'>> {
+async function filteredCallFrame(
+  visit: Visit,
+): Promise<Pick<PageOptions, 'crumbs' | 'tabs' | 'heading' | 'isOfRecord'>> {
   const [slug, other] = visit.url.searchParams.getAll('appel');
   const call = slug && !other ? await findCall(visit.ctx, slug) : null;
   const tabs = call && (await grantCallHead(visit, call)).tabs;
@@ -52,6 +54,7 @@ async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumb
         heading: { text: callPageWords.applications[visit.lang] },
         crumbs: callCrumbs(visit.lang, call),
         tabs: callTabs(visit.lang, tabs, 'applications'),
+        isOfRecord: true,
       }
     : {};
 }

@@ -67,6 +67,8 @@ export interface PageOptions {
   /** A record's stages, in the header. */
   readonly stages?: readonly Stage[] | undefined;
   readonly tabs?: readonly Tab[] | undefined;
+  /** A list of the menu that is filtered on one record has that record's breadcrumb and tabs, and not its section's. */
+  readonly isOfRecord?: boolean;
   /** Shown between the heading and the body. */
   readonly notice?: NoticeProps | false | null | undefined;
   readonly body: ComponentChildren;
@@ -125,7 +127,9 @@ function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmatio
   const { lang, request } = visit;
   const { status = 200, live } = options;
   const draw = (confirmed?: Confirmed): string =>
-    renderToString(<Document visit={visit} options={{ ...options, confirmed }} />);
+    renderToString(
+      <Document visit={options.isOfRecord ? belowMenu(visit) : visit} options={{ ...options, confirmed }} />,
+    );
   const markup = draw();
   if (request.method === 'POST')
     return (
@@ -140,6 +144,11 @@ function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmatio
   if (live && confirmation === 'recorded')
     return withConfirmationFocused(draw({ text, isShown: false }), true);
   return withConfirmationFocused(hasConfirmation(markup) ? markup : draw({ text, isShown: true }), false);
+}
+
+function belowMenu(visit: Visit): Visit {
+  const { site } = visit;
+  return site.menu ? { ...visit, site: { ...site, menu: { ...site.menu, isListed: false } } } : visit;
 }
 
 /** The general confirmation. One that is not shown is still said by screen readers. */

@@ -38,14 +38,14 @@ export function WaitingSummaries({ visit, summaries }: Props) {
 }
 
 /** The list of one call's applications is a tab of that call. */
-async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs'>> {
+async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs' | 'isOfRecord'>> {
   const { ctx, lang, url } = visit;
   const [slug, other] = url.searchParams.getAll('appel');
   const call = slug && !other ? (await listCalls(ctx)).find((one) => one.slug === slug) : undefined;
   const tabs = call && labelCallHead(visit, call, true).tabs;
   if (!tabs) return {};
   const crumbs = [allCallsCrumb(lang), { path: tabs.overview, label: call.name[lang] }];
-  return { crumbs, tabs: callTabs(lang, tabs, 'applications') };
+  return { crumbs, tabs: callTabs(lang, tabs, 'applications'), isOfRecord: true };
 }
 
 /** GET /instruction?appel=&q=&etat=&interlocuteur=&retard=&tri=&page=: every filed candidature, for the office and whoever decides. */
