@@ -56,8 +56,8 @@ export const forms = {
       credit: marked(
         'Studio Dauphin',
         only(
-          ['filed', 'expertPdf', 'expertZip', 'slides'],
-          'Only the dossier’s files and the slides have a cover.',
+          ['filed', 'officePage', 'expertPdf', 'expertZip', 'slides'],
+          'Only the filed version, its files and the slides have a cover.',
         ),
       ),
     },
