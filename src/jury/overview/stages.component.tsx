@@ -49,7 +49,11 @@ export function StageCounts({ expected = [], ...props }: Props): VNode {
   const rows = late.slice(0, shownLate).map(({ title, path, due, isCheck }) => ({
     text: title,
     href: href(path),
-    end: w[isCheck ? 'checkDue' : 'replyDue'](formatPartialDate(due, lang)),
+    end: (
+      <span class="badge" data-tone="warning">
+        {w[isCheck ? 'checkDue' : 'replyDue'](formatPartialDate(due, lang))}
+      </span>
+    ),
   }));
   return (
     <CardColumns>

@@ -270,7 +270,7 @@ story(
     await handOn(world, 'not_confirmed');
     const authority = await world.enter('mandate/deciding-authority');
     const record = await authority.get(decided);
-    assert.match(record.text, /Décision proposée : label retiré/);
+    assert.match(record.text, /Décision proposée label retiré/);
     assert.match(record.text, /Le candidat n’a pas été prévenu/);
     await authority.submit(record, 'Demander une modification', {
       Commentaire: 'La feuille de route est tenue.',

@@ -9,6 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
+import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
@@ -240,6 +241,14 @@ type DraftTermProps = {
   readonly text: DecisionText;
 };
 
+/** What is proposed, in large type, and in answer to which call. */
+function Proposal({ visit: { lang }, candidature, text }: DraftTermProps): VNode {
+  const w = inLang(decisionWords, lang);
+  const value = text.outcome === null ? w.outcomeNone : decisionName(text.outcome, text.label, lang);
+  const figure = { label: w.outcome, value, note: candidature.call.name[lang] };
+  return <FigureRow label={w.draft} figures={[figure]} />;
+}
+
 /** The end date that signing today would give, beside the present one. */
 function DraftTerm({ visit: { ctx, lang }, candidature, text }: DraftTermProps): VNode | null {
   const period = text.outcome && periodOf(text.outcome);
@@ -294,15 +303,7 @@ export function DecisionDraft({ visit, file, steps, limits, letter, asked }: Dra
   const text = draft && presentText(draft);
   return (
     <Card id="draft" title={w.draft}>
-      {text && (
-        <p class="result-verdict">
-          {w.outcome}
-          {lang === 'fr' ? '\u00a0: ' : ': '}
-          <strong>
-            {text.outcome === null ? w.outcomeNone : decisionName(text.outcome, text.label, lang)}
-          </strong>
-        </p>
-      )}
+      {text && <Proposal visit={visit} candidature={candidature} text={text} />}
       {text && <OtherLabelWarning lang={lang} text={text} asked={asked} />}
       {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}
       <LabelLimits visit={visit} limits={limits} />

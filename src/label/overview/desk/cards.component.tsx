@@ -104,9 +104,18 @@ function rowFigure({ name, criterion, own, others }: ComparedFigure, version: st
         {value}
       </>
     ),
-    detail: day,
+    detail: (
+      <>
+        {day} {others && <span class="tag">{w[standingOf(own.value, others.median)]}</span>}
+      </>
+    ),
     note: others && w.median(exact(others.median), others.count),
   };
+}
+
+function standingOf(value: number, median: number): 'above' | 'below' | 'level' {
+  if (value === median) return 'level';
+  return value > median ? 'above' : 'below';
 }
 
 function Champions({ visit, content, path }: VersionProps): VNode {

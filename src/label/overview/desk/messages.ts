@@ -18,6 +18,9 @@ export const overviewWords = {
     en: (value: string, count: number): string =>
       count > 1 ? `median of ${count} others: ${value}` : `other application: ${value}`,
   },
+  above: { fr: '▲ au-dessus de la médiane', en: '▲ above the median' },
+  below: { fr: '▼ sous la médiane', en: '▼ below the median' },
+  level: { fr: 'à la médiane', en: 'at the median' },
   letters: { fr: 'Lettres de soutien', en: 'Letters of support' },
   commitments: {
     fr: (count: number): string => `et ${counted(count, 'fr', 'engagement')}`,
