@@ -1343,6 +1343,7 @@ CREATE TABLE register.membership (
   payment_reference text,
   reminded_on date[],
   part_paid_cents bigint,
+  repeats jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),

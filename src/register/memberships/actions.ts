@@ -34,6 +34,7 @@ import { type Account, type Standing, withStanding } from './payments/balance.ru
 import { isPartTooLarge, type Statement, withStatement } from './payments/changes.rules.ts';
 import { eraseReferences, revertPayments, storePayments } from './payments/writes.actions.ts';
 import { membershipsById, readMemberships } from './queries.ts';
+import { keepRepeated } from './repeats.actions.ts';
 import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
 export type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
@@ -328,8 +329,14 @@ export async function revertMemberships(
   if (!isId(changeId)) return ok(new Set());
   const changed = sql`${owned(ctx)} and change_id = ${changeId}`;
   const known = await sql<{ id: string }>`select id from register.membership where ${changed}`.execute(tx);
+  const repeated = await keepRepeated(tx, ctx, changeId);
+  // A membership that was edited since keeps what its file said, but that file must be able to record its payment again.
+  await sql`update register.membership set imported = jsonb_set(imported, '{paid}', 'false')
+    where ${owned(ctx)} and change_id is distinct from ${changeId} and id in (select membership_id from register.dues_payment
+      where change_id = ${changeId} and earlier is null and imported is not null)`.execute(tx);
   const reverted = new Set([
     ...known.rows.map((row) => row.id),
+    ...repeated,
     ...(await revertPayments(tx, ctx, changeId)),
   ]);
   if (reverted.size === 0) return ok(reverted);

@@ -21,7 +21,7 @@ export const membershipsData: DataDeclaration = {
     },
     'register.membership': {
       page: "'/territoire/adherents/' || id",
-      plain: 'change_id announced',
+      plain: 'change_id announced repeats',
       text: 'organisation category imported payment_method',
       erasedText: 'payment_reference earlier',
       personal: 'holder name email',

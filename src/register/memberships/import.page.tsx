@@ -15,6 +15,7 @@ import { yearChoices } from './import-years.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { readImportHistory, readMemberships } from './queries.ts';
+import { storeRepeats } from './repeats.actions.ts';
 import { membersPath, yearTotals } from './rules.ts';
 
 interface Years {
@@ -79,7 +80,7 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
     return items.length === 0 ? null : <p>{total}</p>;
   },
   write: ({ ctx }, write) => importMemberships(ctx, write),
-  apply: async (tx, { ctx }, { id }, items) => {
+  apply: async (tx, { ctx }, { id }, items, repeated) => {
     const planned = new Set(items.flatMap((row) => [row.id, row.holder]));
     const ids = new Map([...planned].map((one) => [one, one.startsWith(newPrefix) ? newId(ctx.now()) : one]));
     const rows = items.map((row) => ({
@@ -88,6 +89,7 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
       holder: ids.get(row.holder) ?? row.holder,
     }));
     await storeMemberships(tx, ctx, rows, id);
+    await storeRepeats(tx, id, repeated);
     return ok({ added: [...new Set(items.map((row) => String(row.year)))].sort(), events: [] });
   },
   next: ({ id, place }, years, sent) => {

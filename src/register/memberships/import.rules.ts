@@ -26,11 +26,12 @@ import {
   type FilePayment,
   markedPaidByFile,
   optionsOf,
+  repeatedPayments,
   withImported,
   withImportedTotal,
   withInstalments,
 } from './payments/import.rules.ts';
-import { type ImportHistory, MemberIndex, type Membership, type Terms } from './rules.ts';
+import { type ImportHistory, MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
 
 /** A membership to write, with what the file said of it. The id and holder of a new one start with `newPrefix`. */
 export interface ImportedMembership extends Membership {
@@ -69,6 +70,8 @@ type Outcome = PreviewRow['outcome'];
 interface Planning extends Recorded {
   readonly lang: Lang;
   readonly totals: ReceivedTotals;
+  /** The recorded memberships that the file gives, each with only the payments that it repeats. */
+  readonly repeated: ImportedMembership[];
   /** Asks about one membership, or once about all of them when they are many. */
   askAbout(group: Group, question: ImportQuestion, facts: string): string | undefined;
   note(group: Group, entries: readonly Entry[], outcome: Outcome, detail: Said | string): void;
@@ -373,6 +376,8 @@ function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembe
   const held = group.row;
   const [after, imported] = updated(group, entry, plan);
   const row = { ...after, imported };
+  const isReceived = entry.paid === true || entry.isPartPaid;
+  plan.repeated.push({ ...row, payments: repeatedPayments(row, paymentsOf([entry]), isReceived) });
   const isChanged = row.payments !== held.payments || termNames.some((name) => row[name] !== held[name]);
   const last = plan.imported.get(held.id);
   const isKept = termNames.some(
@@ -432,7 +437,7 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
   const groupOf = (member: FoundMember, year: number): Group => {
     const known = index.find(member);
     const id = `${newPrefix}${groups.size}`;
-    const [held, ...namesakes] = known.filter((one) => one.year === year);
+    const [held, ...namesakes] = withoutDuplicates(known.filter((one) => one.year === year));
     const row = held ?? newMembership(member, year, id, known[0]?.holder);
     if (!held) index.add(row);
     const group = groups.get(row.id) ?? { row, namesakes, entries: [] };
@@ -477,6 +482,7 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
     ...recorded,
     lang,
     totals: new ReceivedTotals(lang),
+    repeated: [],
     askAbout: ({ row }, question, facts) => {
       const count = (counts.get(question.name) ?? 0) + 1;
       counts.set(question.name, count);
@@ -516,5 +522,5 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
     if (entries.length === 0) return planCancelled(group, plan) ?? [];
     return apart(group, entries).flatMap(([own, entry]) => planOne(own, entry));
   });
-  return { items, rows, notes: plan.totals.notes };
+  return { items, repeated: plan.repeated, rows, notes: plan.totals.notes };
 }

@@ -55,6 +55,10 @@ export function withDues<Row extends Held>(row: Row, duesCents: Cents | null): R
   const counted = countedPayments(row);
   const balance = row.paid && counted.findLast((one) => one.isBalance);
   const changed = withStanding({ ...row, duesCents });
+  const last = counted.at(-1);
+  // Paid dues stay paid when their amount is emptied.
+  if (!balance && last && duesCents === null && row.paid && totalOf(counted) === row.duesCents)
+    return withChanged(changed, last, { isBalance: true });
   if (!balance) return changed;
   const others = counted.filter((one) => one !== balance);
   return withChanged(changed, balance, { cents: restAfter(changed, others) });

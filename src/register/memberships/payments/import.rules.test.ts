@@ -90,3 +90,8 @@ test('a payment with a reference keeps its amount when the dues change, and a pl
     withDues((await imported(null, payments(row))).row, 30_000n).receivedCents;
   assert.deepEqual([await received('100;A'), await received('100;')], [10_000n, 30_000n]);
 });
+
+test('dues that instalments settled stay paid when their amount is emptied', () => {
+  const { paid, receivedCents } = withDues(dues(100, 200), null);
+  assert.deepEqual([paid, receivedCents], [true, 30_000n]);
+});

@@ -47,6 +47,10 @@ function isSurely(held: ImportedPayment, given: FilePayment): boolean {
   return agrees(held, given) && identifying.some((key) => held[key] !== null && held[key] === given[key]);
 }
 
+function isFrom({ imported }: DuesPayment, row: FilePayment): boolean {
+  return imported !== null && (isSameRow(imported, row) || isSurely(imported, row));
+}
+
 interface Comparison {
   /** Nothing like them is recorded. */
   readonly fresh: readonly FilePayment[];
@@ -65,13 +69,22 @@ export function compared(held: Membership, given: readonly FilePayment[]): Compa
       const known = [...free].find((one) => fits(one, row));
       return !(known && free.delete(known));
     });
-  const unimported = without(
-    given,
-    ({ imported }, row) => imported !== null && (isSameRow(imported, row) || isSurely(imported, row)),
-  );
+  const unimported = without(given, isFrom);
   const unsure = without(unimported, (one, row) => !one.isRemoved && isSurely(one, row));
   const fresh = without(unsure, (one, row) => !one.isRemoved && agrees(one, row));
   return { fresh, alike: unsure.filter((row) => !fresh.includes(row)) };
+}
+
+/** The stored payments that a file gives again. `isReceived`: it says that its amounts, or the dues if it has none, were received. */
+export function repeatedPayments(
+  after: Membership,
+  given: readonly FilePayment[],
+  isReceived: boolean,
+): DuesPayment[] {
+  const stored = countedPayments(after).filter(({ id }) => id !== null);
+  if (isReceived && (given.length === 0 ? after.paid : totalOf(given) === after.receivedCents)) return stored;
+  const known = given.filter((row) => !after.payments.some((one) => one.id === null && isFrom(one, row)));
+  return stored.filter((one) => known.some((row) => isFrom(one, row) || isSurely(one, row)));
 }
 
 export function areKnown(held: Membership, given: readonly FilePayment[]): boolean {

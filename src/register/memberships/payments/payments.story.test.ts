@@ -77,6 +77,13 @@ onPeople('the payments of merged profiles count together until they are separate
   assert.deepEqual([await first.standing(), await second.standing()], [10_000, 20_000]);
 });
 
+onPeople('after a merge, a file pays the membership that counts, and not its duplicate', async (world) => {
+  const [first, second] = [await partlyPaid(world, 'Kerlum', 50), await partlyPaid(world, 'Orvalys', 100)];
+  await mergeProfiles(first.team, ['kerlum', 'orvalys'], 'Kerlum');
+  await first.imported('Kerlum;300;B-2');
+  assert.deepEqual([await second.standing(), await first.received()], ['paid', 30_000n]);
+});
+
 onPeople('a cell settles dues as the form does, and a mistaken tick costs no payment', async (world) => {
   const { team, api, id, page, standing } = await partlyPaid(world);
   const type = async (dues: string) => save(team, [(await rowsOf(team))[0], { dues_2026: dues }]);

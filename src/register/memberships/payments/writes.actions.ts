@@ -58,6 +58,20 @@ export async function storePayments(
     where (${columnsOf('p')}) is distinct from (${columnsOf('excluded')})`.execute(tx);
 }
 
+/** Gives each payment that this change added to the last file that repeated it, and answers their memberships. */
+export async function passPaymentsOn(
+  tx: Tx,
+  ctx: Pick<Ctx, 'territory'>,
+  changeId: string,
+): Promise<string[]> {
+  const successor = sql`(select max(key)::uuid from jsonb_each(m.repeats) where value ? p.id::text)`;
+  const { rows } = await sql<{ id: string }>`update register.dues_payment as p set change_id = ${successor}
+    from register.membership as m
+    where m.id = p.membership_id and ${owned(ctx, 'm')} and p.change_id = ${changeId} and p.earlier is null
+      and ${successor} is not null returning m.id`.execute(tx);
+  return rows.map((row) => row.id);
+}
+
 /**
  * Takes back what a change did to payments, even where their membership was edited since, and answers those memberships.
  * A balance that followed the dues only goes back with them.
