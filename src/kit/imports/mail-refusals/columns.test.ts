@@ -59,6 +59,7 @@ test('other columns exclude nobody, without a question', async () => {
     ['Abonnés', '1200|0'],
     ['Consentement photo', 'oui|non'],
     ['Adhérent', 'oui|non'],
+    ['Relancé', 'oui|non'],
     ['Secteur', 'Anti-spam|Santé'],
   ])
     assert.equal(await read(heading, cells), '--', heading);
@@ -87,6 +88,8 @@ test('answers under a heading that may be about news are asked about', async () 
     ['Pouvons-nous vous recontacter ?', 'non|oui'],
     ['Newsletter et SMS', 'non|oui'],
     ['J’accepte', 'FALSE|TRUE'],
+    ['Ne pas déranger', 'x|'],
+    ['Pas de pub', 'oui|non'],
     ['Cases à cocher', 'Je souhaite recevoir vos actualités|'],
   ]) {
     assert.equal(await read(heading, cells), 'refusal', heading);
@@ -102,6 +105,14 @@ test('answers under a heading that may be about news are asked about', async () 
     'refusal-value refusal-value',
   );
   assert.equal(await read('J’accepte les statuts', 'oui|oui'), '--');
+});
+
+test('a column that an earlier file created is still asked about', async () => {
+  const heading = 'Reçoit nos actualités';
+  const own = { name: 'own', label: { fr: heading, en: heading }, headings: [heading] };
+  const file = `Nom;Email;${heading}\nAna Roy;ana@exemple.invalid;Non`;
+  const { open } = await tryFile({ ...target, fields: [...target.fields, own] }, file, plan);
+  assert.deepEqual(open, ['refusal']);
 });
 
 test('a file of subscribers is asked about any answers, any leaving and any remark that may refuse', async () => {

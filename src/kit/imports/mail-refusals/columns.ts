@@ -137,7 +137,9 @@ function isWorthReading(
 /** The same for the questions that release 0.9 did not ask. */
 function isWorthAsking(target: ImportTarget, column: ColumnChoice, cells: Iterable<string>): boolean {
   const field = fieldOf(target, column);
-  if (field && !field.creates && !(field.repeats && target.subscribes)) return false;
+  // The column that one file created is an ordinary field for the next.
+  const mayHold = target.subscribes ? field?.repeats : mayBeAboutNews(column.heading);
+  if (field && !field.creates && !mayHold) return false;
   const first = firstDistinct(cells, kindsMax + 1);
   if (mostly('email', first) || mostly('website', first)) return false;
   if (first.length <= kindsMax) return true;

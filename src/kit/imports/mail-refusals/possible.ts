@@ -5,6 +5,9 @@ import { answerIn, isWish, mayRefuse, readHeading } from './words.ts';
 
 const newsWords =
   /\b(?:news\w*|actus?|actualites?|nouvelles|infolettres?|lettres?|bulletins?|digest|(?:e ?)?mail\w*|courriels?|diffusion|envois?|envoyer|send|messages?|notif\w+|invitations|updates|keep me|offres|offers|promotions|prospection|marketing|communications?|infos?|informations?|inform(?:e|ee|es|er|ed)|au courant|posted|in touch|hear from|rec(?:evoir|oit|oive|eives?|eiving)|(?:re)?contact(?:e|ee|es|er|ed)|contact (?:me|you)|ecrire|abonn\w+|subscri\w+|opt ?ins?|boletin|suscri\w+)\b/;
+/** Without their negation, these words head ordinary columns, such as « Relancé » or « Publicité ». */
+const leaveAlone =
+  /\b(?:pas|plus|sans|stop|no|not|don t) (?:de |etre )?(?:derang\w+|relanc\w+|demarch\w+|joindre|pub|publicites?|disturb|solicit\w*)\b/;
 /** A consent whose subject is not named. */
 const consentWords =
   /\b(?:accept\w*|autoris\w+|accord|agree\w*|permissions?|preferences?|refus\w*|donnees|privacy|confidentialite)\b/;
@@ -22,9 +25,8 @@ function wordsOf(heading: string): string {
 
 export function mayBeAboutNews(heading: string): boolean {
   const words = wordsOf(heading);
-  return (
-    !notMail.test(words) && (newsWords.test(words) || (consentWords.test(words) && !otherTopics.test(words)))
-  );
+  const isConsent = (consentWords.test(words) || leaveAlone.test(words)) && !otherTopics.test(words);
+  return !notMail.test(words) && (newsWords.test(words) || isConsent);
 }
 
 /**
