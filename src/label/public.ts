@@ -16,6 +16,7 @@ export {
 export { namedSubjects } from './candidatures/subjects.queries.ts';
 export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { isWriterPage } from './candidatures/writer-pages.rules.ts';
+export { rejectedPledges } from './commitments/status.queries.ts';
 export { examinerPermissions } from './core/permissions.ts';
 export { papersSentTo, withheldSupporters } from './council-note/queries.ts';
 export { publicSlideNames } from './council-note/slides/queries.ts';

@@ -25,6 +25,23 @@ interface Group {
   readonly commitments: readonly Commitment[];
 }
 
+/** Only among those of public applications, whose pages show the votes. */
+async function rejectedAmong({ ctx, site }: Visit, commitments: readonly Commitment[]): Promise<string[]> {
+  const named = await site.namedSubjects?.(ctx);
+  const ids: string[] = [];
+  for (const subject of new Set(commitments.map((one) => one.subject)))
+    if (named?.has(subject)) ids.push(...((await site.rejectedPledges?.(ctx, subject)) ?? []));
+  return ids;
+}
+
+function Rejection({ visit }: { visit: Visit }): VNode {
+  return (
+    <p>
+      <strong>{commitmentPageWords.rejected[visit.lang]}</strong>
+    </p>
+  );
+}
+
 /** By application: this site's first, then real ones before rehearsals, and last what belongs to none. */
 async function groupsOf({ ctx, site, lang }: Visit): Promise<Group[]> {
   const named = await site.namedSubjects?.(ctx);
@@ -41,6 +58,10 @@ async function groupsOf({ ctx, site, lang }: Visit): Promise<Group[]> {
 export const showPublicCommitments: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
   const groups = await groupsOf(visit);
+  const rejected = await rejectedAmong(
+    visit,
+    groups.flatMap((one) => one.commitments),
+  );
   const real = groups.filter((one) => !one.subject?.isRehearsal);
   const rehearsals = groups.filter((one) => one.subject?.isRehearsal);
   return page(visit, {
@@ -56,7 +77,13 @@ export const showPublicCommitments: Screen = async (visit) => {
       ) : (
         <div>
           {groups.map((group, at) => (
-            <GroupFold key={group.commitments[0]?.id} visit={visit} group={group} isOpen={at === 0} />
+            <GroupFold
+              key={group.commitments[0]?.id}
+              visit={visit}
+              group={group}
+              rejected={rejected}
+              isOpen={at === 0}
+            />
           ))}
           <Fold title={<h2 id="sommes">{w.sums}</h2>}>
             <p>{w.sumsLead}</p>
@@ -77,7 +104,14 @@ export const showPublicCommitments: Screen = async (visit) => {
   });
 };
 
-function GroupFold({ visit, group, isOpen }: { visit: Visit; group: Group; isOpen: boolean }): VNode {
+interface GroupProps {
+  readonly visit: Visit;
+  readonly group: Group;
+  readonly rejected: readonly string[];
+  readonly isOpen: boolean;
+}
+
+function GroupFold({ visit, group, rejected, isOpen }: GroupProps): VNode {
   const w = inLang(commitmentPageWords, visit.lang);
   const { subject, commitments } = group;
   const kept = commitments.filter((one) => one.now.state === 'fulfilled').length;
@@ -93,7 +127,9 @@ function GroupFold({ visit, group, isOpen }: { visit: Visit; group: Group; isOpe
     <Fold title={title} open={isOpen}>
       <div class="columns">
         {commitments.toSorted(meansFirst).map((commitment) => (
-          <CommitmentCard key={commitment.id} visit={visit} commitment={commitment} brief />
+          <CommitmentCard key={commitment.id} visit={visit} commitment={commitment} brief>
+            {rejected.includes(commitment.id) && <Rejection visit={visit} />}
+          </CommitmentCard>
         ))}
       </div>
     </Fold>
@@ -142,6 +178,7 @@ export const showPublicCommitment: Screen = async (visit) => {
   const corrections = (await correctionsOf(visit.ctx, 'evidence/commitment', commitment.id)).filter(
     (one) => one.at > publishedAt,
   );
+  const isRejected = (await rejectedAmong(visit, [commitment])).includes(commitment.id);
   const title = visit.lang === 'en' && wording.en !== null ? wording.en : wording.fr;
   return page(visit, {
     title,
@@ -156,6 +193,7 @@ export const showPublicCommitment: Screen = async (visit) => {
           {note && <p class="lead">{note[visit.lang]}</p>}
         </header>
         <CommitmentCard visit={visit} commitment={commitment} level={2} heading={w.whereItStands}>
+          {isRejected && <Rejection visit={visit} />}
           {[commitment, ...events].some((one) => one.resolutionId) && (
             <p>
               <a href={visit.href(`/sujets/${commitment.subject}/suivi#engagement-${commitment.id}`)}>

@@ -220,6 +220,7 @@ export const commitmentPageWords = {
   kicker: { fr: 'Engagement', en: 'Commitment' },
   events: { fr: 'Historique', en: 'History' },
   resolution: { fr: 'Voir sa délibération et son suivi', en: 'See its resolution and its progress' },
+  rejected: { fr: 'Délibération rejetée par l’assemblée', en: 'The council rejected the resolution' },
   whereItStands: { fr: 'État de l’engagement', en: 'Commitment status' },
   noEvents: { fr: 'Aucune mise à jour.', en: 'No updates.' },
   amount_set: { fr: 'Montant fixé', en: 'Amount set' },

@@ -165,6 +165,8 @@ export interface SiteFrame {
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
   /** The public applications, by the subject under which lower modules know them. */
   readonly namedSubjects?: (ctx: Pick<Ctx, 'db'>) => Promise<ReadonlyMap<string, NamedSubject>>;
+  /** The ids of this subject's commitments whose council rejected the resolution. */
+  readonly rejectedPledges?: (ctx: Pick<Ctx, 'db'>, subject: string) => Promise<string[]>;
   /** Today's address of the site from which a dossier was imported. */
   readonly presentSiteOf?: (visit: Visit, subject: string) => Promise<string | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */

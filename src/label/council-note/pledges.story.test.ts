@@ -235,6 +235,19 @@ story('a pledge that waits for its vote is not published with the others', async
   (await world.visitor().get(page.path)).shows('Prêter une salle').lacks(post.wording);
 });
 
+story('a published pledge says that its resolution was rejected, and still counts', async (world) => {
+  const { subject } = await addLabelled(world, 'essai');
+  const id = await addPromise(world, subject, { key: post.wording, owner: council, cents: 4_100_000 });
+  const [lead, path] = [await world.enter('mandate/essai-lead'), '/candidatures/essai'];
+  await lead.send((await lead.get(`${path}/engagements`)).form(engagementWords.publish), {});
+  await recordResolution(lead, path, { assembly: council, number: 'D-1', outcome: 'rejected' });
+  for (const page of [`${path}/suivi`, `${path}/engagements`, '/engagements', `/engagements/${id}`])
+    (await world.visitor().get(page)).shows(resolutionWords.rejected, '41 000');
+  (await world.visitor().get(path)).shows('D-1', resolutionWords.notVotedBadge);
+  await recordResolution(lead, path, { assembly: council, number: 'D-2', date: '2026-11-10' });
+  (await world.visitor().get(`${path}/suivi`)).lacks(resolutionWords.rejected);
+});
+
 story('a pledge that changes after its vote no longer reads as voted', async (world) => {
   const team = await world.enter('mandate/territory-lead');
   const note = await create(team, row(1, post.wording, '50000'));

@@ -250,7 +250,7 @@ function Commitments({
       </div>
     );
   const isTeamOnly = (one: Followed): boolean => !isExternal && one.commitment.publishedAt === null;
-  const counts = (['voted', ...commitmentStandings] as const)
+  const counts = (['voted', ...commitmentStandings, 'rejected'] as const)
     .map((standing) => ({
       standing,
       count: followed.filter((one) => shownStanding(one) === standing).length,
