@@ -32,9 +32,9 @@ import { memberWords } from './messages.ts';
 import { paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
 import { type Account, type Standing, withStanding } from './payments/balance.rules.ts';
 import { isPartTooLarge, type Statement, withStatement } from './payments/changes.rules.ts';
+import { keepRepeated } from './payments/repeats.actions.ts';
 import { eraseReferences, revertPayments, storePayments } from './payments/writes.actions.ts';
 import { membershipsById, readMemberships } from './queries.ts';
-import { keepRepeated } from './repeats.actions.ts';
 import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
 export type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;

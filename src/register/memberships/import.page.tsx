@@ -14,8 +14,8 @@ import { duesGains } from './import-totals.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
+import { storeRepeats } from './payments/repeats.actions.ts';
 import { readImportHistory, readMemberships } from './queries.ts';
-import { storeRepeats } from './repeats.actions.ts';
 import { membersPath, yearTotals } from './rules.ts';
 
 interface Years {

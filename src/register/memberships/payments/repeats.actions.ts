@@ -3,9 +3,9 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
-import { owned } from '../core/territory.queries.ts';
-import type { Account } from './payments/balance.rules.ts';
-import { passPaymentsOn } from './payments/writes.actions.ts';
+import { owned } from '../../core/territory.queries.ts';
+import type { Account } from './balance.rules.ts';
+import { passPaymentsOn } from './writes.actions.ts';
 
 /** Each row has only the payments that the file repeated. After a merge, some are recorded on another membership. */
 export async function storeRepeats(tx: Tx, changeId: string, rows: readonly Account[]): Promise<void> {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { apiAs } from '../../../test/harness/api-client.ts';
-import { applyPreview, uploadPeople } from '../../../test/harness/subscriber-steps.ts';
-import { onPeople, type World } from '../../../test/harness/world.ts';
-import { memberWords } from './messages.ts';
-import { membershipYear } from './queries.ts';
-import { membersPath } from './rules.ts';
+import { apiAs } from '../../../../test/harness/api-client.ts';
+import { applyPreview, uploadPeople } from '../../../../test/harness/subscriber-steps.ts';
+import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { memberWords } from '../messages.ts';
+import { membershipYear } from '../queries.ts';
+import { membersPath } from '../rules.ts';
 
 async function treasurer(world: World) {
   const [team, api] = [await world.enter('mandate/territory-lead'), await apiAs(world, 'territory-lead')];
