@@ -99,6 +99,7 @@ const usual: Readonly<Record<string, string>> = {
     cohort: 'aucune',
     company: 'minalogic',
     registration: exampleId('none'),
+    payment: exampleId('none'),
     application: exampleId('none'),
     call: 'aucun',
     hash: '0'.repeat(64),

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { useContext, useId } from 'preact/hooks';
-import { boxesField, newerBoxes } from '../fields/newer-fields.ts';
 import type { FormState } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import { AutosaveStatus } from './autosave-status.tsx';
@@ -9,6 +8,7 @@ import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
 import { MailNote } from './mail-note.tsx';
+import { boxesField, newerBoxes } from './older-posts/newer-fields.ts';
 import { formsOfPage } from './page-forms.tsx';
 import { Asked, fieldsOf, type Question } from './questions.tsx';
 

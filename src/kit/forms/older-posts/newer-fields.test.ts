@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { FormContent } from '../forms/form-spec.ts';
-import { versionOf } from '../forms/form-version.ts';
-import { formOf } from '../http/form.ts';
+import { formOf } from '../../http/form.ts';
+import type { FormContent } from '../form-spec.ts';
+import { versionOf } from '../form-version.ts';
 import { boxesField, newerBoxes, withNewerFields } from './newer-fields.ts';
 
 const saved = { title: 'Titre', open: 'yes', shown: 'yes', note: 'Note' };

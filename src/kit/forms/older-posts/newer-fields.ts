@@ -1,9 +1,9 @@
 // A post written before a form gained a field does not send it, and must leave it as it is stored.
-import type { Lang } from '../base/i18n.ts';
-import { asTexts, type FormContent } from '../forms/form-spec.ts';
-import { versionField, versionOf } from '../forms/form-version.ts';
-import { fieldsOf } from '../forms/questions.tsx';
-import { type Form, formOf } from '../http/form.ts';
+import type { Lang } from '../../base/i18n.ts';
+import { type Form, formOf } from '../../http/form.ts';
+import { asTexts, type FormContent } from '../form-spec.ts';
+import { versionField, versionOf } from '../form-version.ts';
+import { fieldsOf } from '../questions.tsx';
 
 /** An empty box is not posted, so the page names the newer boxes that it shows. */
 export const boxesField = '_boxes';
