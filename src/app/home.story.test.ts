@@ -31,8 +31,16 @@ onPeople('the team’s home leads to its inbox, unpaid dues, next event and call
 
   await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   await askLink(world.visitor(), 'algolab', 'zoe@exemple.invalid');
-  for (const [organisation, dues] of Object.entries({ Algolab: '150', Bioxa: '100', Cobalt: '', Delta: '0' }))
+  for (const [organisation, dues] of Object.entries({
+    Algolab: '150',
+    Bioxa: '100',
+    Cobalt: '',
+    Delta: '0',
+  })) {
+    // The latest members are named, so each joins at its own time.
+    world.at(new Date(world.ctx.now().getTime() + 1000).toISOString());
     await saveForm(lead, '/territoire/adherents/nouvelle', { organisation, dues });
+  }
   await publishEvent(lead, { title: 'Gala', day: '20/12/2026' });
   const event = await publishEvent(lead, { title: 'Café' });
   await world.visitor().post(`/agenda/${event}`, { name: 'Zoé (fictive)', email: 'zoe@exemple.invalid' });

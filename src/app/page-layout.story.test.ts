@@ -22,8 +22,9 @@ story('every working page has the header, one row of tabs and one dark button at
     const queue = ['/mon-espace'];
     const own = new Set(queue);
     for (const path of queue) {
-      const { root, status } = await visitor.get(path);
-      if (status !== 200 || !root.querySelector('.shell-menu')) continue;
+      const page = await visitor.get(path);
+      if (page.status !== 200 || !page.root.querySelector('.shell-menu')) continue;
+      const { root } = page;
       if (!root.querySelector('main > .page-top')) faults.push(`${role} ${path}: no header`);
       faults.push(...layoutFaults(root).map((fault) => `${role} ${path}: ${fault}`));
       for (const link of root.querySelectorAll('.shell-menu a, main a[href^="/"]')) {
