@@ -176,7 +176,7 @@ export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string
       <div class="jury-review">
         <div class="stack">{file.material?.get(criterion)}</div>
         <div class="jury-grid">
-          <fieldset class="review-line">
+          <fieldset class="review-line" {...(judged === call.criteria[0] && { id: 'notes', tabindex: -1 })}>
             <legend>{isWhole ? w.whole : w.onCriterion(criterion)}</legend>
             {judged && <Guidance visit={visit} criterion={judged} />}
             {questions.map(ask)}
