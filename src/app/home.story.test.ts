@@ -11,8 +11,9 @@ import { communityWords } from '#register/workspace/community.page.ts';
 import { duesWords } from '#register/workspace/dues.page.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { askLink } from '../../test/harness/claim-steps.ts';
-import { publishEvent } from '../../test/harness/community-steps.ts';
+import { eraseAddress, publishEvent } from '../../test/harness/community-steps.ts';
 import { anotherFile } from '../../test/harness/funding-steps.ts';
+import { addTerritory } from '../../test/harness/other-file.ts';
 import { applyFor, openPlaceCall } from '../../test/harness/place-steps.ts';
 import { join } from '../../test/harness/subscriber-steps.ts';
 import { filled } from '../../test/harness/wording.ts';
@@ -116,6 +117,21 @@ onPeople('a request for membership and a new subscriber are on the team’s home
   page.lacks(originTasks.ajouts);
   const request = await lead.follow(page, filled(membershipTaskWords.one, 'Thau Aqua'));
   assert.ok(request.root.querySelector('[data-inbox="verdict"]'));
+});
+
+onPeople('a home counts no other territory’s subscribers, and names no erased member', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await addTerritory(world, 'lille');
+  const other = await world.enter('mandate/lille-lead');
+  await saveForm(lead, '/territoire/adherents/nouvelle', {
+    name: 'Zoé Kerbrat',
+    email: 'zoe@exemple.invalid',
+  });
+  await join(world, { email: 'ines@courrier.invalid' });
+  (await lead.get(home)).shows('Zoé Kerbrat', communityWords.subscribed(1));
+  (await other.get(home)).lacks(communityWords.subscribed(1));
+  await eraseAddress(world, 'zoe@exemple.invalid');
+  (await lead.get(home)).lacks('Kerbrat');
 });
 
 story('a team’s home shows the stages of its application, each of which opens', async (world) => {

@@ -8,7 +8,8 @@ import type { Happening, KeyFigure } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
 import { lastSentMailing } from '#people/public.ts';
 import { personsPath } from '../contacts/paths.rules.ts';
-import { membersPath } from '../memberships/rules.ts';
+import { membershipsById } from '../memberships/queries.ts';
+import { type Membership, membersPath } from '../memberships/rules.ts';
 import { type MemberNews, readMembers, readSubscribers, recentDays } from './community.queries.ts';
 
 export const communityWords = {
@@ -59,15 +60,19 @@ export async function communityFigures(ctx: Ctx): Promise<KeyFigure[]> {
   return figures;
 }
 
-function memberHappening({ kind, membership, day }: MemberNews): Happening[] {
-  const name = membership.organisation ?? membership.name;
+function memberHappening({ kind, membership, day }: MemberNews, rows: readonly Membership[]): Happening[] {
+  const row = rows.find(({ id }) => id === membership.id);
+  const name = row?.organisation ?? row?.name ?? null;
   const path = `${membersPath}/${membership.id}`;
   const icon = kind === 'paid' ? 'euro' : 'handshake';
   return name === null ? [] : [{ path, name: asTyped(name), label: communityWords[kind], day, icon }];
 }
 
 export async function communityHappenings(ctx: Ctx): Promise<Happening[]> {
-  const happenings = (await membersOf(ctx))?.news.flatMap(memberHappening) ?? [];
+  const news = (await membersOf(ctx))?.news ?? [];
+  const ids = news.map((one) => one.membership.id);
+  const rows = ids.length > 0 ? await membershipsById(ctx, ids) : [];
+  const happenings = news.flatMap((one) => memberHappening(one, rows));
   const { recent, lastDay } = await readSubscribers(ctx, civilDay(ctx.now()));
   if (lastDay !== null)
     happenings.push({

@@ -5,14 +5,15 @@ import { timeOfId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { cachedByActor } from '../core/cache.queries.ts';
-import { owned, type Reader, territoriesCached, territoryOf } from '../core/territory.queries.ts';
+import { cacheKey, owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
 import { readImportHistory, readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersOfYear, openingYear, withoutDuplicates } from '../memberships/rules.ts';
 import { countSubscribers } from '../subscribers/counts.queries.ts';
 
 export interface MemberNews {
   readonly kind: 'joined' | 'paid';
-  readonly membership: Membership;
+  /** Without its name, since an erasure does not reload this cache. */
+  readonly membership: Pick<Membership, 'id' | 'actorId'>;
   readonly day: string;
 }
 
@@ -31,7 +32,7 @@ function latest(
   dayOf: (row: Membership) => string | null,
 ): MemberNews[] {
   return rows
-    .map((membership) => ({ kind, membership, day: dayOf(membership) ?? '' }))
+    .map((one) => ({ kind, membership: { id: one.id, actorId: one.actorId }, day: dayOf(one) ?? '' }))
     .filter(({ day }) => day !== '')
     .sort((a, b) => b.day.localeCompare(a.day) || b.membership.id.localeCompare(a.membership.id))
     .slice(0, newsOfEachKind);
@@ -77,7 +78,7 @@ interface Subscribers {
 export const readSubscribers: (ctx: Reader, today: string) => Promise<Subscribers> = cached({
   dependsOn: ['people', 'events', 'register/contacts', 'register/memberships', 'register/submission'],
   limit: territoriesCached,
-  key: (ctx: Reader, today: string) => `${territoryOf(ctx)} ${today}`,
+  key: (ctx: Reader, today: string) => cacheKey(ctx, today),
   load: async (ctx: Reader, today: string): Promise<Subscribers> => {
     const { rows } = await sql<Omit<Subscribers, 'count'>>`
       select count(*)::int as recent, max(consented_on)::text as "lastDay" from register.subscriber
