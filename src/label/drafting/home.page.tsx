@@ -12,6 +12,7 @@ import { Stages } from '#kit/ui/record/stages.tsx';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { type FileNow, filesInProgress } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { StateBadge } from '../candidatures/status.component.tsx';
 import { NextStep } from '../examination/desk.component.tsx';
 import { lettersPath } from '../letters/paths.rules.ts';
 import { openDrafts } from './drafts.queries.ts';
@@ -19,7 +20,7 @@ import { lastSigned } from './home.queries.ts';
 import { homeWords } from './messages.ts';
 import { draftStages, filedStages } from './stages.component.ts';
 
-/** One card for each application that is being written or awaits its decision. */
+/** One card for each application that was not withdrawn or closed: its stages until the decision, then its state. */
 export async function applicationCards(visit: Visit): Promise<HomeCard[]> {
   const {
     ctx,
@@ -37,18 +38,16 @@ export async function applicationCards(visit: Visit): Promise<HomeCard[]> {
     if (draft.state === 'draft')
       cards.push(card(draft, <Stages lang={lang} stages={await draftStages(visit, draft)} />));
   for (const file of hasArea(ctx, 'labels') ? await filesInProgress(ctx, acting.organisationId) : []) {
-    const stages = file.state === 'draft' ? [] : await filedStages(visit, file);
-    if (stages.some(({ state }) => state === 'current'))
-      cards.push(card(file, <Stages lang={lang} stages={stages} />));
-    if (file.state === 'summary_received' || file.state === 'invited')
-      cards.push(
-        card(
-          file,
-          <p>
-            <NextStep lang={lang} file={file} />
-          </p>,
-        ),
-      );
+    if (file.state === 'draft') continue;
+    const stages = await filedStages(visit, file);
+    const body = stages.some(({ state }) => state === 'current') ? (
+      <Stages lang={lang} stages={stages} />
+    ) : (
+      <p>
+        <StateBadge visit={visit} candidature={file} /> <NextStep lang={lang} file={file} />
+      </p>
+    );
+    cards.push(card(file, body));
   }
   return cards;
 }

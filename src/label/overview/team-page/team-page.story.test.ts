@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
-import { gatherPledge, writeAnswer } from '../../../../test/harness/dossier-steps.ts';
+import { gatherPledge, signPledge, writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { outsideWriter } from '../../../../test/harness/dossier-writers.ts';
+import { inviteLetter } from '../../../../test/harness/letter-steps.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { stageWords } from '../../drafting/messages.ts';
+import { letterSigningWords } from '../../letters/signing.messages.ts';
 import { teamPageWords } from './messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';
@@ -85,4 +87,14 @@ story('once filed, the team’s page and its home show the stages of the review'
     /^sha256:[0-9a-f]{64}$/,
   );
   assert.equal((await lead.get(`${path}/dossier`)).status, 404);
+});
+
+story('the team’s home names a supporter as its corrected letter does', async (world) => {
+  const { team, link } = await inviteLetter(world, 'Banque du Prot');
+  const bank = world.visitor();
+  const signed = await signPledge(bank, await bank.get(link));
+  await signPledge(bank, await bank.follow(signed, letterSigningWords.correct), {
+    structure: 'Banque du Port',
+  });
+  (await team.get('/mon-espace')).shows('Banque du Port').lacks('Banque du Prot');
 });
