@@ -2,6 +2,7 @@
 export { scheduleField } from './agenda/sitting-fields.component.ts';
 export { DeliberationCard } from './deliberations/card.component.tsx';
 export { GroupStances } from './deliberations/detail.component.tsx';
+export { outcomeWords } from './deliberations/messages.ts';
 export {
   articleField,
   clauseField,

@@ -90,8 +90,8 @@ export function citedOutsideVote({ id, content }: OutsideVote): CitedDeliberatio
     dateMark: date === null ? '?' : 'S',
     outcome,
     wording: page?.wording ?? {
-      fr: `délibération n° ${number}, ${result('fr')}`,
-      en: `resolution no. ${number}, ${result('en')}`,
+      fr: `délibération${number && ` n° ${number},`} ${result('fr')}`,
+      en: `resolution${number && ` no. ${number},`} ${result('en')}`,
     },
   };
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { piecesOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { story } from '../../../test/harness/world.ts';
+import { teamPageWords } from '../overview/team-page/messages.ts';
 import { outsideVoteWords as w } from './outside-vote.messages.ts';
 
 const dossier = '/candidatures/digital-grenoble-repetition';
@@ -65,6 +66,12 @@ story(
     assert.equal(await send(edit, {}, pdf('b')), 303);
     assert.equal(await (await lead.raw(`${address}?fichier`)).text(), pdf('b'));
     assert.equal((await attached()).length, 1);
+
+    const card = async () =>
+      (await lead.get(`${dossier}/dossier`)).find('region', teamPageWords.vote).content;
+    assert.equal((await card()).match(/38/g)?.length, 1, 'without a bar, the sentence has the count');
+    assert.equal(await send(edit, { against: '2', abstain: '1' }), 303);
+    assert.equal((await card()).match(/38/g)?.length, 1, 'the bar’s count is not said again');
 
     const withdrawn = await lead.submit(await lead.get(list), `${w.withdraw.fr}, D-42`);
     assert.equal((await lead.raw(`${address}?fichier`)).status, 404);

@@ -72,7 +72,7 @@ export function GovernanceSeats({ visit, content }: GovernanceSeatsProps) {
   return (
     <>
       <p>
-        <strong>{w.seatsOf(sums.join(' + '), all)}</strong>
+        <strong>{w.seatsOf(sums.length > 1 ? sums.join(' + ') : '', all)}</strong>
       </p>
       <ul>
         {content.seats.map((one) => (

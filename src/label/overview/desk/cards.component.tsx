@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { outcomeWords } from '#council/parts.tsx';
 import { hasSides } from '#council/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -19,7 +20,7 @@ import { langOf, textIn } from '../../letters/model/rules.ts';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
 import { blocksOf, fileId } from '../../model/rich-answer.rules.ts';
 import { caseWords } from '../case.messages.ts';
-import type { ComparedFigure } from './figures.rules.ts';
+import { type ComparedFigure, sideOfMedian } from './figures.rules.ts';
 import { overviewWords } from './messages.ts';
 import type { Overview, ShownVote } from './queries.ts';
 import { ScoresCard } from './scores.component.tsx';
@@ -95,6 +96,7 @@ function rowFigure({ name, criterion, own, others }: ComparedFigure, version: st
   const precision = figureText({ ...own, unit }, lang)
     .replace(value, '')
     .trim();
+  const side = others && sideOfMedian(own, others.median);
   const day = own.asOf && w.inYear(own.asOf.slice(0, 4));
   return {
     ...figure,
@@ -106,16 +108,11 @@ function rowFigure({ name, criterion, own, others }: ComparedFigure, version: st
     ),
     detail: (
       <>
-        {day} {others && <span class="tag">{w[standingOf(own.value, others.median)]}</span>}
+        {day} {side && <span class="tag">{w[side]}</span>}
       </>
     ),
     note: others && w.median(exact(others.median), others.count),
   };
-}
-
-function standingOf(value: number, median: number): 'above' | 'below' | 'level' {
-  if (value === median) return 'level';
-  return value > median ? 'above' : 'below';
 }
 
 function Champions({ visit, content, path }: VersionProps): VNode {
@@ -125,7 +122,7 @@ function Champions({ visit, content, path }: VersionProps): VNode {
   const rows = items.slice(0, rowsShown).map(({ label, text }, rank) => {
     const logo = block?.logos?.[rank];
     const src = logo ? visit.href(`${path}/images/${fileId(logo)}`) : null;
-    return { picture: <Logo name={label} logo={null} src={src} />, text: <b>{label}</b>, end: text };
+    return { picture: <Logo name={label} logo={null} src={src} />, text: <b>{label}</b>, detail: text };
   });
   return (
     <Card
@@ -161,7 +158,7 @@ const senses = [
   ['abstain', 'abstention'],
 ] as const;
 
-/** The bar is drawn only if its three counts are known. */
+/** The bar is drawn only if its three counts are known, and they are then not said again. */
 export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: Visit }): VNode {
   const { lang } = visit;
   const parts = senses.flatMap(([sense, tone]) => {
@@ -172,9 +169,10 @@ export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: 
     .filter(Boolean)
     .join(', ');
   const isInForce = change !== 'withdrawn';
+  const isDrawn = isInForce && hasSides(vote) && parts.length === senses.length;
   return (
     <div class="stack" data-gap="small">
-      {isInForce && hasSides(vote) && parts.length === senses.length && <PartsBar parts={parts} />}
+      {isDrawn && <PartsBar parts={parts} />}
       <p class="field-hint">
         {isInForce ? (
           <AreaLink visit={visit} path={`/conseil/deliberations/${vote.slug}`}>
@@ -184,7 +182,7 @@ export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: 
           name
         )}
         {' – '}
-        {vote.wording[lang]}.{' '}
+        {isDrawn ? outcomeWords[vote.outcome][lang] : vote.wording[lang]}.{' '}
         {change && at && <strong>{laterVoteWords[change][lang](formatDay(at, lang))}</strong>}
       </p>
     </div>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { comparedFigures } from './figures.rules.ts';
+import { comparedFigures, sideOfMedian } from './figures.rules.ts';
 
 const indicators = ['blank', 'raised'].map((key) => ({ key, name: key, criterion: 'C1' }));
 const dossier = (value, unit = 'M€') => ({
@@ -19,4 +19,10 @@ test('a median counts zero, and leaves out blanks, texts and other units', () =>
   assert.deepEqual([raised.own.value, raised.others], [61, { median: 5, count: 2 }]);
   assert.deepEqual([blank.own, blank.others], [null, null]);
   assert.equal(comparedFigures(indicators, dossier(61), [])[0].others, null);
+});
+
+test('a lower bound is never said to be below the median', () => {
+  const sides = (precision) => [4, 5, 6].map((value) => sideOfMedian({ value, precision }, 5));
+  assert.deepEqual(sides('exact'), ['below', 'level', 'above']);
+  assert.deepEqual(sides('more_than'), [null, null, 'above']);
 });

@@ -44,6 +44,16 @@ export function comparedFigures(
   return [...asked.filter((one) => one.own), ...sizes, ...asked.filter((one) => !one.own)];
 }
 
+/** Null for a lower bound that is not above it, since the true value may be on either side. */
+export function sideOfMedian(
+  { value, precision }: Value,
+  median: number,
+): 'above' | 'below' | 'level' | null {
+  if (value !== null && value > median) return 'above';
+  if (value === null || precision === 'more_than') return null;
+  return value < median ? 'below' : 'level';
+}
+
 function givenFigure({ figures }: FiledFigures, key: string): DepositFigure | null {
   const figure = figures.find((one) => one.indicator === key)?.figure;
   return figure && 'given' in figure ? figure.given : null;

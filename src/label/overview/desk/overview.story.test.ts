@@ -45,7 +45,7 @@ onPeople('medians and scores leave out what the reader may not open', async (wor
       expert_id: expertId(number),
     });
     const page = await expert.get(`/expertise/${id}`);
-    page.shows(seat['college-0']).lacks(seat['name-0'], 'Vu au dossier');
+    page.shows(seat['college-0']).lacks(seat['name-0'], 'Vu au dossier', '1 = 1');
     (await expert.post(page.path, gridOf(page, [score]))).withStatus(200);
   };
   await review(2, '4');
