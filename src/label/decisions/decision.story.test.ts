@@ -41,6 +41,13 @@ story(
     assert.match(record.text, /Un écosystème dense/);
     const signed = await authority.submit(record, 'Signer la décision');
     signed.notice('success').shows(labelRequestWords.granted);
+    assert.ok(signed.root.querySelector('.key-figures strong')?.text, 'a single label has its call’s name');
+    signed.shows('23 nov. 2027');
+    const home = await (await world.enter('mandate/territory-lead')).get('/mon-espace');
+    assert.ok(
+      home.root.querySelector(`main a[href="${publicPage}/dossier"]`),
+      'the team still finds its dossier',
+    );
     assert.match(signed.text, /Label accordé\. .*Le label est valable jusqu’au 23 novembre 2027/);
 
     const seen = (await world.visitor().get(publicPage)).text;

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { formatShortDate } from '#kit/dates/partial-date.ts';
+import { formatDayOfYear, formatShortDate } from '#kit/dates/partial-date.ts';
 import { confirmationOf, markSaved } from '#kit/http/just-saved.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
@@ -47,16 +47,30 @@ function LabelDates({ visit: { ctx, lang }, candidature, decisions }: DecisionsT
   const grant = notified(decisions).find((one) => presentText(one).outcome === 'labelled');
   const end = lastLabelDay(candidature, civilDay(ctx.now()));
   if (!grant || !labelStates.includes(state)) return null;
-  const figures = [
-    { label: labelRequestWords.granted[lang], value: grantedLabel?.name[lang], detail: call.name[lang] },
-    { label: w.grantedOn, value: formatShortDate(civilDay(grant.act.at), lang) },
+  // With spaces, so that a narrow screen does not break it within a number.
+  const dated = (day: string): string => `${formatDayOfYear(day, lang)} ${day.slice(0, 4)}`;
+  const name = {
+    label: labelRequestWords.granted[lang],
+    value: (grantedLabel ?? call).name[lang],
+    note: grantedLabel && call.name[lang],
+  };
+  const dates = [
+    { label: w.grantedOn, value: dated(civilDay(grant.act.at)) },
     {
       label: writeDecisionWords.until[lang],
-      value: end && formatShortDate(end, lang),
+      value: end && (end.length === 10 ? dated(end) : formatShortDate(end, lang)),
       detail: !end && <Unknown text={instructionWords.unknown[lang]} />,
     },
   ];
-  return <FigureRow label={labelRequestWords.granted[lang]} figures={figures} />;
+  // A call's name is too long for a column.
+  const rows = grantedLabel ? [[name, ...dates]] : [[name], dates];
+  return (
+    <>
+      {rows.map((figures, rank) => (
+        <FigureRow key={rank} label={name.label} figures={figures} />
+      ))}
+    </>
+  );
 }
 
 /** The decisions taken, each with its act and the appeals against it, which the authority answers here. */
