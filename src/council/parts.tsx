@@ -1,8 +1,7 @@
 // The door of markup: what higher screens show of the council.
 export { scheduleField } from './agenda/sitting-fields.component.ts';
-export { DeliberationCard } from './deliberations/card.component.tsx';
+export { DeliberationCard, OutcomeBadge } from './deliberations/card.component.tsx';
 export { GroupStances } from './deliberations/detail.component.tsx';
-export { outcomeWords } from './deliberations/messages.ts';
 export {
   articleField,
   clauseField,

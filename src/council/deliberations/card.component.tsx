@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
@@ -65,9 +66,7 @@ export function DeliberationCard({ visit, deliberation, level = 3, featured = fa
         )}
       </Heading>
       <p class="card-meta">
-        <span class="badge" data-tone={tones[deliberation.outcome]}>
-          {outcomeWords[deliberation.outcome][visit.lang]}
-        </span>{' '}
+        <OutcomeBadge lang={visit.lang} outcome={deliberation.outcome} />{' '}
         {standingWords[deliberation.standing][visit.lang]}
       </p>
       <p class={featured ? 'result-verdict' : undefined}>
@@ -90,6 +89,14 @@ export function DeliberationCard({ visit, deliberation, level = 3, featured = fa
         </p>
       )}
     </article>
+  );
+}
+
+export function OutcomeBadge({ lang, outcome }: { lang: Lang; outcome: Deliberation['outcome'] }): VNode {
+  return (
+    <span class="badge" data-tone={tones[outcome]}>
+      {outcomeWords[outcome][lang]}
+    </span>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { outcomeWords } from '#council/parts.tsx';
+import { OutcomeBadge } from '#council/parts.tsx';
 import { hasSides } from '#council/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -182,7 +182,7 @@ export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: 
           name
         )}
         {' – '}
-        {isDrawn ? outcomeWords[vote.outcome][lang] : vote.wording[lang]}.{' '}
+        {isDrawn ? <OutcomeBadge lang={lang} outcome={vote.outcome} /> : `${vote.wording[lang]}.`}{' '}
         {change && at && <strong>{laterVoteWords[change][lang](formatDay(at, lang))}</strong>}
       </p>
     </div>
