@@ -110,3 +110,15 @@ onPeople('the preview shows the values that stay, and the team may take the file
   await apply(team, await preview(team, 'names-corrected.csv', { differs: 'replace' }));
   await storedRow(world, table, { name: 'Jehan Dupont' });
 });
+
+onPeople('an unknown answer subscribes the person only if the team says that it accepts', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const rows = ['oui', 'non', 'volontiers', 'bof'].map((answer) => `${at(answer)};${answer}`);
+  const value = (kind: string) => questionName('refusal-value', 'newsletter', kind);
+  const answers = { agreed: 'site', [value('volontiers')]: 'agreed', [value('bof')]: 'allowed' };
+  await apply(
+    team,
+    await uploadPeople(team, personPaths.import, ['E-mail;Newsletter', ...rows].join('\n'), answers),
+  );
+  assert.deepEqual((await mailEverybody(world, team, 'Un')).sort(), [at('oui'), at('volontiers')]);
+});

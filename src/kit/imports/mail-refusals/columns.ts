@@ -9,7 +9,7 @@ import { type Ask, questionName } from '../questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from '../target.ts';
 import { refusalWords as w } from './messages.ts';
 import { mayBeAboutNews, mayHoldRefusals } from './possible.ts';
-import { otherKinds } from './rows.ts';
+import { otherKinds, type RefusalReading } from './rows.ts';
 import {
   cellKind,
   type HeadingSense,
@@ -70,14 +70,18 @@ function certaintyOf(sense: HeadingSense, examples: Examples): Certainty {
     : null;
 }
 
-const meaningOptions = (['objected', 'dead', 'allowed'] as const).map((value) => ({
+const meaningOptions = (['agreed', 'objected', 'dead', 'allowed'] as const).map((value) => ({
   value,
   label: w[value],
 }));
 
-function meaningsOf(column: ColumnChoice, examples: Examples, ask: Ask | null): Record<string, Meaning> {
+function meaningsOf(
+  column: ColumnChoice,
+  examples: Examples,
+  ask: Ask | null,
+): Omit<RefusalReading, 'addresses'> {
   const [sense, kinds, name] = [readHeading(column.heading), new Set(examples.keys()), columnName(column)];
-  const asked = (kind: string, text: string): Meaning => {
+  const asked = (kind: string, text: string): Meaning | 'agreed' => {
     const answer = ask?.({
       name: questionName('refusal-value', plainWords(column.heading) || column.index, kind),
       label: kind === otherKinds ? w.otherValues(name) : w.value(name, text),
@@ -94,10 +98,14 @@ function meaningsOf(column: ColumnChoice, examples: Examples, ask: Ask | null): 
     sense.subject === null &&
     kinds.size === 2 &&
     [...kinds].every((kind) => !kind.startsWith('#') && !mayRefuse(kind));
-  const meaning = (kind: string, text: string): Meaning =>
+  const meaning = (kind: string, text: string): Meaning | 'agreed' =>
     (kind === '' && isBox ? null : meaningOf(kind, sense, kinds)) ??
     asked(kind !== '' && isRemark(kind) ? otherKinds : kind, text);
-  return Object.fromEntries([...examples].map(([kind, text]) => [kind, meaning(kind, text)]));
+  const read = [...examples].map(([kind, text]) => [kind, meaning(kind, text)] as const);
+  return {
+    meanings: Object.fromEntries(read.map(([kind, one]) => [kind, one === 'agreed' ? 'allowed' : one])),
+    agreed: read.flatMap(([kind, one]) => (one === 'agreed' ? kind : [])),
+  };
 }
 
 function addressesOf(column: ColumnChoice, emails: readonly ColumnChoice[], ask: Ask | null): number[] {
@@ -205,9 +213,9 @@ export async function withMailRefusals(
     const certainty = (isRead ? certaintyOf(sense, examples) : null) ?? (isPossible ? 'maybe' : null);
     const confirmed = confirmedField(target, column, { examples, certainty }, asking);
     if (confirmed === null) return column;
-    const meanings = meaningsOf(column, examples, asking.ask);
+    const { meanings, agreed } = meaningsOf(column, examples, asking.ask);
     const refusesSome = Object.values(meanings).some((one) => one !== 'allowed');
     const addresses = refusesSome ? addressesOf(column, emails, asking.ask) : [];
-    return { ...column, field: confirmed, refusals: { meanings, addresses } };
+    return { ...column, field: confirmed, refusals: { meanings, agreed, addresses } };
   });
 }

@@ -6,7 +6,7 @@ import { questionName } from '../questions.ts';
 import type { ImportFile } from '../spec.ts';
 import type { ColumnChoice } from '../target.ts';
 import { refusalWords as w } from './messages.ts';
-import { type MailRefusal, refusalsOfRow } from './rows.ts';
+import { kindIn, type MailRefusal, refusalsOfRow } from './rows.ts';
 import { cellKind, isAgreement, readHeading } from './words.ts';
 
 /** Without those such as « Désabonné », under which yes is a refusal, and remarks, in which nobody agrees. */
@@ -23,14 +23,16 @@ function optInColumns(columns: readonly ColumnChoice[]): ColumnChoice[] {
 const optInColumnsOf = memoize(optInColumns);
 
 function agrees({ refusals }: ColumnChoice, kind: string): boolean {
-  return refusals?.meanings[kind] === 'allowed' && isAgreement(kind);
+  return (
+    refusals?.meanings[kind] === 'allowed' && (isAgreement(kind) || refusals.agreed?.includes(kind) === true)
+  );
 }
 
 /** False where the file tells that this row has not agreed, such as a blank among subscribers or a pending confirmation. */
 export function mayHaveAgreed(cells: readonly string[], columns: readonly ColumnChoice[]): boolean {
   const read = optInColumnsOf(columns).map((column) => ({
     column,
-    kind: cellKind(cells[column.index] ?? ''),
+    kind: kindIn(column.refusals, cells[column.index]),
   }));
   if (read.some(({ column, kind }) => agrees(column, kind))) return true;
   return read.every(
@@ -45,7 +47,8 @@ export function agreedUnder(
   { choices, ask }: ImportFile,
 ): ColumnChoice | undefined {
   return optInColumnsOf(choices.columns).find((column) => {
-    if (cellKind(cells[column.index] ?? '') !== '#yes' || !agrees(column, '#yes')) return false;
+    const kind = kindIn(column.refusals, cells[column.index]);
+    if (kind === '#yes' ? !agrees(column, kind) : !column.refusals?.agreed?.includes(kind)) return false;
     if (readHeading(column.heading).subject === 'mail') return true;
     const answer = ask({
       name: questionName('subscribes', plainWords(column.heading) || column.index),

@@ -17,6 +17,7 @@ export const refusalWords = {
     fr: `Dans la colonne ${column}, que signifient les autres valeurs ?`,
     en: `In column ${column}, what do the other values mean?`,
   }),
+  agreed: { fr: 'Accepte les envois groupés', en: 'Accepts mailings' },
   allowed: { fr: 'Aucun refus', en: 'No refusal' },
   objected: { fr: 'Refuse les envois groupés', en: 'Refuses mailings' },
   dead: { fr: 'Adresse invalide', en: 'Invalid address' },

@@ -18,11 +18,19 @@ export interface MailRefusal {
 export interface RefusalReading {
   /** By `cellKind`; `otherKinds` stands for those not listed. */
   readonly meanings: Readonly<Record<string, Meaning>>;
+  /** The allowed kinds that the team says are a consent. */
+  readonly agreed?: readonly string[];
   /** The columns of the addresses that it is about. */
   readonly addresses: readonly number[];
 }
 
 export const otherKinds = '#other';
+
+/** The kind under which a column's reading has this cell. */
+export function kindIn(refusals: RefusalReading | undefined, cell = ''): string {
+  const kind = cellKind(cell);
+  return kind === '' || Object.hasOwn(refusals?.meanings ?? {}, kind) ? kind : otherKinds;
+}
 
 /** A cell may give several, or a name with its address. */
 export function addressesIn(cell: string): string[] {
