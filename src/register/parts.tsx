@@ -12,7 +12,7 @@ export { NeedTags, PurchaseTag } from './need-data/tags.component.tsx';
 export { MonthlyViews, viewColumns } from './page-views/tables.component.tsx';
 export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
-export { personResults, personSuggestions } from './persons/results.component.tsx';
+export { personResults, personSuggestions, readsPersons } from './persons/results.component.tsx';
 export { headlineFigures, type LargeFigure, LargeFigures } from './profile/headline-figures.component.tsx';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { languageHint } from './search/language-hint.component.tsx';

@@ -201,7 +201,7 @@ function mailingPage(
         {obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}
         {!hasGaps && recipients}
         {!hasGaps && !closed && <TemplateLinks visit={visit} {...templates} hasNews={state.news !== null} />}
-        <NewsNotice lang={lang} state={state} />
+        {!closed && <NewsNotice lang={lang} state={state} />}
       </>
     ),
     // Nothing stands between the preview and the question about missing values.

@@ -45,7 +45,7 @@ async function personsTable(visit: Visit, persons: readonly FoundPerson[], capti
 const resultsShown = 5;
 const suggestionsShown = 3;
 
-function readsPersons({ ctx, viewer }: Visit): boolean {
+export function readsPersons({ ctx, viewer }: Visit): boolean {
   return !!ctx.territory && mayWithAny(viewer, registerPermissions, 'actor.edit', ctx.territory.id);
 }
 

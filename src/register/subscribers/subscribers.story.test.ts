@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { agendaWords } from '#events/agenda/messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
+import { mailingRefusals, templateWords } from '#people/outbox/mailing.messages.ts';
 import { mailStatusesOf } from '#people/public.ts';
+import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -157,4 +159,14 @@ onPeople('the form is closed after an upgrade until the team opens it, and witho
   const withoutMail = new Visitor(createApp({ ...world.parts, demo: false }));
   (await withoutMail.get('/')).lacks(frameWords.joinCommunity);
   assert.deepEqual(await refusals(withoutMail), { _form: 'NO_MAIL' });
+
+  await withoutMail.post(
+    (await issuePersonalLinks(world.ctx, 'territory-lead@exemple.invalid', '')).link ?? '',
+    {},
+  );
+  const news = await withoutMail.get(
+    '/territoire/personnes/selection/courriel?selection=tout&modele=actualites',
+  );
+  news.shows(mailingRefusals.NO_MAIL_SERVER);
+  news.lacks(templateWords.newsHint, templateWords.noNews);
 });

@@ -18,6 +18,7 @@ export const searchPageWords = {
     fr: (kinds: string) => `La recherche porte sur : ${kinds}.`,
     en: (kinds: string) => `Searches: ${kinds}.`,
   },
+  people: { fr: 'personnes', en: 'people' },
   submit: { fr: 'Chercher', en: 'Search' },
   cut: {
     fr: (length: number) => `Seuls les ${length} premiers caractères sont pris en compte.`,

@@ -11,7 +11,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { networkResults } from '#network/parts.tsx';
-import { languageHint, Marked, PartialMatches, personResults } from '#register/parts.tsx';
+import { languageHint, Marked, PartialMatches, personResults, readsPersons } from '#register/parts.tsx';
 import { hasMatch } from '#register/public.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { isRoot, siteState } from '../core/site.queries.ts';
@@ -80,10 +80,12 @@ const kindAreas: Readonly<Record<ResultKind, readonly Area[]>> = {
   aides: ['funding'],
 };
 
-function searchedKinds({ ctx, lang }: Visit): string {
+function searchedKinds(visit: Visit): string {
+  const { ctx, lang } = visit;
   return resultKinds
     .filter((kind) => kindAreas[kind].length === 0 || kindAreas[kind].some((area) => hasArea(ctx, area)))
     .map((kind) => kindNames[kind][lang].toLowerCase())
+    .concat(readsPersons(visit) ? searchPageWords.people[lang] : [])
     .join(', ');
 }
 

@@ -10,6 +10,7 @@ import { addForeignFiles, addHiddenFacts, marker } from '../../../test/harness/h
 import { committeeVotes, constituteCommittee } from '../../../test/harness/investment-committee.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
+import { searchPageWords } from './messages.ts';
 
 async function search(who: Visitor, query: string, more = '') {
   const page = await who.get(`/recherche?q=${encodeURIComponent(query)}${more}`);
@@ -129,3 +130,10 @@ story(
       assert.deepEqual(await preview(path), await preview('/'), path);
   },
 );
+
+story('the stated scope has people only for those who can find them', async (world) => {
+  const namesPeople = async (who: Visitor) =>
+    (await search(who, '')).page.root.querySelector('#words-hint')?.text.includes(searchPageWords.people.fr);
+  assert.equal(await namesPeople(world.visitor()), false);
+  assert.equal(await namesPeople(await world.enter('mandate/territory-lead')), true);
+});
