@@ -1,13 +1,14 @@
 // A record's declared fields in a form.
 
 import type { Lang } from '../base/i18n.ts';
+import { typedAmount } from '../base/money.ts';
 import { refuse } from '../base/result.ts';
 import type { Choice } from '../forms/fields.tsx';
 import type { FormValues } from '../forms/form-spec.ts';
 import type { Question } from '../forms/questions.tsx';
 import type { Form } from '../http/form.ts';
 import { faultOf } from './faults.ts';
-import { isChoice } from './field.ts';
+import { type CellValue, type Field, isChoice } from './field.ts';
 import { fieldQuestion, formName, formValue, readAnswer } from './form.ts';
 import { FormField } from './form-field.ts';
 import { type Changes, cellOf, type Fields, readChanges, type ValuesOf } from './record.ts';
@@ -18,6 +19,11 @@ type Adjustments<F> = {
     readonly choices?: readonly Choice[];
   };
 };
+
+function shownValue(field: Field, value: CellValue, lang: Lang): string {
+  const isAmount = field.type === 'amount' && typeof value === 'string';
+  return isAmount ? typedAmount(BigInt(value), lang) : formValue(field, value, lang);
+}
 
 /**
  * Gives `Changes`, as a cell, an import and the API do: the action applies them to the record under its lock, and reports their faults.
@@ -33,7 +39,7 @@ export function recordField<F extends Fields>(
     read: (_, { form, lang }) => formChanges(fields, form, lang),
     texts: (_, record, lang): FormValues =>
       Object.fromEntries(
-        asked.map((field) => [formName(field), formValue(field, cellOf(field, record), lang)]),
+        asked.map((field) => [formName(field), shownValue(field, cellOf(field, record), lang)]),
       ),
     faultField: () => null,
     names: new Map(Object.values(fields).map((field) => [field.key, formName(field)])),

@@ -156,10 +156,11 @@ export function askMissingColumns(
       one.field === null || Boolean(fieldOf(target, one)?.creates);
     // A column of first names may be all that a list has for a name.
     const taken = columns.filter((one) => !isFree(one) && !target.required?.flat().includes(one.field ?? ''));
+    const labels = names.flatMap((name) => fieldOf(target, { field: name })?.label ?? []);
     const answer = ask({
       name: `column-of-${field.name}`,
       label: questionWords.missingColumn(field.label),
-      hint: questionWords.missingColumnHint,
+      hint: labels.length > 1 ? questionWords.missingColumnsHint(labels) : questionWords.missingColumnHint,
       options: [...columns.filter(isFree), ...(field.holds === 'name' ? taken : [])]
         .filter((one) => mayHold(field, one.heading, rows?.filled(one.index) ?? []))
         .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),

@@ -136,6 +136,10 @@ export const questionWords = {
     fr: 'Cette information est obligatoire. Si le fichier ne la contient pas, ajoutez-lui une colonne.',
     en: 'This information is required. If the file does not have it, add a column to it.',
   },
+  missingColumnsHint: (fields: readonly Said[]): Said => ({
+    fr: `Si le fichier ne contient pas cette information, ajoutez-lui l’une de ces colonnes, puis envoyez-le de nouveau : ${fields.map((one) => one.fr).join(', ')}.`,
+    en: `If the file does not have this information, add one of these columns and upload it again: ${fields.map((one) => one.en).join(', ')}.`,
+  }),
   dateOrder: (example: string): Wording => ({
     label: {
       fr: `Comment lire les dates, par exemple ${example.slice(0, 30)} ?`,

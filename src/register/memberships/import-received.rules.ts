@@ -52,8 +52,8 @@ export class ReceivedTotals {
     this.#lang = lang;
   }
 
-  /** Adds a membership, as the file gives it and as it will be recorded. Answers the remarks for its row. */
-  add(entry: RowTerms & { readonly line: number }, recorded: Balance): string[] {
+  /** Adds a membership, as the file gives it and as it will be recorded, or only the file's own payments. Answers the remarks for its row. */
+  add(entry: RowTerms & { readonly line: number }, recorded: Pick<Balance, 'receivedCents'>): string[] {
     const counted = recorded.receivedCents ?? 0n;
     const received = entry.receivedCents ?? counted;
     this.#received += received;

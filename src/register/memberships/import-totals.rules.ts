@@ -1,4 +1,8 @@
-import type { Cents } from '#kit/base/money.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { type Cents, formatAmount } from '#kit/base/money.ts';
+import type { ImportPlan } from '#kit/imports/spec.ts';
+import { memberWords } from './messages.ts';
+import { countedPayments, totalOf } from './payments/balance.rules.ts';
 import { type Membership, yearTotals } from './rules.ts';
 
 /** What each year's paid dues gain when these rows are added, or replace those with their ids. The latest year comes first. */
@@ -14,4 +18,21 @@ export function duesGains(
     .sort((a, b) => b - a)
     .map((year) => ({ year, cents: paid(written, year) - paid(replaced, year) }))
     .filter(({ cents }) => cents !== 0n);
+}
+
+/** How many payments an import records and for how much, and how many of the file's are recorded already. */
+export function paymentsNote(
+  { items, repeated = [] }: Pick<ImportPlan<Membership>, 'items' | 'repeated'>,
+  lang: Lang,
+): string {
+  const w = inLang(memberWords, lang);
+  const added = items.flatMap(countedPayments).filter(({ id, cents }) => id === null && cents !== 0n);
+  const unknown = added.filter(({ cents }) => cents === null).length;
+  const amounts = [
+    (unknown === 0 || unknown < added.length) && formatAmount(totalOf(added), lang),
+    unknown > 0 && w.withoutAmount(unknown),
+  ];
+  const known = repeated.flatMap(countedPayments).length;
+  const recorded = w.importPayments(added.length, amounts.filter(Boolean).join(', '));
+  return known > 0 ? `${recorded} ${w.importKnown(known)}` : recorded;
 }

@@ -196,6 +196,7 @@ export const questions = {
     fr: 'C’est toute la cotisation : elle prend ce montant et elle est payée',
     en: 'It is the whole of the dues: they take this amount and are paid',
   },
+  each: { fr: 'Cela dépend : répondre pour chaque adhésion', en: 'It depends: answer for each membership' },
   isTotal: {
     fr: 'Ce montant payé comprend-il les paiements déjà enregistrés ?',
     en: 'Does this amount paid include the payments already recorded?',

@@ -1,6 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -10,13 +9,13 @@ import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
 import { importMemberships, storeMemberships } from './actions.ts';
 import { type ImportedMembership, newPrefix, planImport } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
-import { duesGains } from './import-totals.rules.ts';
+import { duesGains, paymentsNote } from './import-totals.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { storeRepeats } from './payments/repeats.actions.ts';
 import { readImportHistory, readMemberships } from './queries.ts';
-import { membersPath, yearTotals } from './rules.ts';
+import { membersPath } from './rules.ts';
 
 interface Years {
   readonly suggested: number;
@@ -65,19 +64,7 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
       label: memberWords.importGain[file.lang](year),
       cents,
     }));
-    return { ...plan, totals };
-  },
-  preview: ({ lang }, items) => {
-    const { duesPaidCents, unpaid } = yearTotals(
-      items.map((row) => ({ ...row, year: 0 })),
-      0,
-    );
-    const total = memberWords.importTotal[lang](
-      items.length - unpaid,
-      formatAmount(duesPaidCents, lang),
-      unpaid,
-    );
-    return items.length === 0 ? null : <p>{total}</p>;
+    return { ...plan, totals, notes: [paymentsNote(plan, file.lang), ...(plan.notes ?? [])] };
   },
   write: ({ ctx }, write) => importMemberships(ctx, write),
   apply: async (tx, { ctx }, { id }, items, repeated) => {

@@ -16,7 +16,7 @@ import { type RowTerms, termsReader } from './import-terms.rules.ts';
 import { questions, remarks, termsText } from './import-words.rules.ts';
 import { type RowYear, yearReader } from './import-years.rules.ts';
 import { joinedPayments, type Payment, paymentNews } from './payment.rules.ts';
-import { countedPayments, withStanding } from './payments/balance.rules.ts';
+import { countedPayments, totalOf, withStanding } from './payments/balance.rules.ts';
 import { markedUnpaid, withCorrected, withDetails, withDues } from './payments/changes.rules.ts';
 import {
   type Asker,
@@ -377,15 +377,23 @@ function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembe
   const [after, imported] = updated(group, entry, plan);
   const row = { ...after, imported };
   const isReceived = entry.paid === true || entry.isPartPaid;
-  plan.repeated.push({ ...row, payments: repeatedPayments(row, paymentsOf([entry]), isReceived) });
+  const given = paymentsOf([entry]);
+  plan.repeated.push({ ...row, payments: repeatedPayments(row, given, isReceived) });
   const isChanged = row.payments !== held.payments || termNames.some((name) => row[name] !== held[name]);
   const last = plan.imported.get(held.id);
+  const isPaidByFile = row.paid && countedPayments(row).at(-1)?.imported;
   const isKept = termNames.some(
     (name) =>
-      last && imported[name] === last[name] && imported[name] !== row[name] && imported[name] !== null,
+      !(name === 'paid' && isPaidByFile) &&
+      last &&
+      imported[name] === last[name] &&
+      imported[name] !== row[name] &&
+      imported[name] !== null,
   );
   const kept = isKept ? [personWords.editedSince[plan.lang]] : [];
-  const detail = [describe(row, plan.lang), ...plan.totals.add(entry, row), ...kept].join('. ');
+  // Instalments are only a part of what the membership received.
+  const counted = areKnown(row, given) && totalOf(given) === entry.receivedCents ? entry : row;
+  const detail = [describe(row, plan.lang), ...plan.totals.add(entry, counted), ...kept].join('. ');
   plan.note(group, [entry], isChanged ? 'updated' : 'unchanged', detail);
   return isChanged ? row : null;
 }
@@ -472,6 +480,19 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
 /** More memberships than this under one question, and it is asked once for all. */
 const separateMax = 10;
 
+/** What a file's amounts mean is usually the same in every row. */
+const sharedQuestions = ['instalment', 'total-or-instalment'];
+
+/** One question for the memberships that have the same options, and the same answer for a program. */
+function forAll(question: ImportQuestion): ImportQuestion {
+  const { name, options, released = '' } = question;
+  return {
+    ...question,
+    name: questionName(name, released, ...options.map((one) => one.value)),
+    options: [...options, { value: 'each', label: questions.each }],
+  };
+}
+
 export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<ImportedMembership> {
   const { lang, ask } = file;
   const rows: PreviewRow[] = [];
@@ -484,9 +505,12 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
     totals: new ReceivedTotals(lang),
     repeated: [],
     askAbout: ({ row }, question, facts) => {
+      const who = `${nameOf(row)}, ${row.year}`;
+      const isShared = groups.length > 1 && sharedQuestions.includes(question.name);
+      const shared = isShared ? ask(forAll(question), `${who} (${facts})`) : 'each';
+      if (shared !== 'each') return shared;
       const count = (counts.get(question.name) ?? 0) + 1;
       counts.set(question.name, count);
-      const who = `${nameOf(row)}, ${row.year}`;
       const name = count > separateMax ? question.name : questionName(question.name, who, row.email ?? '');
       return ask({ ...question, name }, `${who} (${facts})`);
     },

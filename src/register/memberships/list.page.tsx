@@ -1,8 +1,10 @@
+import { meaningColours } from '#kit/base/colours.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { ChoiceTag, defaultCell } from '#kit/lists/cells.tsx';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import { inviteAction, isInvitation, type List, type ListColumn, type Recipient } from '#kit/lists/list.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
@@ -59,6 +61,7 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
     memberFields,
     lang,
   );
+  const paidCell = defaultCell(paid, lang);
   const categories = [...new Set(rows.flatMap((row) => row.category ?? []))].sort();
   return [
     {
@@ -79,7 +82,11 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
       value: (row) => row.category,
     },
     duesCents,
-    paid,
+    {
+      ...paid,
+      cell: (row: Membership) =>
+        row.partPaidCents ? <ChoiceTag label={w.partPaid} colour={meaningColours.waiting} /> : paidCell(row),
+    },
     { ...payment.paidOn, exportOnly: rows.every((row) => row.paidOn === null) },
     { ...payment.paymentMethod, exportOnly: true },
     { ...payment.paymentReference, exportOnly: true },

@@ -6,6 +6,12 @@ export const mergedDuesWords = {
     en: (year: number, name: string, price: string) =>
       `Both organisations are members for ${year}. After the merge, the unsettled membership of “${name}”${price} will no longer be counted or owed. Any payments made on it will count towards the other one.`,
   },
+  bothPaid: {
+    fr: (year: number, payers: string) =>
+      `Les deux organisations ont payé pour ${year} : ${payers}. Après la fusion, leurs paiements s’additionneront.`,
+    en: (year: number, payers: string) =>
+      `Both organisations have paid for ${year}: ${payers}. After the merge, their payments will add up.`,
+  },
   dropped: {
     fr: (year: number, price: string) =>
       `Une adhésion ${year} non soldée${price} fait doublon : elle n’est plus comptée ni réclamée. Ses éventuels paiements comptent pour l’autre adhésion. Annuler la fusion la rétablit.`,

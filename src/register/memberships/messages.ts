@@ -34,11 +34,13 @@ export const memberWords = {
     fr: (year: number) => `Cotisations payées, ${year}`,
     en: (year: number) => `Dues paid, ${year}`,
   },
-  importTotal: {
-    fr: (paid: number, amount: string, unpaid: number) =>
-      `Cotisations payées : ${paid} (montant : ${amount}). Non payées : ${unpaid}.`,
-    en: (paid: number, amount: string, unpaid: number) =>
-      `Dues paid: ${paid} (amount: ${amount}). Not paid: ${unpaid}.`,
+  importPayments: {
+    fr: (count: number, amount: string) => `Paiements à enregistrer : ${count} (${amount}).`,
+    en: (count: number, amount: string) => `Payments to record: ${count} (${amount}).`,
+  },
+  importKnown: {
+    fr: (count: number) => `Paiements déjà enregistrés, qui ne sont pas ajoutés : ${count}.`,
+    en: (count: number) => `Payments already recorded, which are not added: ${count}.`,
   },
   ifUnstated: {
     fr: 'Valeur utilisée si le fichier n’en indique pas.',
@@ -106,10 +108,15 @@ export const memberWords = {
     fr: (count: number) => counted(count, 'fr', 'nouveau', 'nouveaux'),
     en: (count: number) => `${count} new`,
   },
-  paidAndUnpaid: {
-    fr: (paid: number, unpaid: number) => `${paid} à jour de cotisation, ${unpaid} sans paiement`,
-    en: (paid: number, unpaid: number) => `${paid} paid up, ${unpaid} unpaid`,
+  paidUp: {
+    fr: (count: number) => `${count} à jour de cotisation`,
+    en: (count: number) => `${count} paid up`,
   },
+  paidInPart: {
+    fr: (count: number) => `${count} avec un paiement partiel`,
+    en: (count: number) => `${count} partly paid`,
+  },
+  paidNothing: { fr: (count: number) => `${count} sans paiement`, en: (count: number) => `${count} unpaid` },
   duesPaid: {
     fr: (amount: string) => `cotisations payées : ${amount}`,
     en: (amount: string) => `dues paid: ${amount}`,

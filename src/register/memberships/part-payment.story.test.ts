@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { formatAmount } from '#kit/base/money.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs, faultyFields } from '../../../test/harness/api-client.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
@@ -8,6 +9,7 @@ import { storedMail, storedRow } from '../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
+import { mergedDuesWords } from './merges.messages.ts';
 import { memberWords } from './messages.ts';
 import { membershipYear, readMemberships } from './queries.ts';
 import { duplicatesIfMerged, membersPath } from './rules.ts';
@@ -32,6 +34,13 @@ onPeople(
       (await team.get(membersPath)).root.querySelector('.list tbody tr')?.text ?? '',
       /600.*250.*350/s,
     );
+    const listed = await team.get(`${membersPath}?fiche=${id}`);
+    listed.shows(memberWords.paidInPart.fr(1), memberWords.paidNothing.fr(0));
+    assert.ok(listed.root.querySelector('.list tbody tr')?.text.includes(memberWords.partPaid.fr));
+    assert.deepEqual(JSON.parse(listed.root.querySelector('#grid-data')?.text ?? '').rows[0].shownAs, {
+      dues_paid_2026: { [memberWords.unpaid.fr]: memberWords.partPaid.fr },
+    });
+    assert.equal((await team.get(form)).form(memberWords.save).fields['dues'], '600');
     await api.done('PATCH', path, { name: 'Karim Belval' });
     assert.match((await team.get(`/territoire/personnes/${id}`)).text, /250.*350/s);
     const [row] = await exported(team, await team.get(`${membersPath}?paiement=non`));
@@ -88,3 +97,29 @@ onPeople('a merge keeps the membership that is paid in part', async (world) => {
     { organisation: 'Arvelle' },
   ]);
 });
+
+onPeople(
+  'a merge says that both paid, and the panel of an unlisted member shows its balance',
+  async (world) => {
+    const api = await apiAs(world, 'territory-lead');
+    const team = await world.enter('mandate/territory-lead');
+    const terms = { year: 2026, duesCents: 60_000, notify: false };
+    for (const name of ['Arvelle', 'Corvane']) {
+      const { id: actorId } = await api.done('POST', '/actors', { name, kind: 'startup' });
+      await api.done('POST', '/memberships', { ...terms, actorId, paid: true });
+    }
+    const amount = formatAmount(60_000n, 'fr');
+    (await team.get('/acteurs/doublons/arvelle/corvane')).shows(
+      mergedDuesWords.bothPaid.fr(2026, `Arvelle (${amount}), Corvane (${amount})`),
+    );
+    const { id } = await api.done('POST', '/memberships', {
+      ...terms,
+      organisation: 'Hexalp',
+      partPaidCents: 25_000,
+    });
+    assert.match(
+      (await team.get(`${membersPath}?fiche=${id}`)).text,
+      /Cotisation 2026 · 600.* · déjà reçu.*250.*350/,
+    );
+  },
+);

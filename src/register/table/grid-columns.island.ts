@@ -92,14 +92,14 @@ function padlock(label: string): HTMLElement {
   return element('span', { className: 'padlock', role: 'img', ariaLabel: label, title: label });
 }
 
-function shownText(text: string, column: GridColumn): (Node | string)[] {
+function shownText(text: string, column: GridColumn, shownAs?: string): (Node | string)[] {
   if (column.isNumber) return [groupedText(text, column, document.documentElement.lang)];
   if (!column.choices) return [text.replace(/^https?:\/\/(www\.)?/, '')];
   const choices = labelsOf(column, text).map(
     (label) => column.choices?.find((one) => one.label === label) ?? { label, colour: null },
   );
   return choices.flatMap((choice, rank) => {
-    if (rank === 0) return choiceTag(choice);
+    if (rank === 0) return choiceTag({ ...choice, label: shownAs ?? choice.label });
     return [choice.colour && choices[rank - 1]?.colour ? hiddenText(' ; ') : ' ; ', choiceTag(choice)];
   });
 }
@@ -115,10 +115,11 @@ function cellLink(href: string, label: string, kind: string): HTMLElement {
 function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }: CellContext): HTMLElement {
   const { id, link } = column;
   const [text, entry] = [textAt(row, id), row.entries.get(id)];
+  const shownAs = row.saved?.shownAs?.[id]?.[text];
   const content = element(
     'span',
-    { className: 'grid-cell', title: entry?.fault ?? text },
-    element('bdi', {}, ...(entry?.fault ? [text] : shownText(text, column))),
+    { className: 'grid-cell', title: entry?.fault ?? shownAs ?? text },
+    element('bdi', {}, ...(entry?.fault ? [text] : shownText(text, column, shownAs))),
   );
   if (entry?.fault) content.append(hiddenText(` ${entry.fault}`));
   if (id === 'name' && row.saved?.cells['visibility'] === words.teamOnly)

@@ -46,6 +46,7 @@ export interface GridSource<Row extends StoredActor> {
   readonly fields: ReadonlyMap<string, Field>;
   /** The row as `saveCells` finds it. */
   edited(row: Row): StoredActor;
+  shownAs?(row: Row): GridRow['shownAs'];
   find(key: string): Promise<Row | undefined>;
 }
 
@@ -154,7 +155,12 @@ function sourceRow<Row extends StoredActor>(
   fields: readonly Field[],
   row: Row,
 ): GridRow {
-  const own = { ...rowWith(visit, source.edited(row), fields), key: source.list.key(row) };
+  const shownAs = source.shownAs?.(row);
+  const own = {
+    ...rowWith(visit, source.edited(row), fields),
+    key: source.list.key(row),
+    ...(shownAs && { shownAs }),
+  };
   // Earlier releases gave the main year's turnover under the key `turnover`.
   const main = source.list.datedIds?.['turnover'] ?? '';
   const turnover = own.cells[main];

@@ -51,6 +51,8 @@ export interface GridRow {
   readonly cells: Readonly<Record<string, string>>;
   /** Those of `cells` that hold a confidential figure. */
   readonly confidential?: readonly string[];
+  /** By column, the words shown in place of a choice. The cell keeps its text for editing and copying. */
+  readonly shownAs?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Says that it has closed or was archived. */
   readonly closure?: string;
   /** The only columns that can be edited, for a member outside the directory. */

@@ -1,7 +1,7 @@
 // A year's members as a view of the table: one row for each membership, with its organisation's columns.
 
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { foldedText } from '#kit/base/text.ts';
 import type { ValuesOf } from '#kit/fields/record.ts';
@@ -20,7 +20,12 @@ import { ClosedTag } from '../core/closed-tag.component.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
+import {
+  membershipColumns,
+  membershipKeys,
+  membershipRow,
+  reminderColumn,
+} from '../memberships/cells.rules.ts';
 import { balanceFields, memberFields } from '../memberships/fields.rules.ts';
 import {
   askedRows,
@@ -34,6 +39,7 @@ import {
   yearPath,
 } from '../memberships/list.page.tsx';
 import { memberWords } from '../memberships/messages.ts';
+import { balanceText, priceText } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import {
   amountDue,
@@ -43,6 +49,7 @@ import {
   yearTotals,
 } from '../memberships/rules.ts';
 import { actingOf } from './change.actions.ts';
+import type { GridRow } from './grid.rules.ts';
 import { closureOf, type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
 import { choiceFilters, removedFilters } from './list.page.tsx';
 import { readActors, readTableFields, readTableYears } from './rows.queries.ts';
@@ -150,6 +157,16 @@ function shownBalance({ lang }: Visit): ListColumn<MemberRow>[] {
   ];
 }
 
+/** The payment's cell holds yes or no, and a part payment is a no. */
+function paymentShownAs({ year, partPaidCents }: Membership, lang: Lang): GridRow['shownAs'] {
+  const w = inLang(memberWords, lang);
+  return partPaidCents ? { [membershipKeys(year).paid]: { [w.unpaid]: w.partPaid } } : undefined;
+}
+
+function readOnly(key: 'email' | 'organisation' | 'name' | 'year', id: string, type: Field['type']): Field {
+  return { ...tableField(id, memberWords[key], type), editable: false };
+}
+
 export async function memberTable(visit: Visit): Promise<MemberTable> {
   const { ctx, lang } = visit;
   actingOf(visit);
@@ -194,14 +211,6 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     ...(await removedFilters(visit)),
   };
   const [, category, dues, paid] = membershipColumns(year);
-  const readOnly = (
-    key: 'email' | 'organisation' | 'name' | 'year',
-    id: string,
-    type: Field['type'],
-  ): Field => ({
-    ...tableField(id, memberWords[key], type),
-    editable: false,
-  });
   const own = {
     adherent: tableFields
       .filter(({ key }) => key === 'name')
@@ -227,12 +236,19 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
       rank,
       values: { ...values, exercice: String(own), organisation, nom: name },
     }),
+    shownAs: (row) => paymentShownAs(row, lang),
     find: async (key) => rows.find((row) => row.id === key),
   };
 }
 
 export async function memberList(visit: Visit): Promise<List<MemberRow>> {
   return (await memberTable(visit)).list;
+}
+
+function duesText(row: Membership, lang: Lang): string {
+  const w = inLang(memberWords, lang);
+  const standing = row.partPaidCents ? [w.partPaid, balanceText(row, lang)] : [row.paid ? w.paid : w.unpaid];
+  return [priceText(row, lang), ...standing].filter(Boolean).join(' · ');
 }
 
 /** The organisation's panel, or else the little that is known of the member. */
@@ -248,6 +264,7 @@ async function memberPanel(
     <>
       {!panel && row.organisation && <p class="muted">{w.unlisted}</p>}
       {!panel && <p>{[row.organisation && row.name, row.email].filter(Boolean).join(', ')}</p>}
+      <p>{`${w.dues} ${row.year} · ${duesText(row, visit.lang)}`}</p>
       <p>
         <a href={visit.href(`${membersPath}/${row.id}`)} data-turbo-frame="_top">
           {w.edit}
@@ -265,12 +282,15 @@ function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] 
   const year = listedYear(visit, all);
   const { count, unpaid, joined, duesPaidCents, paidWithoutAmount, notRenewed } = yearTotals(all, year);
   const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
-  const rows = withoutDuplicates(all).filter((row) => row.year === year).length;
+  const rows = withoutDuplicates(all).filter((row) => row.year === year);
+  const inPart = rows.filter((row) => row.partPaidCents).length;
   const totals = [
     w.members(count),
     // Merged organisations may both have paid.
-    rows > count && w.count(rows),
-    w.paidAndUnpaid(count - unpaid, unpaid),
+    rows.length > count && w.count(rows.length),
+    w.paidUp(count - unpaid),
+    inPart > 0 && w.paidInPart(inPart),
+    w.paidNothing(unpaid - inPart),
     joined !== null && w.joined(joined),
     w.duesPaid(formatAmount(duesPaidCents, lang)),
     paidWithoutAmount > 0 && w.withoutAmount(paidWithoutAmount),

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { formatAmount } from '#kit/base/money.ts';
+import { personWords } from '#kit/imports/messages.ts';
 import { questionName } from '#kit/imports/questions.ts';
 import { tryFile } from '../../../../test/harness/import-file.ts';
 import { planImport } from '../import.rules.ts';
 import { membersTarget } from '../import-target.rules.ts';
+import { paymentsNote } from '../import-totals.rules.ts';
+import { memberWords } from '../messages.ts';
 import { countedPayments, withStanding } from './balance.rules.ts';
 import { withCorrected, withDues, withPayment } from './changes.rules.ts';
 
@@ -94,4 +98,67 @@ test('a payment with a reference keeps its amount when the dues change, and a pl
 test('dues that instalments settled stay paid when their amount is emptied', () => {
   const { paid, receivedCents } = withDues(dues(100, 200), null);
   assert.deepEqual([paid, receivedCents], [true, 30_000n]);
+});
+
+/** Kerlum and Orvalys owe 300 € each, as an earlier file said. */
+async function ofTwo(
+  rows: string,
+  answers = {},
+  all = [dues(), { ...dues(), id: 'b', holder: 'i', organisation: 'Orvalys' }],
+) {
+  const imported = new Map(all.map(({ id }) => [id, { category: null, duesCents: 30_000n, paid: false }]));
+  const findActor = () => ({ actor: null, candidates: [] });
+  const recorded = { all, imported, deleted: [], findActor, year: { suggested: 2026, choices: ['2026'] } };
+  let note = '';
+  const file = `Société;Montant payé;Référence\n${rows}`;
+  const tried = await tryFile(
+    membersTarget,
+    file,
+    (read) => {
+      const plan = planImport(recorded, read);
+      note = paymentsNote(plan, 'fr');
+      return plan;
+    },
+    answers,
+  );
+  return { ...tried, note };
+}
+
+test('one answer serves all the instalments of a file, unless the team answers for each', async () => {
+  const rows = 'Kerlum;100;A\nOrvalys;120;B';
+  assert.deepEqual((await ofTwo(rows)).open, ['instalment']);
+  const each = (who: string) => questionName('instalment', `${who}, 2026`, '');
+  const { items } = await ofTwo(rows, {
+    instalment: 'each',
+    [each('Kerlum')]: 'add',
+    [each('Orvalys')]: 'update',
+  });
+  assert.deepEqual(
+    items.map((row) => row.duesCents),
+    [30_000n, 12_000n],
+  );
+});
+
+test('the preview counts new and known payments, and reports no difference or edit for instalments', async () => {
+  const first = await ofTwo('Kerlum;100;A\nOrvalys;120;B', { instalment: 'add' });
+  const stored = first.items.map((row) => ({
+    ...row,
+    payments: row.payments.map((one) => ({ ...one, id: row.id })),
+  }));
+  const { note, notes, rows } = await ofTwo('Kerlum;100;A\nKerlum;200;C\nOrvalys;180;D', {}, stored);
+  assert.equal(
+    note,
+    `${memberWords.importPayments.fr(2, formatAmount(38_000n, 'fr'))} ${memberWords.importKnown.fr(1)}`,
+  );
+  assert.deepEqual(notes, []);
+  assert.ok(rows.every(({ detail }) => !detail.includes(personWords.editedSince.fr)));
+});
+
+test('a file that names nobody is told which columns would do', async () => {
+  const file = 'Date;Référence;Montant\n03/01/2026;COT-13;150,00';
+  const { review } = await tryFile(membersTarget, file, () => ({ items: [], rows: [] }));
+  assert.match(
+    review.questions.asked.find(({ name }) => name === 'column-of-name')?.hint?.fr ?? '',
+    /Organisation.*SIREN/,
+  );
 });
