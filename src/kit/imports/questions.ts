@@ -33,6 +33,8 @@ export interface ImportQuestion {
   readonly withoutChanges?: string | undefined;
   /** For a suggestion that changed with `checksRowsField`: the answer of a form without that field. */
   readonly withoutChecks?: string | undefined;
+  /** For a question that came with `checksUnitsField`: the answer of a form without that field. */
+  readonly withoutUnitChecks?: string | undefined;
   /** The answer of a sent form that did not show this question. */
   readonly ifNotShown?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
@@ -133,6 +135,7 @@ export class Questions {
       this.#form?.text(asksChangesField) === '' ? question.withoutChanges : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
       this.#form?.text(checksRowsField) === '' ? question.withoutChecks : undefined,
+      this.#form?.text(checksUnitsField) === '' ? question.withoutUnitChecks : undefined,
       this.#form?.text(shownField).split(' ').includes(name) === false ? question.ifNotShown : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))

@@ -10,11 +10,13 @@ import {
   personFillers,
   reviewPersonColumns,
 } from '#kit/imports/person-columns.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
-import { headingField, type ImportTarget } from '#kit/imports/target.ts';
+import { type ColumnChoice, headingField, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { memberFieldExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
+import { questions } from './import-words.rules.ts';
 import {
   isMethod,
   itemOf,
@@ -184,6 +186,31 @@ function withContact(
     .with(contact, 'name');
 }
 
+/** A date, a reference and one amount may be a list of payments. Only their dates tell equal instalments apart. */
+function askPayments(columns: readonly ColumnChoice[], ask: Ask): readonly ColumnChoice[] {
+  const having = (...fields: string[]): ColumnChoice[] =>
+    columns.filter((one) => fields.includes(one.field ?? ''));
+  const day = having('startsOn').find(({ heading }) => headingWords(heading) === 'date');
+  const [sum, ...others] = having('dues', 'amountPaid');
+  const isStated = others.length + having('status', 'paid', 'paidOn').length > 0;
+  if (!day || !sum || isStated || having('reference').length === 0) return columns;
+  const answer = ask({
+    name: 'are-payments',
+    label: questions.arePayments,
+    options: [
+      { value: 'yes', label: questions.payments },
+      { value: 'no', label: questions.memberships },
+    ],
+    released: 'no',
+    withoutUnitChecks: 'no',
+    remembered: true,
+  });
+  if (answer !== 'yes') return columns;
+  return columns
+    .with(columns.indexOf(day), { ...day, field: 'paidOn' })
+    .with(columns.indexOf(sum), { ...sum, field: 'amountPaid' });
+}
+
 export const membersTarget: ImportTarget = {
   name: 'memberships',
   label: { fr: 'Des adhésions', en: 'Memberships' },
@@ -287,6 +314,7 @@ export const membersTarget: ImportTarget = {
           headingWords(heading),
         ) &&
         !mostly('year', cells),
+  askFields: (columns, _rows, ask) => askPayments(columns, ask),
   review: (guessed, headings, rows) => {
     const fields = guessed.map((field, index) => {
       const [heading = '', cells] = [

@@ -196,6 +196,15 @@ export const questions = {
     fr: 'C’est toute la cotisation : elle prend ce montant et elle est payée',
     en: 'It is the whole of the dues: they take this amount and are paid',
   },
+  arePayments: {
+    fr: 'Que donnent la date et le montant de chaque ligne ?',
+    en: 'What are the date and the amount of each row?',
+  },
+  payments: {
+    fr: 'Un paiement reçu : sa date et son montant',
+    en: 'A payment received: its date and its amount',
+  },
+  memberships: { fr: 'Une adhésion : sa date et sa cotisation', en: 'A membership: its date and its dues' },
   each: { fr: 'Cela dépend : répondre pour chaque adhésion', en: 'It depends: answer for each membership' },
   isTotal: {
     fr: 'Ce montant payé comprend-il les paiements déjà enregistrés ?',

@@ -162,3 +162,12 @@ test('a file that names nobody is told which columns would do', async () => {
     /Organisation.*SIREN/,
   );
 });
+
+test('a date, a reference and an amount are asked about, so that equal instalments both count', async () => {
+  const file = (day: number) => `Date;Référence;Montant;Organisation\n${day}/01/2026;COT-13;150,00;Kerlum`;
+  assert.equal((await imported(dues(), file(13))).text, 'are-payments');
+  assert.equal((await imported(dues(), file(13), { asks: '' })).text, '150 of 150 paid');
+  const answers = { 'are-payments': 'yes', instalment: 'add' };
+  const { row } = await imported(dues(), file(13), answers);
+  assert.equal((await imported(row, file(14), answers)).text, '150+150 of 300 paid');
+});
