@@ -537,5 +537,11 @@ test('members are edited in place, people too, and the totals follow', async () 
   await saved(0, 'dues_paid', memberWords.paid.fr);
   await totals(240);
   assert.equal(await cell(page, 5, 'name').getAttribute('aria-readonly'), 'true');
+  await page.goto(new URL(`${new URL(page.url()).pathname}?q=Fictif`, page.url()).href);
+  await cell(page, 0, 'name').locator('.grid-link').dispatchEvent('click');
+  await page.locator('.list-panel').getByRole('link', { name: memberWords.edit.fr }).click();
+  await page.locator('main [name=partPaidCents]').fill('5');
+  await page.getByRole('button', { name: memberWords.save.fr, exact: true }).click();
+  await cell(page, 5, 'dues_paid').getByText(memberWords.partPaid.fr).waitFor();
   assert.deepEqual(errors, []);
 });

@@ -1,7 +1,7 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import type { ImportPlan } from '#kit/imports/spec.ts';
-import { memberWords } from './messages.ts';
+import { remarks } from './import-words.rules.ts';
 import { countedPayments, totalOf } from './payments/balance.rules.ts';
 import { type Membership, yearTotals } from './rules.ts';
 
@@ -25,14 +25,13 @@ export function paymentsNote(
   { items, repeated = [] }: Pick<ImportPlan<Membership>, 'items' | 'repeated'>,
   lang: Lang,
 ): string {
-  const w = inLang(memberWords, lang);
   const added = items.flatMap(countedPayments).filter(({ id, cents }) => id === null && cents !== 0n);
   const unknown = added.filter(({ cents }) => cents === null).length;
   const amounts = [
     (unknown === 0 || unknown < added.length) && formatAmount(totalOf(added), lang),
-    unknown > 0 && w.withoutAmount(unknown),
+    unknown > 0 && remarks.withoutAmount(unknown)[lang],
   ];
   const known = repeated.flatMap(countedPayments).length;
-  const recorded = w.importPayments(added.length, amounts.filter(Boolean).join(', '));
-  return known > 0 ? `${recorded} ${w.importKnown(known)}` : recorded;
+  const recorded = remarks.toRecord(added.length, amounts.filter(Boolean).join(', '))[lang];
+  return known > 0 ? `${recorded} ${remarks.known(known)[lang]}` : recorded;
 }

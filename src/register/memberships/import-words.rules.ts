@@ -30,6 +30,15 @@ export const remarks = {
     fr: `Reçu d’après le fichier : ${formatAmount(received, 'fr')} ; compté comme payé : ${formatAmount(counted, 'fr')}`,
     en: `Received according to the file: ${formatAmount(received, 'en')}; counted as paid: ${formatAmount(counted, 'en')}`,
   }),
+  toRecord: (count: number, amount: string): Said => ({
+    fr: `Paiements à enregistrer : ${count} (${amount}).`,
+    en: `Payments to record: ${count} (${amount}).`,
+  }),
+  withoutAmount: (count: number): Said => ({ fr: `${count} sans montant`, en: `${count} without an amount` }),
+  known: (count: number): Said => ({
+    fr: `Paiements déjà enregistrés, qui ne sont pas ajoutés : ${count}.`,
+    en: `Payments already recorded, which are not added: ${count}.`,
+  }),
   receivedRows: (lines: string): Said => ({
     fr: `Lignes où les montants diffèrent : ${lines}.`,
     en: `Rows where the amounts differ: ${lines}.`,

@@ -34,14 +34,6 @@ export const memberWords = {
     fr: (year: number) => `Cotisations payées, ${year}`,
     en: (year: number) => `Dues paid, ${year}`,
   },
-  importPayments: {
-    fr: (count: number, amount: string) => `Paiements à enregistrer : ${count} (${amount}).`,
-    en: (count: number, amount: string) => `Payments to record: ${count} (${amount}).`,
-  },
-  importKnown: {
-    fr: (count: number) => `Paiements déjà enregistrés, qui ne sont pas ajoutés : ${count}.`,
-    en: (count: number) => `Payments already recorded, which are not added: ${count}.`,
-  },
   ifUnstated: {
     fr: 'Valeur utilisée si le fichier n’en indique pas.',
     en: 'Used if not specified in the file.',

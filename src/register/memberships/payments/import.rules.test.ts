@@ -7,7 +7,7 @@ import { tryFile } from '../../../../test/harness/import-file.ts';
 import { planImport } from '../import.rules.ts';
 import { membersTarget } from '../import-target.rules.ts';
 import { paymentsNote } from '../import-totals.rules.ts';
-import { memberWords } from '../messages.ts';
+import { remarks } from '../import-words.rules.ts';
 import { countedPayments, withStanding } from './balance.rules.ts';
 import { withCorrected, withDues, withPayment } from './changes.rules.ts';
 
@@ -146,10 +146,7 @@ test('the preview counts new and known payments, and reports no difference or ed
     payments: row.payments.map((one) => ({ ...one, id: row.id })),
   }));
   const { note, notes, rows } = await ofTwo('Kerlum;100;A\nKerlum;200;C\nOrvalys;180;D', {}, stored);
-  assert.equal(
-    note,
-    `${memberWords.importPayments.fr(2, formatAmount(38_000n, 'fr'))} ${memberWords.importKnown.fr(1)}`,
-  );
+  assert.equal(note, `${remarks.toRecord(2, formatAmount(38_000n, 'fr')).fr} ${remarks.known(1).fr}`);
   assert.deepEqual(notes, []);
   assert.ok(rows.every(({ detail }) => !detail.includes(personWords.editedSince.fr)));
 });
