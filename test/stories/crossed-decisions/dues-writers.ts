@@ -239,6 +239,9 @@ const story = (name: string): string => `src/register/${name}.story.test.ts`;
 
 /** The writers that have no move, by the test file that covers them. */
 export const coveredElsewhere: Record<string, string[]> = {
+  'src/register/memberships/payments/repeats.story.test.ts': [
+    'register/memberships/payments/repeats.actions.ts',
+  ],
   [story('memberships/payments/payments')]: [
     `POST ${members}/:id/paiements/nouveau`,
     `POST ${members}/:id/paiements/:payment`,
