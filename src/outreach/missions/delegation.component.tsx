@@ -54,7 +54,7 @@ export function DelegationHero({ visit, mission, cards }: Delegation): VNode {
         <FunderLine visit={visit} mission={mission} />
         <p class="row no-print">
           {meeting && (
-            <a class="button" href={meeting} rel="nofollow">
+            <a class="button" data-kind={visit.site.menu && 'secondary'} href={meeting} rel="nofollow">
               {isComing(visit, mission) ? w.meet : w.meetAfter}
             </a>
           )}
