@@ -84,6 +84,8 @@ function isOneLetterApart(one: string, other: string): boolean {
   let start = 0;
   while (start < one.length && one[start] === other[start]) start += 1;
   const [a, b] = [one.slice(start), other.slice(start)];
+  // Two numbers that differ are no typing mistake.
+  if (/^\d+$/.test(one) && /^\d+$/.test(other)) return one === other;
   return (
     a.slice(1) === b.slice(1) || a.slice(1) === b || a === b.slice(1) || a === `${b[1]}${b[0]}${b.slice(2)}`
   );

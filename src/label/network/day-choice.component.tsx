@@ -18,9 +18,11 @@ export function DayChoice({ visit, path, asked }: { visit: Visit; path: string; 
   return (
     <>
       {asked === null && <Notice kind="warning" role="status" text={w.badDay} />}
-      <form method="get" action={visit.href(path)} class="row no-print">
-        <label for="au">{w.day}</label>
-        <input type="date" id="au" name="au" value={asked ?? civilDay(visit.ctx.now())} />
+      <form method="get" action={visit.href(path)} class="search-box no-print" data-kind="day">
+        <div class="field">
+          <label for="au">{w.day}</label>
+          <input type="date" id="au" name="au" value={asked ?? civilDay(visit.ctx.now())} />
+        </div>
         <button class="button" data-kind="secondary" type="submit">
           {w.show}
         </button>
