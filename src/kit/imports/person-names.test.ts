@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fullName, isFullerName, nameKey, namesIn } from './person-names.ts';
+import { fullName, isFullerName, isSamePerson, nameKey, namesIn } from './person-names.ts';
 
 test('a name is read with its first name first, once, and without a title', () => {
   for (const [first, name, expected] of [
@@ -37,4 +37,9 @@ test('a cell may name several people', () => {
   assert.deepEqual(namesIn('Lise et Malo Orvanne'), ['Lise Orvanne', 'Malo Orvanne']);
   assert.deepEqual(namesIn('Orvanne, Lise; Brécourt, Malo'), ['Lise Orvanne', 'Malo Brécourt']);
   assert.deepEqual(namesIn('Le Gall, Inès'), ['Le Gall, Inès']);
+});
+
+test('a wrong letter is a typing mistake, and another number is another person', () => {
+  assert.ok(isSamePerson('Signatare 11', 'Signataire 11'));
+  assert.ok(!isSamePerson('Signataire 11', 'Signataire 12'));
 });
