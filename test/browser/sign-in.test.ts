@@ -62,6 +62,7 @@ test('a passkey is added, signs in and confirms a request', async () => {
   await sees(page, 'déjà enregistrée');
   await assertAccessible(page);
 
+  await press(page, 'Menu');
   await page.locator('.account-menu summary').click();
   await press(page, 'Se déconnecter');
   await page.locator('.menu-button').click();
@@ -94,6 +95,7 @@ for (const scripts of [true, false])
     await follow(page, 'S’identifier avec ProConnect');
     await press(page, 'Dissocier');
     await sees(page, 'Associez votre identité');
+    await press(page, 'Menu');
     await page.locator('.account-menu summary').click();
     await press(page, 'Se déconnecter');
     await press(page, 'Sign out');
