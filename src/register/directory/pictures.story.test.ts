@@ -233,7 +233,8 @@ onPeople('the team gets the directory’s views in a menu, and visitors as tabs'
   const team = await world.enter('mandate/territory-lead');
   for (const path of ['/acteurs/tableau', '/acteurs', '/acteurs/carte']) {
     const count = async (who, selector) => (await who.get(path)).root.querySelectorAll(selector).length;
-    assert.equal(await count(team, '.shell-tabs, .view-tabs'), 1, path);
+    // The map is no page of the menu: it has a breadcrumb in place of the section's tabs.
+    assert.equal(await count(team, '.shell-tabs, .view-tabs'), path === '/acteurs/carte' ? 0 : 1, path);
     assert.equal(await count(team, '#view-menu a[href="/acteurs/paysage"]'), 1, path);
     assert.equal(await count(world.visitor(), '.view-tabs a[href="/acteurs/paysage"]'), 1, path);
   }
