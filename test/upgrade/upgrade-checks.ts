@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { loadExample } from '#app/example.ts';
 import { listCohorts } from '#champions/public.ts';
 import { verifyAll } from '#journal/public.ts';
+import { storySubject } from '#people/core/demo.rules.ts';
 import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { until } from '../crash/restart-under-traffic.ts';
 import { filesFolder } from '../harness/files-folder.ts';
@@ -152,7 +153,13 @@ async function assertStarts({ label, snapshot, dataFolder }: Upgrade): Promise<v
     assert.equal(ofYear.ok, hadYear, 'a stored example gets no fictitious year');
     const home = await fetch(app.url, { redirect: 'manual' });
     assert.equal(home.status, 200);
-    assert.doesNotMatch(await home.text(), /data-story/, 'a stored example gets no story');
+    const journal = snapshot.tables.find((table) => table.name === 'journal.entry');
+    const hadStory = JSON.stringify(journal ?? '').includes(storySubject);
+    assert.equal(
+      /data-story/.test(await home.text()),
+      hadStory,
+      'only an example stored with the story has it',
+    );
     // A label recorded by the release gets its credential.
     const bundle = `${app.url}/attestations/label_digital-grenoble-2014/2/lot.json`;
     if (snapshot.content === 'example') await until(async () => (await fetch(bundle)).ok);
@@ -166,7 +173,6 @@ async function assertStarts({ label, snapshot, dataFolder }: Upgrade): Promise<v
     const { stdout } = await promisify(execFile)(process.execPath, command, { env: cleanEnvironment() });
     const verdict = JSON.parse(stdout);
     assert.equal(verdict.intact, true, stdout);
-    const journal = snapshot.tables.find((table) => table.name === 'journal.entry');
     assert.ok(journal && verdict.rows >= journal.rows.length, stdout);
   } finally {
     await app.stop();
