@@ -23,9 +23,13 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
   const lists = own.flatMap(({ checks }) => checks.longLists);
   if (lists.length > 0)
     test(`POST ${route} does little work for each item of a long list`, () => {
-      for (const { place, status, statements, steps, stepsForHalf } of lists) {
+      for (const { place, status, statements, steps, stepsForHalf, statementsForHalf } of lists) {
         assert.notEqual(status, 500, place);
-        assert.ok(statements < listLength / 2, `${place}: ${statements} statements`);
+        // An action may take many statements on cold caches, as long as they do not follow the list.
+        assert.ok(
+          statements < listLength / 2 || statements - (statementsForHalf ?? 0) < listLength / 100,
+          `${place}: ${statements} statements, and ${statementsForHalf} for half the list`,
+        );
         assert.ok(
           steps <= fewSteps || steps < 3 * (stepsForHalf ?? 0),
           `${place}: ${steps} steps, and ${stepsForHalf} for half the list. Count it first, or use a Set or a Map`,

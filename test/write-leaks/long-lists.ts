@@ -10,8 +10,9 @@ export interface ListCheck extends Work {
   /** Where the list was. */
   readonly place: string;
   readonly status: number;
-  /** The steps for a list half as long. Measured only where `steps` is high. */
+  /** The work for a list half as long. Measured only where `steps` or `statements` is high. */
   readonly stepsForHalf: number | null;
+  readonly statementsForHalf: number | null;
 }
 
 /** Below this, no step can have searched the list once for each of its items. */
@@ -52,9 +53,15 @@ export async function checkLongLists(
   for (const { place, fields } of placesOf(form, markup)) {
     const first = await send(fields(listLength));
     // The first request may have built an index of the process, which the next two find ready.
-    const half = first.steps > fewSteps ? await send(fields(listLength / 2)) : null;
+    const isHigh = first.steps > fewSteps || first.statements >= listLength / 2;
+    const half = isHigh ? await send(fields(listLength / 2)) : null;
     const whole = half ? await send(fields(listLength)) : first;
-    checks.push({ place, ...whole, stepsForHalf: half?.steps ?? null });
+    checks.push({
+      place,
+      ...whole,
+      stepsForHalf: half?.steps ?? null,
+      statementsForHalf: half?.statements ?? null,
+    });
   }
   return checks;
 }

@@ -224,6 +224,8 @@ export async function playTwoEdits(
   sent: SentForm,
   shownOn: URL | null,
 ): Promise<TwoEdits | null> {
+  // Such a form adds a record each time, and may propose the values of the last one.
+  if (/\/nouve(au|lle)$/.test(sent.url.pathname)) return null;
   const app = newApp();
   const page = shownOn ?? (await pageNear(app, sent));
   if (!page) return null;
