@@ -68,7 +68,8 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
         return [];
       }));
     const place = { path: visit.path, scope: territory ?? council, isPublic };
-    return menuAt(pages, place) ?? undefined;
+    const usable = pages.filter((one) => visit.site.mail !== 'none' || one.kind !== 'tab' || !one.needsMail);
+    return menuAt(usable, place) ?? undefined;
   };
 }
 

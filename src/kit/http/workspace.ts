@@ -19,6 +19,8 @@ export interface TabTool extends Link {
   readonly covers: readonly string[];
   /** Listed in a menu after the section's tabs. */
   readonly isRare?: boolean;
+  /** Left out of the menu on a site that cannot send mail. */
+  readonly needsMail?: boolean;
 }
 
 export interface SettingTool extends Link {

@@ -146,7 +146,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       heads: [kept.name, other.name],
       lines,
       facts: [[mergeWords.why[lang], <DuplicateReasons key="why" visit={visit} reasons={pair.reasons} />]],
-      more: (
+      link: (
         <p>
           <a href={href(`${doublesPath}/${pair.a.slug}/${pair.b.slug}`)}>{inboxWords.compare[lang]}</a>
         </p>

@@ -66,6 +66,8 @@ export interface Detail {
   /** Who proposes, and from which source. */
   readonly facts?: readonly (readonly [string, ComponentChildren])[];
   readonly more?: ComponentChildren;
+  /** Above the comparison, where the buttons that stay in view cannot cover it. */
+  readonly link?: ComponentChildren;
 }
 
 export interface Choice {

@@ -50,6 +50,7 @@ function DetailView({ lang, detail }: { lang: Lang; detail: Detail }): VNode {
   return (
     <>
       {detail.warnings?.map((text) => text && <Notice key={text} kind="warning" text={text} />)}
+      {detail.link}
       <Comparison lang={lang} detail={detail} />
       {facts.length > 0 && (
         <dl class="facts">

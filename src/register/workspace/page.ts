@@ -79,7 +79,7 @@ const tools: readonly Tool[] = [
   rareTab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
   tab('people', personsPath, sections.people.label),
   tab('people', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
-  tab('mail', newsMailPath(personsPath), listWords.writeNews),
+  { ...tab('mail', newsMailPath(personsPath), listWords.writeNews), needsMail: true },
   tab('mail', ownMailPath, { fr: 'Mes courriels non partis', en: 'My unsent e-mails' }),
   tab('memberships', membersPath, sections.memberships.label),
   tab('surveys', '/territoire/enquetes', campaignWords.title),
