@@ -187,6 +187,14 @@ function createRouter(routes: readonly Route[]): Router {
         await next();
         frameHeaders(c.res.headers);
       });
+  for (const route of routes.filter((one) => one.preview))
+    for (const lang of languages)
+      app.get(addressIn(lang, route.path), async (c, next) => {
+        await next();
+        const sent = c.res.headers.get('content-security-policy') ?? '';
+        c.res.headers.set('content-security-policy', sent.replace(/(?<=frame-ancestors )'none'/, "'self'"));
+        c.res.headers.set('x-frame-options', 'SAMEORIGIN');
+      });
   // Other sites show these in an <img>.
   for (const route of routes.filter((one) => one.open && one.path.endsWith('.svg')))
     for (const lang of languages)

@@ -36,6 +36,7 @@ import { startMatchKeys } from '#register/matching/keys.island.ts';
 import { startSearchAsYouType } from '#register/search/suggestions.island.ts';
 import { startShortlist } from '#register/shortlist-links/shortlist.island.ts';
 import { startGrid } from '#register/table/start.island.ts';
+import { startSitePreview } from '#site/core/preview.island.ts';
 import { startColourPickers } from '#site/settings/colour.island.ts';
 import { startZoneProposal } from '#site/settings/time-zone.island.ts';
 
@@ -78,5 +79,6 @@ startSearchAsYouType();
 startSearchShortcut();
 startUncoveringFocus();
 startShortlist();
+startSitePreview();
 startSlideKeys();
 startZoneProposal();

@@ -14,7 +14,10 @@ export function at(
   path: string,
   gate: Gate,
   screen: Screen,
-  options: Pick<Route, 'upload' | 'steady' | 'open' | 'mailsStrangers' | 'unconfirmed' | 'job'> = {},
+  options: Pick<
+    Route,
+    'upload' | 'steady' | 'open' | 'mailsStrangers' | 'unconfirmed' | 'job' | 'preview'
+  > = {},
 ): Route {
   return { method, path, gate, screen, ...options };
 }

@@ -57,4 +57,6 @@ export interface Route {
    * (CORS), refusals are JSON. `framed`: the same, and their pages may show it in a frame.
    */
   readonly open?: 'called' | 'framed';
+  /** An editor's preview: this site's own pages may show it in a frame. */
+  readonly preview?: boolean;
 }

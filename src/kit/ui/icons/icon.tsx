@@ -33,6 +33,7 @@ import plus from '@lucide/icons/icons/plus';
 import history from '@lucide/icons/icons/rotate-ccw-clock';
 import search from '@lucide/icons/icons/search';
 import settings from '@lucide/icons/icons/settings';
+import smartphone from '@lucide/icons/icons/smartphone';
 import star from '@lucide/icons/icons/star';
 import trophy from '@lucide/icons/icons/trophy';
 import people from '@lucide/icons/icons/users';
@@ -76,6 +77,7 @@ const icons = {
   right,
   search,
   settings,
+  smartphone,
   star,
   trophy,
   up,
