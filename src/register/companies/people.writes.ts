@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Revocation } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { firstNameAfter } from '../contacts/fields.rules.ts';
+import { clearFormerMain, storedMain } from '../contacts/main-contact.writes.ts';
 import { consentUnder, inheritsPhone } from '../contacts/successor.writes.ts';
 import type { ListedCompany } from './company.rules.ts';
 import type { CompanyPerson, ListedContact } from './people.rules.ts';
@@ -34,18 +35,22 @@ export async function contactIdOf(
 }
 
 /** A new main or billing contact replaces the former one. A taken address violates `contact_address_once`. */
-export async function updateContact(tx: Tx, { ids }: Profiles, contact: ListedContact): Promise<void> {
+export async function updateContact(
+  tx: Tx,
+  { id: shownId, ids }: Profiles,
+  contact: ListedContact,
+): Promise<void> {
   const { id, name, jobTitle, email, main, billing } = contact;
-  await sql`update register.contact set main = main and not ${main}, billing = billing and not ${billing}
-    where actor_id = any(${ids}::uuid[]) and id <> ${id} and (main and ${main} or billing and ${billing})`.execute(
-    tx,
-  );
+  if (main) await clearFormerMain(tx, id, shownId);
+  if (billing)
+    await sql`update register.contact set billing = false
+      where actor_id = any(${ids}::uuid[]) and id <> ${id} and billing`.execute(tx);
   const { rows } = await sql<{ name: string | null; phone: string | null; firstName: string | null }>`
     select name, phone, first_name as "firstName" from register.contact where id = ${id}`.execute(tx);
   const phone = inheritsPhone(rows[0], contact) ? null : contact.phone;
   const firstName = rows[0] ? firstNameAfter(rows[0], name) : null;
   await sql`update register.contact set name = ${name}, job_title = ${jobTitle}, email = ${email}, phone = ${phone},
-    main = ${main}, billing = ${billing}, edited = true, first_name = ${firstName}, founder_name = ${consentUnder(name)}
+    main = ${storedMain(main, shownId)}, billing = ${billing}, edited = true, first_name = ${firstName}, founder_name = ${consentUnder(name)}
     where id = ${id}`.execute(tx);
 }
 

@@ -24,6 +24,7 @@ import { endAddresses, type FormerAddress } from './access.writes.ts';
 import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields, firstNameAfter } from './fields.rules.ts';
 import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
+import { clearFormerMain, storedMain } from './main-contact.writes.ts';
 import { type Contact, type Note, readContacts } from './queries.ts';
 import { consentUnder, inheritsPhone } from './successor.writes.ts';
 
@@ -56,13 +57,15 @@ function change<Other = never>(
 
 export async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = true): Promise<void> {
   const { id, actorId } = row;
-  if (row.main)
-    await sql`update register.contact set main = false where main and deleted_at is null and actor_id in (
-      select id from register.actor where id = ${actorId} or survivor_id = ${actorId})`.execute(tx);
+  if (row.main) await clearFormerMain(tx, id, actorId);
   const columns = { ...columnsOf(contactFields, row), edited };
   await (isNew
     ? insertRow(tx, 'register.contact', { id, actor_id: actorId, ...columns })
-    : updateRow(tx, 'register.contact', id, { ...columns, founder_name: consentUnder(row.name) }));
+    : updateRow(tx, 'register.contact', id, {
+        ...columns,
+        main: storedMain(row.main, actorId),
+        founder_name: consentUnder(row.name),
+      }));
 }
 
 export interface SavedRecord {

@@ -63,6 +63,25 @@ onPeople(
   },
 );
 
+onPeople('each profile has a main contact after a merge, whoever was named meanwhile', async (world) => {
+  const { lead, contact } = await start(world);
+  const mains = async () =>
+    (await readContacts(world.ctx, 'all')).filter((one) => one.main).map((one) => one.name);
+  await saveForm(lead, '/acteurs/bioxa/contacts/nouveau', { name: 'Bea (fictive)' });
+  await mergeProfiles(lead, ['algolab', 'bioxa'], 'Bioxa');
+  await saveForm(lead, `/acteurs/bioxa/contacts/${contact.id}`, { phone: '0199000000' });
+  await saveForm(lead, '/acteurs/bioxa/contacts/nouveau', { name: 'Cleo (fictive)', main: 'yes' });
+  assert.deepEqual(await mains(), ['Cleo (fictive)']);
+  await separateProfile(lead, 'algolab');
+  assert.deepEqual(await mains(), [contact.name, 'Cleo (fictive)']);
+
+  await mergeProfiles(lead, ['algolab', 'bioxa'], 'Bioxa');
+  await saveForm(lead, `/acteurs/bioxa/contacts/${contact.id}`, { main: 'yes' });
+  assert.deepEqual(await mains(), [contact.name]);
+  await separateProfile(lead, 'algolab');
+  assert.deepEqual(await mains(), [contact.name, 'Cleo (fictive)']);
+});
+
 onPeople(
   'contacts are corrected, deleted, imported and expire; a claimant is counted and answered',
   async (world) => {

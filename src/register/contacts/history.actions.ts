@@ -50,7 +50,7 @@ export async function withHistory(
   return storeOwnChange(
     tx,
     ctx,
-    before === value ? [] : [{ actorId, key, recordId: id, before, value, replaced }],
+    before === value && !replaced?.length ? [] : [{ actorId, key, recordId: id, before, value, replaced }],
   );
 }
 

@@ -14,6 +14,7 @@ import { linkApplicant, unlinkApplicant } from '../companies/applicants.writes.t
 import { clearMemberAddress, lockCompany } from '../companies/people.writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { takeFromBin } from '../contacts/history.actions.ts';
+import { restoreReplacedMain } from '../contacts/main-contact.writes.ts';
 import { needLinkKind, surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { type PlacePeople, type UnmergeRefusal, unmergeActors } from '../duplicates/actions.ts';
 import { readSeparation, type Separation } from './queries.ts';
@@ -51,6 +52,7 @@ export function placePeople(
     await lockCompany(tx, { id: shownId, ids: [] });
     const separation = present(await readSeparation(tx, absorbedId, at), 'the merge stands');
     await undo();
+    await restoreReplacedMain(tx, shownId, absorbedId);
     const placing = {
       data: ctx.data,
       ...separation,
