@@ -146,8 +146,10 @@
       par(leading: 0.4em, text(bar.label)),
       par({ text(weight: "bold", bar.text); if bar.note != "" { text(size: 8.5pt, fill: soft, " (" + bar.note + ")") } }),
     )
-    block(above: 0.13cm, pdf.artifact(rect(width: 100%, height: 5pt, inset: 0pt, fill: wash, radius: 2.5pt,
-      rect(width: bar.length * 100%, height: 5pt, fill: bar-colour, radius: 2.5pt))))
+    if bar.length != none {
+      block(above: 0.13cm, pdf.artifact(rect(width: 100%, height: 5pt, inset: 0pt, fill: wash, radius: 2.5pt,
+        rect(width: bar.length * 100%, height: 5pt, fill: bar-colour, radius: 2.5pt))))
+    }
   })
 }
 

@@ -136,11 +136,16 @@ export function logoSize(png: Buffer): { readonly width: number; readonly height
   return { width: width * scale, height: height * scale };
 }
 
-/** The length of each bar, from 0 to 1. An unknown or negative value has none. */
-export function barLengths(bars: readonly PdfBar[]): number[] {
-  const values = bars.map(({ value }) => Math.max(0, value ?? 0));
-  const longest = Math.max(...values);
-  return values.map((value) => (value === 0 ? 0 : value / longest));
+/** A value above zero is always seen. */
+const barLengthMin = 0.01;
+
+/** The length of each bar, from 0 to 1. Null for a line that is not on the scale: it gets no bar, not an empty one. */
+export function barLengths(bars: readonly Pick<PdfBar, 'value'>[]): (number | null)[] {
+  const longest = Math.max(...bars.map(({ value }) => value ?? 0));
+  return bars.map(({ value }) => {
+    if (value === null || value < 0) return null;
+    return value === 0 ? 0 : Math.max(barLengthMin, value / longest);
+  });
 }
 
 /** A bar's value and its note, for a format that gives them one style. */

@@ -240,7 +240,7 @@ function numbersData(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>, se
     label: set(label, 26),
     text: set(text, 20),
     note: note ? set(note, 20) : undefined,
-    length: lengths[rank],
+    length: lengths[rank] ?? 0,
   }));
   return bars.length === 0 ? [] : [{ kind: block.kind, caption: set(block.caption), bars }];
 }

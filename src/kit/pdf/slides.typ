@@ -58,7 +58,7 @@
   for bar in rows {
     block(above: 0.65em, below: 0pt, grid(columns: (1fr, auto), column-gutter: 1em, par(bar.label), par(strong(bar.text))))
     block(above: 0.35em, pdf.artifact(rect(width: 100%, height: 0.4em, inset: 0pt, fill: wash,
-      rect(width: bar.length * 100%, height: 100%, fill: bar-colour))))
+      if bar.length != none { rect(width: bar.length * 100%, height: 100%, fill: bar-colour) })))
   }
 }
 

@@ -1,6 +1,8 @@
 // The markup of a report's figures, charts, lists and map.
+
 import type { VNode } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { barLengths } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Logo } from '#register/parts.tsx';
 import { summaryIn } from '#register/public.ts';
@@ -59,10 +61,10 @@ export function Figure({ details, ...props }: LabelProps & { readonly details: r
 }
 
 function Bars({ bars, entry, year, lang }: EntryProps & { readonly bars: readonly Bar[] }): VNode {
-  const longest = Math.max(1, ...bars.map((bar) => bar.value));
+  const lengths = barLengths(bars);
   return (
     <ul class="report-bars">
-      {bars.map((bar) => (
+      {bars.map((bar, rank) => (
         <li key={bar.label.fr}>
           <span>{bar.label[lang]}</span>{' '}
           <span>
@@ -70,7 +72,7 @@ function Bars({ bars, entry, year, lang }: EntryProps & { readonly bars: readonl
             <span class="report-detail">{previousBarText(entry, bar, year, lang)}</span>
           </span>
           <svg aria-hidden="true" width="100%" height="8">
-            <rect width={`${((100 * bar.value) / longest).toFixed(1)}%`} height="8" rx="4" />
+            <rect width={`${(100 * (lengths[rank] ?? 0)).toFixed(1)}%`} height="8" rx="4" />
           </svg>
         </li>
       ))}

@@ -56,9 +56,11 @@ function Bars({ visit, block }: Props): VNode {
           <span>
             <strong>{text}</strong> {note && <span class="answer-note">({note})</span>}
           </span>
-          <svg aria-hidden="true" width="100%" height="8">
-            <rect width={`${(100 * (lengths[rank] ?? 0)).toFixed(1)}%`} height="8" rx="4" />
-          </svg>
+          {lengths[rank] !== null && (
+            <svg aria-hidden="true" width="100%" height="8">
+              <rect width={`${(100 * (lengths[rank] ?? 0)).toFixed(1)}%`} height="8" rx="4" />
+            </svg>
+          )}
         </li>
       ))}
     </ul>

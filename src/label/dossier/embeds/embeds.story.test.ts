@@ -105,6 +105,10 @@ story(
     const inside = actors.filter((one) => one.commune_code === null || communes.has(one.commune_code));
     assert.equal(total, inside.filter((one) => one.active_from !== null).length);
     assert.equal(undated, inside.length - total);
+    for (const line of root.querySelectorAll('.answer-bars li')) {
+      const width = line.querySelector('rect')?.getAttribute('width');
+      assert.equal(width === '0.0%', line.querySelector('strong')?.text === '0', line.text);
+    }
   },
 );
 
