@@ -2,6 +2,7 @@
 import { sql } from 'kysely';
 import { deliberationsOf, resolutionsOf } from '#council/public.ts';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
+import { cached } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isSameOrganisation } from '#register/public.ts';
@@ -58,12 +59,18 @@ export async function dossierCommitments(
   });
 }
 
-/** For the public pages of commitments, which know an application only as a subject. */
-export async function rejectedPledges(ctx: Pick<Ctx, 'db'>, subject: string): Promise<string[]> {
+async function readRejected(ctx: Pick<Ctx, 'db'>, subject: string): Promise<string[]> {
   const id = subject.replace('label/candidature/', '');
   const commitments = isId(id) ? await dossierCommitments(ctx, id) : [];
   return commitments.flatMap((one) => (one.reservation === 'rejected' ? one.id : []));
 }
+
+/** For the public pages of commitments, which know an application only as a subject. */
+export const rejectedPledges: typeof readRejected = cached({
+  dependsOn: ['label', 'evidence', 'council', 'people'],
+  limit: 1000,
+  load: readRejected,
+});
 
 export function isCounted({ reservation }: DossierCommitment): boolean {
   return reservation !== 'notVoted';
