@@ -83,7 +83,7 @@ story('the sum of the commitments is not known, and what is in kind is apart', a
   const page = await world.visitor().get('/engagements');
   assert.match(page.text, /Engagements en argent non connu 1 montant non connu/);
   assert.match(page.text, /Apports en nature, valeur estimée non connu 2 montants non connus/);
-  assert.equal(page.root.querySelectorAll('article.commitment').length, 6);
+  assert.equal(page.root.querySelectorAll('.commitment-groups li').length, 6);
 });
 
 story('the totem: promised for January, opened on 26 August 2015, about 7 months late', async (world) => {

@@ -7,7 +7,6 @@ import { frameWords } from '#kit/http/messages.ts';
 import { writingWords } from '#label/dossier/writing/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
-import { showKnownFigures } from './walk-file.ts';
 
 // The file of a candidature in a real browser: a field saves itself, a colleague's text is never overwritten, the
 // conflict is resolved with the keyboard's own buttons, and the filed version is an accessible page.
@@ -64,7 +63,6 @@ test('with scripts off, everything missing is left blank with a reason, then fil
       await lead.getByLabel('Raison de l’absence de réponse').fill('Pas encore connu');
       await lead.getByRole('button', { name: 'Laisser vide' }).click();
     } else if (address.includes('/chiffres/')) {
-      await showKnownFigures(lead);
       await lead.getByLabel('Aucun').check();
       await lead.getByLabel('Raison de l’absence de réponse').fill('Introuvable');
       await lead.getByRole('button', { name: 'Enregistrer' }).click();

@@ -4,7 +4,6 @@ import { launchChromium } from './chromium.ts';
 import { type Keyboard, keyboardOf } from './keyboard.ts';
 import { startApp } from './start-app.ts';
 import { streetOf, type Walker } from './walk.ts';
-import { foldedFigures } from './walk-file.ts';
 
 // The same candidature and a vote with the keyboard alone: after the first page of each window nothing is clicked, and
 // at every stop of the Tab key one sees where one is.
@@ -27,13 +26,6 @@ async function comesIn(button: string, seat?: string): Promise<{ walker: Walker;
   return { walker, keys };
 }
 
-async function unfoldFigures(page: Walker['page'], keys: Keyboard): Promise<void> {
-  const summary = page.locator(foldedFigures);
-  if ((await summary.count()) === 0) return;
-  await keys.tabTo(summary);
-  await page.keyboard.press('Enter');
-}
-
 /** Leaves one missing thing blank with its reason, on whichever page the check led to. */
 async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name: string): Promise<void> {
   await page.waitForURL(/\/(questions|chiffres|pieces)/);
@@ -53,7 +45,6 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
     await reads('Enregistré le');
     return;
   }
-  await unfoldFigures(page, keys);
   const radios = page.getByRole('radio');
   await keys.tabTo(radios.and(page.locator(':checked')).or(radios).first());
   // From the first choice, the arrow up leads round to the last: « aucun ».
@@ -82,7 +73,6 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
   await walker.heading(/^Dossier : /);
   await keys.enters('link', 'Nombre d’emplois');
   await walker.heading('Nombre d’emplois');
-  await unfoldFigures(page, keys);
   await keys.ticks('radio', 'environ 30 000 emplois');
   await keys.enters('button', 'Enregistrer');
   await walker.reads('Il manque 12 éléments.');

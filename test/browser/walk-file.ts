@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { filingWords } from '#label/filing/messages.ts';
 import { type Street, smallPdf, type Walker, wordsOf } from './walk.ts';
@@ -41,21 +40,12 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   assert.match(await editor.page.locator('#f-text').inputValue(), /président ; les startups mènent/);
 }
 
-/** A figure's page folds the choice among known figures when it proposes something else first. */
-export const foldedFigures = '[aria-labelledby=known] > details:not([open]) > summary';
-
-export async function showKnownFigures(page: Page): Promise<void> {
-  await page.locator('#known').waitFor();
-  for (const summary of await page.locator(foldedFigures).all()) await summary.click();
-}
-
 /** A figure is chosen among its rivals, a question stays blank with its reason. */
 export async function figureIsChosen(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
   await editor.follows(/^Compléter le dossier de candidature/);
   await editor.follows('Nombre d’emplois');
   await editor.heading('Nombre d’emplois');
-  await showKnownFigures(editor.page);
   await editor.ticks('environ 30 000 emplois');
   await editor.presses('Enregistrer');
   await editor.heading(/^Dossier : /);
@@ -142,7 +132,7 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une explication.');
   await lead.follows('Passer au dépôt');
   await lead.heading('Déposer le dossier');
-  await lead.unfolds(filingWords.review);
+  await lead.heading(filingWords.review.fr);
   await lead.reads('environ 30 000 emplois', 'Structure 1 (fictive)', 'dossier.pdf');
   await lead.presses('Déposer');
   await lead.reads('Cochez la case d’attestation avant de déposer le dossier.');
@@ -181,7 +171,6 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
         document.querySelector('.saved')?.textContent?.includes('Enregistré le'),
       );
     } else {
-      await showKnownFigures(lead.page);
       await lead.ticks('Aucun chiffre (indiquez pourquoi)');
       await lead.writes('Raison de l’absence de réponse', 'Aucune source ne le compte');
       await lead.presses('Enregistrer');

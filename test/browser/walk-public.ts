@@ -23,7 +23,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
 
   await citizen.follows('Le programme', menuOf(citizen));
   await citizen.heading('Le programme et ses résultats');
-  await citizen.unfolds(programmeWords.governance);
+  await citizen.heading(programmeWords.governance.fr);
   await citizen.reads('Mission French Tech', 'Accélération');
   await citizen.follows('Le territoire', menuOf(citizen));
   await citizen.follows('La candidature', citizen.page.getByRole('main'));

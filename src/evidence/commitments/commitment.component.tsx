@@ -4,6 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import type { CardRow } from '#kit/ui/record/card.tsx';
 import { type Commitment, pledgedAmount, type Wording } from '../core/commitment.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 import { targetText } from '../core/target.rules.ts';
@@ -38,7 +39,6 @@ export function CommitmentCard({
   brief = false,
   children,
 }: Props) {
-  const w = inLang(evidenceWords, visit.lang);
   const Heading = `h${level}` as const;
   return (
     <article
@@ -48,11 +48,7 @@ export function CommitmentCard({
     >
       <div class="commitment-head">
         <Heading>{heading ?? <Title visit={visit} commitment={commitment} linked={linked} />}</Heading>
-        {badge ?? (
-          <span class="badge" data-tone={commitment.now.state === 'fulfilled' ? 'success' : 'info'}>
-            {commitment.now.state === 'fulfilled' ? w.fulfilled : w.pledged}
-          </span>
-        )}
+        {badge ?? <StateBadge visit={visit} commitment={commitment} />}
       </div>
       {(!brief || !isGoal(commitment)) && <Amount visit={visit} commitment={commitment} brief={brief} />}
       {commitment.target && <p>{targetText(commitment.target, visit.lang)}</p>}
@@ -64,6 +60,43 @@ export function CommitmentCard({
       {children}
     </article>
   );
+}
+
+function StateBadge({ visit, commitment }: Props): VNode {
+  const isKept = commitment.now.state === 'fulfilled';
+  return (
+    <span class="badge" data-tone={isKept ? 'success' : 'info'}>
+      {evidenceWords[isKept ? 'fulfilled' : 'pledged'][visit.lang]}
+    </span>
+  );
+}
+
+/** A published commitment on one line. Its dates and source are on its own page. */
+export function commitmentRow(
+  visit: Props['visit'],
+  commitment: Commitment,
+  warning: string | null,
+): CardRow {
+  const { lang } = visit;
+  const { owner, target, kind } = commitment;
+  const cents = pledgedAmount(commitment);
+  const amount = cents === null ? evidenceWords.unknownAmount[lang] : formatAmount(cents, lang);
+  const details = [
+    owner,
+    !isGoal(commitment) && amount,
+    kind === 'in_kind' && evidenceWords.in_kind[lang],
+    target && targetText(target, lang),
+  ];
+  return {
+    text: <Worded wording={commitment.wording} lang={lang} />,
+    href: visit.href(`/engagements/${commitment.id}`),
+    detail: (
+      <>
+        {details.filter(Boolean).join(' · ')} {warning && <strong>{warning}</strong>}
+      </>
+    ),
+    end: <StateBadge visit={visit} commitment={commitment} />,
+  };
 }
 
 function isGoal({ kind }: Commitment): boolean {

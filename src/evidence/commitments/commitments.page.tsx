@@ -4,8 +4,9 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { NamedSubject, Screen, Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card, CardRows } from '#kit/ui/record/card.tsx';
+import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import {
   type Commitment,
   type CommitmentEvent,
@@ -17,7 +18,7 @@ import { commitmentPageWords } from '../core/messages.ts';
 import { Corrections } from '../corrections/list.component.tsx';
 import { correctionsOf } from '../corrections/queries.ts';
 import { Mark, MarksKey, SourceLine } from '../sources/citation.component.tsx';
-import { CommitmentCard, meansFirst, Worded } from './commitment.component.tsx';
+import { CommitmentCard, commitmentRow, meansFirst, Worded } from './commitment.component.tsx';
 import { findCommitment, listCommitments } from './queries.ts';
 
 interface Group {
@@ -75,17 +76,14 @@ export const showPublicCommitments: Screen = async (visit) => {
           <p>{w.noneHint}</p>
         </div>
       ) : (
-        <div>
-          {groups.map((group, at) => (
-            <GroupFold
-              key={group.commitments[0]?.id}
-              visit={visit}
-              group={group}
-              rejected={rejected}
-              isOpen={at === 0}
-            />
-          ))}
-          <Fold title={<h2 id="sommes">{w.sums}</h2>}>
+        <>
+          <div class="commitment-groups">
+            {groups.map((group) => (
+              <GroupCard key={group.commitments[0]?.id} visit={visit} group={group} rejected={rejected} />
+            ))}
+          </div>
+          <section aria-labelledby="sommes">
+            <h2 id="sommes">{w.sums}</h2>
             <p>{w.sumsLead}</p>
             {real.length > 0 && <Sums visit={visit} groups={real} />}
             {rehearsals.length > 0 && (
@@ -94,12 +92,9 @@ export const showPublicCommitments: Screen = async (visit) => {
                 <Sums visit={visit} groups={rehearsals} />
               </>
             )}
-          </Fold>
-          <Fold title={w.method}>
-            <p>{w.methodText}</p>
-            <MarksKey visit={visit} />
-          </Fold>
-        </div>
+          </section>
+          <p class="muted">{w.methodText}</p>
+        </>
       ),
   });
 };
@@ -108,31 +103,20 @@ interface GroupProps {
   readonly visit: Visit;
   readonly group: Group;
   readonly rejected: readonly string[];
-  readonly isOpen: boolean;
 }
 
-function GroupFold({ visit, group, rejected, isOpen }: GroupProps): VNode {
+function GroupCard({ visit, group, rejected }: GroupProps): VNode {
   const w = inLang(commitmentPageWords, visit.lang);
   const { subject, commitments } = group;
   const kept = commitments.filter((one) => one.now.state === 'fulfilled').length;
-  const title = (
-    <>
-      <h2>{subject?.title[visit.lang] ?? w.others}</h2>{' '}
-      <span class="badge" data-tone={kept === commitments.length ? 'success' : 'info'}>
-        {w.keptCount(kept, commitments.length)}
-      </span>
-    </>
-  );
+  const rows = commitments
+    .toSorted(meansFirst)
+    .map((one) => commitmentRow(visit, one, rejected.includes(one.id) ? w.rejected : null));
   return (
-    <Fold title={title} open={isOpen}>
-      <div class="columns">
-        {commitments.toSorted(meansFirst).map((commitment) => (
-          <CommitmentCard key={commitment.id} visit={visit} commitment={commitment} brief>
-            {rejected.includes(commitment.id) && <Rejection visit={visit} />}
-          </CommitmentCard>
-        ))}
-      </div>
-    </Fold>
+    <Card title={subject?.title[visit.lang] ?? w.others}>
+      <ProgressBar done={kept} total={commitments.length} text={w.keptCount(kept, commitments.length)} />
+      <CardRows rows={rows} />
+    </Card>
   );
 }
 

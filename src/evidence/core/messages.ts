@@ -188,7 +188,6 @@ export const commitmentPageWords = {
     en: (kept: number, all: number) => `${kept} of ${all} kept`,
   },
   rehearsals: { fr: 'Répétitions, comptées à part', en: 'Rehearsals, counted separately' },
-  method: { fr: 'Méthode', en: 'Method' },
   methodText: {
     fr: 'Le texte d’origine de chaque engagement est conservé. Le montant, les changements d’échéance et la réalisation sont ajoutés ensuite, avec leur date et leur source.',
     en: 'The original wording of each commitment is kept. Updates (amount, new due dates, completion) are added later, with their date and source.',

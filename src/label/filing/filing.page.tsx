@@ -4,7 +4,6 @@ import { may } from '#kit/context/viewer.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
@@ -104,23 +103,6 @@ export const showFiling: Screen = async (visit) => {
         {await voteWarnings(visit, candidature)}
         {await attachmentWarnings(visit, candidature)}
         {await printWarningList(visit, candidature, read)}
-        <Fold title={w.review}>
-          {toFreeze.summary && (
-            <dl class="facts">
-              <SummaryFact lang={lang} summary={toFreeze.summary} />
-            </dl>
-          )}
-          <VersionLabelAndRules lang={lang} call={call.content} content={content} />
-          <FrozenAnswers
-            images={draftImages(slug)}
-            visit={visit}
-            slug={slug}
-            call={call.content}
-            content={content}
-          />
-          <FrozenSupport visit={visit} slug={slug} content={content} />
-          <FrozenGovernance visit={visit} content={content.governance} />
-        </Fold>
         <FilingForm
           visit={visit}
           candidature={candidature}
@@ -129,6 +111,22 @@ export const showFiling: Screen = async (visit) => {
           door={await filingDoor(ctx, candidature, ctx.now())}
         />
         <DepositList visit={visit} slug={slug} deposits={deposits} />
+        <h2 id="relecture">{w.review}</h2>
+        {toFreeze.summary && (
+          <dl class="facts">
+            <SummaryFact lang={lang} summary={toFreeze.summary} />
+          </dl>
+        )}
+        <VersionLabelAndRules lang={lang} call={call.content} content={content} />
+        <FrozenAnswers
+          images={draftImages(slug)}
+          visit={visit}
+          slug={slug}
+          call={call.content}
+          content={content}
+        />
+        <FrozenSupport visit={visit} slug={slug} content={content} />
+        <FrozenGovernance visit={visit} content={content.governance} />
       </>
     ),
   });

@@ -33,13 +33,11 @@ export function layoutOf({ territories }: Network, lang: Lang, format: Format): 
 interface Props {
   readonly lang: Lang;
   readonly network: Network;
-  /** For a narrow column, whatever the screen. */
-  readonly isNarrow?: boolean;
 }
 
 /** The network on France. The table says the same in words: the drawing is one image to a screen reader. */
-export function FranceMap({ lang, network, isNarrow }: Props): VNode {
-  const formats: Format[] = isNarrow ? ['narrow'] : ['wide', 'narrow'];
+export function FranceMap({ lang, network }: Props): VNode {
+  const formats: Format[] = ['wide', 'narrow'];
   const layouts = formats.map((format) => layoutOf(network, lang, format));
   const w = inLang(mapWords, lang);
   const held = new Set(network.territories.filter(isCertain).flatMap((one) => one.departments));

@@ -7,7 +7,7 @@ import { areaOf, type Department, mainland, outlinesOf } from '../places/outline
 import { areasOf } from './map-layout.rules.ts';
 import { type Name, type NameWish, placeNames } from './map-marks.rules.ts';
 import { fitMercator, type MapFrame } from './mercator.rules.ts';
-import { tenth } from './placement.rules.ts';
+import { tenth, textWidth } from './placement.rules.ts';
 
 /** Something to name on France. It stands in the middle of its first department. */
 export interface FrancePlace {
@@ -65,16 +65,20 @@ export function franceLayout(places: readonly FrancePlace[], width: number): Fra
     const text = `${here[0]?.name}${here.length > 1 ? ` +${here.length - 1}` : ''}`;
     return [{ kind: 'held', text, x: tenth(x), y: tenth(y), radius: 4 }];
   });
+  const height = frame.height + Math.ceil(overseas.length / columns) * inset.height;
   return {
     width,
-    height: frame.height + Math.ceil(overseas.length / columns) * inset.height,
+    height,
     departments: all,
     captions: insets.map((one) => one.caption),
     dots,
     names: placeNames(dots, {
       width,
-      height: frame.height,
-      reserved: [],
+      height,
+      reserved: insets.map(({ caption: { text, x, y } }) => {
+        const half = textWidth(text, 11) / 2;
+        return { left: x - half, right: x + half, top: y - 11, bottom: y + 3 };
+      }),
       townsMax: 0,
       withoutLeaders: width < leadersFromWidth,
       clearance: width < leadersFromWidth ? narrowClearance : 0,

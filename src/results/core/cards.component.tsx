@@ -3,7 +3,6 @@ import { untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import {
   amountKeys,
   type Card,
@@ -33,11 +32,11 @@ export function RecordLink(props: {
   return <a href={href.startsWith('/') ? visit.href(href) : href}>{children}</a>;
 }
 
-/** `share` goes from 0 to 1. The figures beside it say the same. */
+/** `share` goes from 0 to 1. The figures beside it say the same. A share above zero is always seen. */
 export function ShareBar({ share }: { readonly share: number }): VNode {
   return (
     <svg class="result-bar" aria-hidden="true">
-      <rect width={`${Math.round(Math.min(1, Math.max(0, share)) * 100)}%`} height="100%" />
+      <rect width={`${share > 0 ? Math.max(1, Math.round(Math.min(1, share) * 100)) : 0}%`} height="100%" />
     </svg>
   );
 }
@@ -102,23 +101,11 @@ function PaidShare({ visit: { lang }, card }: { readonly visit: Visit; readonly 
   );
 }
 
-function ResultCard({ visit, card, isBrief }: Omit<CardsProps, 'cards'> & { readonly card: Card }): VNode {
+function ResultCard({ visit, card }: { readonly visit: Visit; readonly card: Card }): VNode {
   const { lang } = visit;
   const [lead, ...others] = card.figures;
   const real = shownFigures(others.filter((one) => !one.isFictitious));
   const fictitious = shownFigures(others.filter((one) => one.isFictitious));
-  const count = real.length + fictitious.length;
-  const list = (
-    <>
-      <FigureList visit={visit} figures={real} />
-      {fictitious.length > 0 && (
-        <div class="result-rehearsal">
-          <p>{w.rehearsal[lang]}</p>
-          <FigureList visit={visit} figures={fictitious} />
-        </div>
-      )}
-    </>
-  );
   return (
     <section class="result-card" aria-labelledby={`card-${card.key}`}>
       <div>
@@ -133,12 +120,12 @@ function ResultCard({ visit, card, isBrief }: Omit<CardsProps, 'cards'> & { read
       <div>
         {lacksSpending(card) && <p class="muted">{w.spendingUnknown[lang]}</p>}
         <PaidShare visit={visit} card={card} />
-        {isBrief && count > 0 && lead?.value !== null ? (
-          <Fold compact title={w.otherFigures[lang]}>
-            {list}
-          </Fold>
-        ) : (
-          list
+        <FigureList visit={visit} figures={real} />
+        {fictitious.length > 0 && (
+          <div class="result-rehearsal">
+            <p>{w.rehearsal[lang]}</p>
+            <FigureList visit={visit} figures={fictitious} />
+          </div>
         )}
       </div>
     </section>
@@ -148,15 +135,13 @@ function ResultCard({ visit, card, isBrief }: Omit<CardsProps, 'cards'> & { read
 interface CardsProps {
   readonly visit: Visit;
   readonly cards: readonly Card[];
-  /** Each card shows its first figure, and folds the others. */
-  readonly isBrief?: boolean;
 }
 
-export function Cards({ visit, cards, isBrief = false }: CardsProps): VNode {
+export function Cards({ visit, cards }: CardsProps): VNode {
   return (
     <div class="result-cards" data-count={cards.length}>
       {cards.map((card) => (
-        <ResultCard key={card.key} visit={visit} card={card} isBrief={isBrief} />
+        <ResultCard key={card.key} visit={visit} card={card} />
       ))}
     </div>
   );

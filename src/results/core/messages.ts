@@ -2,7 +2,6 @@ import { counted } from '#kit/base/grammar.ts';
 import { earliestYear } from './period.rules.ts';
 
 export const resultWords = {
-  otherFigures: { fr: 'Autres chiffres', en: 'More figures' },
   programme: { fr: 'Le programme', en: 'Programme' },
   unknown: { fr: 'non connu', en: 'not known' },
   atLeast: { fr: 'au moins', en: 'at least' },

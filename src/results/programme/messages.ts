@@ -4,7 +4,6 @@ export const programmeWords = {
   title: { fr: 'Les résultats du programme', en: 'The programme’s results' },
   territories: { fr: 'Où en sont les territoires', en: 'How the territories are doing' },
   byTerritory: { fr: 'Résultats par territoire', en: 'Results by territory' },
-  compare: { fr: 'Comparer leurs résultats', en: 'Compare their results' },
   noTerritory: {
     fr: 'Chaque territoire labellisé aura sa ligne ici : ses emplois, ses engagements et les aides reçues.',
     en: 'Each labelled territory will have a row here, with its jobs, its commitments and the awards received.',

@@ -1,7 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import { defaultAxes, type PageContent } from '#site/public.ts';
 import { Cards, RecordLink } from '../core/cards.component.tsx';
 import { shownFigures } from '../core/figure.rules.ts';
@@ -23,20 +22,19 @@ function Governance({ visit: { lang }, results: { governance } }: Props): VNode 
   const w = inLang(programmeWords, lang);
   return (
     <section aria-labelledby="qui-fait-quoi">
-      <Fold title={<h2 id="qui-fait-quoi">{w.governance}</h2>}>
-        <ol class="result-chain">
-          {governance.map(({ role, holders }) => (
-            <li key={role}>
-              <h3>{w.roles[role]}</h3>
-              {holders.map(({ name, details }) => (
-                <p key={name}>
-                  <span lang="fr">{name}</span> <small>{details.map((one) => one[lang]).join(', ')}</small>
-                </p>
-              ))}
-            </li>
-          ))}
-        </ol>
-      </Fold>
+      <h2 id="qui-fait-quoi">{w.governance}</h2>
+      <ol class="result-chain">
+        {governance.map(({ role, holders }) => (
+          <li key={role}>
+            <h3>{w.roles[role]}</h3>
+            {holders.map(({ name, details }) => (
+              <p key={name}>
+                <span lang="fr">{name}</span> <small>{details.map((one) => one[lang]).join(', ')}</small>
+              </p>
+            ))}
+          </li>
+        ))}
+      </ol>
     </section>
   );
 }
@@ -80,7 +78,7 @@ export async function programmeLayout(
       <div class="result-head">{parts.head}</div>
       {fault}
       {!period.isCurrent && tools}
-      <Cards visit={visit} cards={results.axes} isBrief />
+      <Cards visit={visit} cards={results.axes} />
       <OtherMoney visit={visit} results={results} />
       {period.isCurrent && tools}
       {parts.links}

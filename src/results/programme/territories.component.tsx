@@ -2,14 +2,14 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
-import { Fold } from '#kit/ui/fold.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
 import { RecordLink, ShareBar, SplitFigures } from '../core/cards.component.tsx';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { resultWords } from '../core/messages.ts';
-import { labelText } from '../core/wording.component.ts';
+import { labelText, valueText } from '../core/wording.component.ts';
+import { type ComparedFigure, compareTerritories } from './comparison.rules.ts';
 import { programmeWords } from './messages.ts';
 import type { ProgrammeResults } from './rules.ts';
 import { type Cell, closingRows, tableColumns } from './table.component.ts';
@@ -88,6 +88,56 @@ function TerritoryTable({ visit, results, rows }: Props & { readonly rows: reado
   );
 }
 
+interface BarProps {
+  readonly lang: Lang;
+  readonly name: string;
+  readonly compared: ComparedFigure | null;
+}
+
+function ComparedBar({ lang, name, compared }: BarProps): VNode {
+  return (
+    <p>
+      <span class="visually-hidden">{name} </span>
+      {compared ? (
+        <>
+          <b>{valueText(compared.figure, lang)}</b> <ShareBar share={compared.share} />
+        </>
+      ) : (
+        <span class="muted">{resultWords.unknown[lang]}</span>
+      )}
+    </p>
+  );
+}
+
+/** Jobs and money as bars. The table below has the exact figures. */
+function Comparison({ visit, results, rows }: Props & { readonly rows: readonly TerritoryRow[] }): VNode {
+  const { lang } = visit;
+  const w = inLang(programmeWords, lang);
+  const compared = compareTerritories(rows, results.territories);
+  const names = { jobs: w.jobs, paid: results.isRehearsal ? w.paidFictitious : w.paid };
+  const measures = (['jobs', 'paid'] as const).filter((key) => compared.some((one) => one[key]));
+  return (
+    <ul class="result-places">
+      <li aria-hidden="true">
+        <div>{w.territory}</div>
+        {measures.map((key) => (
+          <p key={key}>{names[key]}</p>
+        ))}
+      </li>
+      {compared.map((one) => (
+        <li key={one.row.key}>
+          <div>
+            <TerritoryName visit={visit} row={one.row} />
+          </div>
+          {measures.map((key) => (
+            <ComparedBar key={key} lang={lang} name={names[key]} compared={one[key]} />
+          ))}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function Territories({ visit, results }: Props): VNode {
   const w = inLang(programmeWords, visit.lang);
   const { rows, links } = paged(visit, results.territories, {
@@ -103,30 +153,25 @@ export function Territories({ visit, results }: Props): VNode {
       {results.territories.length === 0 ? (
         <p class="muted">{w.noTerritory}</p>
       ) : (
-        <div class="result-territories" data-kind={hasMap ? 'with-map' : undefined}>
+        <div class="result-territories panel" data-kind={hasMap ? 'with-map' : undefined}>
           {hasMap && (
             <div class="result-map">
-              <FranceMap lang={visit.lang} network={results.network} isNarrow />
+              <FranceMap lang={visit.lang} network={results.network} />
               <small lang="fr">{outlinesCredit}</small>
             </div>
           )}
           <div class="stack">
-            <ul class="result-places">
-              {rows.map((row) => (
-                <li key={row.key}>
-                  <TerritoryName visit={visit} row={row} />
-                </li>
-              ))}
-            </ul>
+            <Comparison visit={visit} results={results} rows={rows} />
             {links}
           </div>
         </div>
       )}
       {results.territories.length > 0 && (
-        <Fold title={w.compare} open={visit.url.searchParams.has('page')}>
+        <>
+          <h3>{w.byTerritory}</h3>
           <TerritoryTable visit={visit} results={results} rows={rows} />
           <SplitFigures visit={visit} figures={results.total} />
-        </Fold>
+        </>
       )}
     </section>
   );

@@ -48,7 +48,7 @@ export function MandateEntry(props: {
   );
 }
 
-/** The entries, folded, with one sentence for all their unknown dates. */
+/** The entries, with one sentence for all their unknown dates. */
 export function MandateList({
   visit,
   children,
@@ -58,10 +58,9 @@ export function MandateList({
 }): VNode {
   const w = inLang(pageWords, visit.lang);
   return (
-    <details>
-      <summary>{w.rolesAndSources(children.length)}</summary>
+    <>
       <ul class="mandates">{children}</ul>
       <p class="muted">{w.datesUnknown}</p>
-    </details>
+    </>
   );
 }

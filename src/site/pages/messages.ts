@@ -15,10 +15,6 @@ export const pageWords = {
   from: { fr: 'depuis', en: 'since' },
   until: { fr: 'jusqu’à', en: 'until' },
   attested: { fr: 'attesté', en: 'confirmed' },
-  rolesAndSources: {
-    fr: (count: number) => `Rôles, dates et sources (${count})`,
-    en: (count: number) => `Roles, dates and sources (${count})`,
-  },
   datesUnknown: { fr: 'Les dates qui manquent ne sont pas connues.', en: 'Missing dates are not known.' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   byKind: { fr: 'Par type d’organisation', en: 'By type of organisation' },

@@ -1,4 +1,4 @@
-import type { ComponentChildren, VNode } from 'preact';
+import type { VNode } from 'preact';
 import { MethodLink, privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
@@ -12,9 +12,9 @@ import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -88,9 +88,10 @@ function OtherCounts({
   const w = inLang(registerCountWords, lang);
   const said = (count: RegisterCount): string => countText(count, countUnits[count.counted], lang);
   return (
-    <Fold compact title={w.others}>
+    <Card id="other-counts" title={w.others}>
       <DataTable
-        caption={w.title}
+        caption={w.others}
+        hideCaption
         rows={counts}
         columns={[
           { head: w.value, cell: said },
@@ -113,7 +114,7 @@ function OtherCounts({
           },
         ]}
       />
-    </Fold>
+    </Card>
   );
 }
 
@@ -294,31 +295,6 @@ export const postFigureChoice: Screen = byField('act', {
 /** POST /candidatures/:slug/dossier/chiffres/:key/registre: adds the register's count to the known figures. */
 export const postCount: Screen = acceptance.postOn(showFigureChoice);
 
-interface WayProps {
-  readonly visit: Visit;
-  readonly id: string;
-  readonly title: string;
-  readonly isFirst: boolean;
-  readonly children: ComponentChildren;
-}
-
-/** One way to give the figure. All but the first are folded, unless a form was just refused. */
-function Way({ visit, id, title, isFirst, children }: WayProps): VNode {
-  const heading = <h2 id={id}>{title}</h2>;
-  return isFirst ? (
-    <section class="panel" aria-labelledby={id}>
-      {heading}
-      {children}
-    </section>
-  ) : (
-    <section aria-labelledby={id}>
-      <Fold compact title={heading} open={visit.request.method === 'POST'}>
-        {children}
-      </Fold>
-    </section>
-  );
-}
-
 interface ChoicesProps {
   readonly visit: Visit;
   readonly choices: Choices;
@@ -375,9 +351,9 @@ async function ways(visit: Visit, choices: Choices): Promise<VNode> {
   const { count, otherCounts } = await readCounts(visit, candidature, proposed);
   const first = firstWay(visit, choices, count !== null);
   const way = (id: WayId, title: string, content: VNode): VNode => (
-    <Way key={id} visit={visit} id={id} title={title} isFirst={id === first}>
+    <Card key={id} id={id} title={title}>
       {content}
-    </Way>
+    </Card>
   );
   const { [first]: main, ...others }: Record<WayId, VNode | null> = {
     counted:
@@ -409,10 +385,8 @@ async function ways(visit: Visit, choices: Choices): Promise<VNode> {
   return (
     <>
       {main}
-      <div class="figure-ways">
-        {Object.values(others)}
-        <OtherCounts visit={visit} path={path} counts={otherCounts} />
-      </div>
+      {Object.values(others)}
+      <OtherCounts visit={visit} path={path} counts={otherCounts} />
       {count === null && proposed && (
         <p class="muted">{w[proposed === 'research' ? 'noResearch' : 'nothing']}</p>
       )}
