@@ -71,6 +71,7 @@ export function faultsFrom<Code extends string>(
   lang: Lang,
   names: Readonly<Record<string, string>> = {},
 ): ApiFault[] {
+  if (refusals.length === 0) return [];
   const known: Readonly<Record<string, Said | undefined>> = { ...fieldRefusals, ...sentences };
   return refusals.map((refusal) => {
     const one = typeof refusal === 'string' ? { field: null, code: refusal } : refusal;

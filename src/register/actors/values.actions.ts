@@ -72,7 +72,7 @@ export async function storeValues(
         mark: mark ?? origin.mark,
       }));
     ids.push(...rows.map((row) => row.id));
-    await (rows.length <= few ? insertValues : copyValues)(tx, rows, origin);
+    await (rows.length <= few ? write(tx, valuesInsert(rows, origin), rows) : copyValues(tx, rows, origin));
   }
   return ids;
 }
@@ -87,14 +87,13 @@ interface ValueRow extends Pick<NewValue, 'field' | 'content' | 'line'> {
 const valueTable = `register.field_value
   (id, actor_id, field, content, source_id, mark, read_on, import_id, line, mandate_id, entered_at)`;
 
-function insertValues(tx: Tx, rows: readonly ValueRow[], origin: ValuesOrigin): Promise<unknown> {
-  const insert = sql`${preparedIfFew(rows)} insert into ${sql.raw(valueTable)}
+function valuesInsert(rows: readonly ValueRow[], origin: ValuesOrigin): RawBuilder<unknown> {
+  return sql`${preparedIfFew(rows)} insert into ${sql.raw(valueTable)}
     select one.id, one.actor_id, one.field, one.content, one.source_id, one.mark, ${origin.readOn}::date,
       ${origin.importId}::uuid, one.line, ${origin.mandateId}::uuid, ${origin.at}::timestamptz
     from rows from (jsonb_to_recordset(${JSON.stringify(rows)}::jsonb)
       as (id uuid, actor_id uuid, field text, content jsonb, line integer, source_id uuid, mark text)) with ordinality
       as one (id, actor_id, field, content, line, source_id, mark, place) order by one.place`;
-  return write(tx, insert, rows);
 }
 
 /** Quicker for many rows, but it cannot be sent ahead. */
@@ -156,13 +155,16 @@ export async function showValues(tx: Tx, actorIds: readonly string[]): Promise<v
 async function storeShown(tx: Tx, shown: readonly (ActorColumns & { readonly id: string })[]): Promise<void> {
   for (let from = 0; from < shown.length; from += atOnce) {
     const some = shown.slice(from, from + atOnce);
-    const update = sql`update register.actor as a set ${assignments} from ${actorRows(some)}
-      where a.id = one.id and a.id = any(${idList(some.map((one) => one.id))})`;
-    await write(tx, update, some);
+    await write(tx, shownUpdate(some), some);
   }
 }
 
-const assignments = sql.join(storedColumns.map((name) => sql`${sql.ref(name)} = ${sql.ref(`one.${name}`)}`));
+function shownUpdate(shown: readonly (ActorColumns & { readonly id: string })[]): RawBuilder<unknown> {
+  return sql`update register.actor as a set ${assignments} from ${actorRows(shown)}
+    where a.id = one.id and a.id = any(${idList(shown.map((one) => one.id))})`;
+}
+
+const assignments = sql.raw(storedColumns.map((name) => `${name} = one.${name}`).join(', '));
 
 function actorRows(rows: readonly ActorColumns[]): RawBuilder<unknown> {
   return sql`jsonb_populate_recordset(null::register.actor, ${JSON.stringify(rows)}::jsonb) as one`;
@@ -279,8 +281,6 @@ export async function enterEdit(
     mandateId,
     at,
   );
-  await storeValues(tx, added, origin);
-  await storeChoices(tx, pinned, mandateId, at);
   const columns = shownColumns(
     [
       ...standing.values.filter((one) => !withdrawn.includes(one)),
@@ -288,7 +288,10 @@ export async function enterEdit(
     ],
     new Map([...standing.choices, ...pinned.map(({ field, id }) => [field, id] as const)]),
   );
-  if (columns) await storeShown(tx, [{ id: actorId, ...columns }]);
+  const values = added.map((one) => ({ ...one, actor_id: actorId, source_id: sourceId, mark: origin.mark }));
+  const statement = sql`with entered as (${valuesInsert(values, origin)}),
+    pinned as (${choicesInsert(pinned, mandateId, at)}) ${shownUpdate(columns ? [{ id: actorId, ...columns }] : [])}`;
+  await write(tx, statement, values);
   return columns;
 }
 
@@ -309,23 +312,22 @@ async function chooseAgainstRule(
   await storeChoices(tx, chosen, mandateId, at);
 }
 
-async function storeChoices(
-  tx: Tx,
-  chosen: readonly Pick<NewFact, 'id' | 'actorId' | 'field'>[],
-  mandateId: string,
-  at: Date,
-): Promise<void> {
-  if (chosen.length === 0) return;
+type Choice = Pick<NewFact, 'id' | 'actorId' | 'field'>;
+
+async function storeChoices(tx: Tx, chosen: readonly Choice[], mandateId: string, at: Date): Promise<void> {
+  if (chosen.length > 0) await write(tx, choicesInsert(chosen, mandateId, at), chosen);
+}
+
+function choicesInsert(chosen: readonly Choice[], mandateId: string, at: Date): RawBuilder<unknown> {
   const rows = chosen.map(({ id, actorId, field }) => ({
     id: newId(at),
     actor_id: actorId,
     field,
     value_id: id,
   }));
-  const insert = sql`${preparedIfFew(rows)} insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
+  return sql`${preparedIfFew(rows)} insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
     select one.*, ${at}::timestamptz, ${mandateId}::uuid
     from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, actor_id uuid, field text, value_id uuid)`;
-  await write(tx, insert, rows);
 }
 
 /** Where one of these values is the chosen one, brings back the choice that it replaced. */
@@ -335,7 +337,7 @@ export async function restoreChoices(
   mandateId: string,
   at: Date,
 ): Promise<void> {
-  const { rows } = await sql<Pick<NewFact, 'id' | 'actorId' | 'field'>>`
+  const { rows } = await sql<Choice>`
     select earlier.value_id as id, c.actor_id as "actorId", c.field from register.value_choice as c, lateral (
       select value_id from register.value_choice where actor_id = c.actor_id and field = c.field and rank < c.rank
       order by rank desc limit 1) as earlier

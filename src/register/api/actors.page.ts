@@ -226,6 +226,7 @@ async function save(
   const faults: ApiFault[] = [];
   const saved = await saveActor(ctx, viewer, {
     slug: current?.slug ?? null,
+    isLocked: current !== null,
     changes: (actor) => {
       const read = actorChanges(actor, input, lang);
       faults.push(...faultsFrom(read.faults, sentences, lang));

@@ -61,6 +61,8 @@ interface GivenActor {
   readonly slug: string | null;
   /** The actor as the caller read it. It is read again only if the journal has a new row. */
   readonly loaded?: EditableActor;
+  /** The enclosing transaction has called `holdValues`. */
+  readonly isLocked?: boolean;
   /** Gets the actor as it is under the lock. */
   readonly changes: (actor: EditableActor) => ActorChanges;
   readonly source: GivenSource;
@@ -101,7 +103,7 @@ async function lockAndRead(
   given: GivenActor,
   cited: GivenSource | null,
 ): Promise<ReadAhead> {
-  await sendAhead(tx, holdValues);
+  if (!given.isLocked) await sendAhead(tx, holdValues);
   return {
     actor: await readActorAhead(tx, ctx, given),
     sourceId: cited && (await sendAhead(tx, (db) => sameSource(db, sourceOf(cited)))),
