@@ -1,5 +1,5 @@
 import { type ComponentChildren, isValidElement, type VNode } from 'preact';
-import { inLang } from '../base/i18n.ts';
+import { inLang, type Lang } from '../base/i18n.ts';
 import { type InArea, isOffered, offered } from '../context/areas.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
@@ -11,6 +11,8 @@ export interface Heading {
   readonly kicker?: ComponentChildren;
   /** The h1; the page's title by default. */
   readonly text?: string | undefined;
+  /** Of the h1, where it is not the page's. */
+  readonly lang?: Lang | undefined;
   /** The badges of the record's state, beside the h1. */
   readonly state?: ComponentChildren;
   readonly lead?: ComponentChildren;
@@ -53,7 +55,7 @@ interface HeadProps {
 
 export function PageHead({ visit, title, heading, actions, trail, mark }: HeadProps): VNode {
   const shown = shownActions(visit, actions);
-  const h1 = <h1>{heading.text ?? title}</h1>;
+  const h1 = <h1 lang={heading.lang}>{heading.text ?? title}</h1>;
   return (
     <header class="page-head" data-actions={shown.length > 0 ? '' : undefined}>
       <div>

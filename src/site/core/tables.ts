@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
+import type { Syntax } from '#kit/formats/rich-text.ts';
 import type { Identity } from './identity.rules.ts';
 import type { Placement } from './menu.rules.ts';
 import type { PageContent, PageName } from './page.rules.ts';
@@ -57,6 +58,8 @@ export type SiteTables = {
     sort_order: number | null;
     label_call: string | null;
     documents: Jsonb<PageDocument[]> | null;
+    publish_at: Date | null;
+    deleted_at: Date | null;
   };
   'site.page_address': { post_id: string; address: string; territory_id: string | null };
   'site.post_version': {
@@ -67,17 +70,20 @@ export type SiteTables = {
     title_en: string;
     body_fr: string;
     body_en: string;
+    syntax: Syntax;
   };
   'site.post_withdrawal': { post_id: string; at: Date; reason: string };
   'site.post_draft': { post_id: string };
   'site.post_image': {
     id: string;
-    post_id: string;
+    /** Null for a picture inside a text, which has the site's `territory_id` and no description. */
+    post_id: string | null;
+    territory_id: string | null;
     sha256: string;
     width: number;
     height: number;
-    alt_fr: string;
-    alt_en: string;
+    alt_fr: string | null;
+    alt_en: string | null;
     credit: string | null;
     added_at: Date;
   };

@@ -8,6 +8,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Photo } from '#kit/files/stored-image.ts';
+import type { Syntax } from '#kit/formats/rich-text.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -23,6 +24,8 @@ export interface PostDraft {
   readonly titleEn: string;
   readonly bodyFr: string;
   readonly bodyEn: string;
+  /** Of both bodies; 1 by default. */
+  readonly syntax?: Syntax;
   readonly source: PostSource | null;
   readonly happenedOn?: PartialDate | undefined;
   /** Keeps a new post for the team until they publish it. */
@@ -125,6 +128,7 @@ export async function storeVersion(
       title_en: draft.titleEn || draft.titleFr,
       body_fr: draft.bodyFr,
       body_en: draft.bodyEn || draft.bodyFr,
+      syntax: draft.syntax ?? 1,
     })
     .execute();
   await db

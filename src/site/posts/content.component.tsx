@@ -16,10 +16,8 @@ export function imagePath(post: Post, image: PostImage): string {
   return `${post.path}/images/${image.id}`;
 }
 
-/** An image of a post with its credit. */
-export function PostFigure({ visit, post, image, removalPath }: Props): VNode {
+export function PostImg({ visit, post, image }: Props): VNode {
   return (
-    <figure class="post-figure">
       <img
         src={visit.href(imagePath(post, image))}
         alt={image.alt[visit.lang]}
@@ -28,6 +26,14 @@ export function PostFigure({ visit, post, image, removalPath }: Props): VNode {
         height={image.height}
         loading="lazy"
       />
+  );
+}
+
+/** An image of a post with its credit. */
+export function PostFigure({ visit, post, image, removalPath }: Props): VNode {
+  return (
+    <figure class="post-figure">
+      <PostImg visit={visit} post={post} image={image} />
       {(image.credit || removalPath) && (
         <figcaption>
           {image.credit}{' '}

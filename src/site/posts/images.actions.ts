@@ -5,6 +5,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { ImageRefusal } from '#kit/files/images.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -65,6 +66,29 @@ export async function removePostImage(
         .returning('id')
         .executeTakeFirst();
       return removed ? ok(null) : refuse(alreadyDone);
+    },
+  });
+}
+
+/** Stores a picture for a text of the site of `ctx.territory`, and answers its id. */
+export async function addTextPicture(
+  ctx: Ctx,
+  file: IncomingFile,
+): Promise<Result<string, ImageRefusal | 'ALREADY_DONE'>> {
+  const stored = await storeImage(ctx.files, file, postImageSize);
+  if (!stored.ok) return stored;
+  const id = newId(ctx.now());
+  return runAction<string, never>(ctx, {
+    allowed: those(sitePermissions, 'page.edit'),
+    once: null,
+    events: { event: 'post.picture_sent', subject: `site/picture/${id}` },
+    work: async (tx) => {
+      await tx
+        .withTables<SiteTables>()
+        .insertInto('site.post_image')
+        .values({ ...stored.value, id, territory_id: ctx.territory?.id ?? null, added_at: ctx.now() })
+        .execute();
+      return ok(id);
     },
   });
 }

@@ -3,7 +3,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { langOf } from '../core/text.component.tsx';
-import { PostFigure } from './content.component.tsx';
+import { PostImg } from './content.component.tsx';
 import type { Post } from './queries.ts';
 
 /** Posts as dated entries; the date is the fact's when it is known, else the publication's. */
@@ -18,11 +18,11 @@ export function PostList({
 }) {
   const Title = level;
   return (
-    <ol class="posts">
+    <ol class="site-cards">
       {posts.map((post) => {
         const date = post.happenedOn ?? civilDay(post.publishedAt);
         return (
-          <li key={post.id} class="post-entry">
+          <li key={post.id}>
             <p class="post-date">
               <time datetime={date}>{formatPartialDate(date, visit.lang)}</time>
             </p>
@@ -32,7 +32,7 @@ export function PostList({
             <p class="post-summary" lang={langOf(post.body, visit)}>
               {firstParagraph(post.body[visit.lang])}
             </p>
-            {post.images[0] && <PostFigure visit={visit} post={post} image={post.images[0]} />}
+            {post.images[0] && <PostImg visit={visit} post={post} image={post.images[0]} />}
           </li>
         );
       })}

@@ -13,9 +13,11 @@ import {
   showPosts,
   unpublishScreens,
 } from './posts.page.tsx';
+import { postTextPicture, showTextPicture, textPicturesPath } from './text-pictures.page.ts';
 
 const steady = { steady: true } as const;
 const writers = those(sitePermissions, 'post.write');
+const editors = those(sitePermissions, 'page.edit');
 
 export const postsRoutes: readonly Route[] = [
   at('GET', '/actualites', everybody(), showPosts, steady),
@@ -30,4 +32,6 @@ export const postsRoutes: readonly Route[] = [
   ...form('/actualites/:slug/images', writers, addImageScreens),
   at('GET', '/actualites/:slug/images/:id', everybody(), showPostImage),
   ...form('/actualites/:slug/images/:id/retrait', writers, removeImageScreens),
+  at('POST', textPicturesPath, editors, postTextPicture, { upload: true }),
+  at('GET', `${textPicturesPath}/:id`, editors, showTextPicture),
 ];

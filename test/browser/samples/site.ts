@@ -8,6 +8,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/actualites/:slug/images': '/actualites/le-totem-ouvre/images',
   // The example's posts have no image.
   '/actualites/:slug/images/:id': null,
+  '/pages/texte/illustrations/:id': null,
   '/actualites/:slug/images/:id/retrait': null,
   // The example's team has added no page.
   '/pages/:slug': null,

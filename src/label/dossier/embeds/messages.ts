@@ -1,6 +1,7 @@
+import { richTextWords } from '#kit/ui/rich-text/messages.ts';
+
 export const embedWords = {
-  table: { fr: (rank: number) => `Tableau ${rank}`, en: (rank: number) => `Table ${rank}` },
-  picture: { fr: 'Illustration', en: 'Illustration' },
+  ...richTextWords,
   missingImage: { fr: 'Image manquante', en: 'Missing picture' },
   missingBlock: { fr: 'Données non disponibles', en: 'No data available' },
   fillDirectory: {

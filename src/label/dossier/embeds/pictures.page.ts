@@ -1,11 +1,7 @@
 // Receives a dossier's pictures, and serves each to the readers of a text that shows it.
 import { photoRefusals } from '#kit/fields/image.messages.ts';
-import { photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import { readUpload } from '#kit/files/multipart.ts';
-import { refusedInBackground } from '#kit/forms/autosave.ts';
-import { faultsOf } from '#kit/forms/faults.ts';
-import { json } from '#kit/http/answers.ts';
+import { receivePicture } from '#kit/ui/rich-text/receive-picture.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -71,13 +67,6 @@ export const showDraftPicture: Screen = async (visit) => {
 
 /** For the editor, which gets `{id}` or `{message}`. */
 export const postPicture: Screen = async (visit) => {
-  const { ctx, lang, request } = visit;
   const candidature = await ownDossier(visit);
-  const read = await readUpload(request, { file: photoLimits }, new URLSearchParams());
-  const [file] = read.ok ? read.value.files('file') : [];
-  const done = file ? await addPicture(ctx, candidature, file).finally(() => file.discard()) : null;
-  if (done?.ok) return json({ id: done.value });
-  const refusals = done?.refusals ?? (read.ok ? ['FILE_TYPE_NOT_ALLOWED'] : read.refusals);
-  const faults = faultsOf(refusals, pictureRefusals, { lang, fields: [], values: {} });
-  return refusedInBackground(faults.map((one) => one.code).join(' '), 422);
+  return receivePicture(visit, (file) => addPicture(visit.ctx, candidature, file), pictureRefusals);
 };
