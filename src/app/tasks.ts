@@ -31,6 +31,7 @@ import { siteState } from '#site/core/site.queries.ts';
 import { healthTasks } from '#site/health/tasks.ts';
 import { mailingLookOf } from '#site/news-mail/cards.component.ts';
 import { pageViewsTask } from '#site/page-views/tasks.ts';
+import { scheduledPostsTask } from '#site/posts/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
 import { monthlySources } from './company-sources.ts';
@@ -85,6 +86,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     needsTask,
     pageViewsTask(publicPages),
     withAreas(eventRemindersTask, 'events'),
+    scheduledPostsTask,
     followedSearchesTask,
     credentialsTask,
     ...(timestampUrl ? [unlessHeld(timestampsTask(timestampUrl))] : []),

@@ -64,7 +64,7 @@ export const webhookSources: WebhookSources = {
   need: ofApi('needs', ['register']),
   introduction: ofApi('introductions', registerSubjects),
   survey_answer: ofApi('survey-answers', registerSubjects),
-  post: ofApi('posts', ['site']),
+  post: ofApi('posts', ['site'], { state: ['published', 'unpublished'] }),
   place_call: ofApi('calls', ['outreach', 'people/organisation'], { kind: 'place' }),
   place_application: ofApi('applications', ['outreach', 'jury', ...registerSubjects], { kind: 'place' }),
   event: ofApi('events', ['events']),

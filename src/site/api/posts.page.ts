@@ -4,6 +4,8 @@ import { pageOf, passes } from '#kit/api/paging.ts';
 import { faultsFrom } from '#kit/api/problem.ts';
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
 import { saidShape } from '#kit/api/shapes.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { toSyntax2 } from '#kit/formats/rich-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
@@ -14,7 +16,7 @@ import { mayEditSite, sitePermissions } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost } from '../posts/actions.ts';
-import { imagePath } from '../posts/content.component.tsx';
+import { imagePath, linkedBody } from '../posts/content.component.tsx';
 import { newsFields, savedTexts } from '../posts/posts.page.tsx';
 import { listPosts } from '../posts/queries.ts';
 import { postResourceWords, postStateRefusals } from './messages.ts';
@@ -34,13 +36,14 @@ const postRecord = z.object({
   slug: z.string(),
   state: stateShape,
   title: textShape,
-  body: textShape.describe('Markdown'),
+  body: textShape.describe('Markdown. A table is given as a list, and a picture inside the text as a link'),
   happenedOn,
   source: z.object({ title: z.string(), url: z.string().nullable() }).nullable(),
   publishedAt: z.iso.datetime().nullable(),
   version: z.int(),
   images: z.array(z.object({ url: z.string(), alt: saidShape, credit: z.string().nullable() })),
   url: z.string(),
+  publishAt: z.iso.datetime().nullable().describe('When this draft is to be published'),
 });
 const postPatch = z
   .strictObject({
@@ -67,7 +70,7 @@ async function recordsOf(
   );
   const urlOf = (path: string): string => publicUrl + sitePath(site, territory, path);
   return posts.map((post) => {
-    const { titleFr, titleEn, bodyFr, bodyEn } = savedTexts(post);
+    const { titleFr, titleEn, bodyFr, bodyEn } = savedTexts({ ...post, body: linkedBody(post, urlOf) ?? post.body });
     const hiddenState = post.draft ? 'draft' : 'unpublished';
     return {
       id: post.id,
@@ -86,6 +89,7 @@ async function recordsOf(
         credit: one.credit,
       })),
       url: urlOf(post.path),
+      publishAt: post.publishAt?.toISOString() ?? null,
     };
   });
 }
@@ -127,6 +131,15 @@ async function draftOf(
   return read.ok ? ok({ ...read.value, once: crypto.randomUUID() }) : read;
 }
 
+/** A body that the request leaves as it was keeps its tables and pictures. */
+async function withRichBodies({ ctx }: ApiRequest, current: PostRecord, draft: PostDraft): Promise<PostDraft> {
+  const rich = (await listPosts(ctx, { id: current.id, state: 'any' }))[0]?.richBody;
+  if (!rich) return draft;
+  const kept = (lang: Lang, given: string): string =>
+    given === current.body[lang]?.trim() ? rich[lang] : toSyntax2(given);
+  return { ...draft, syntax: 2, bodyFr: kept('fr', draft.bodyFr), bodyEn: kept('en', draft.bodyEn) };
+}
+
 async function create(request: ApiRequest, input: PostInput): Promise<Written> {
   const { ctx, viewer } = request;
   const draft = await draftOf(request, null, input);
@@ -142,7 +155,7 @@ async function update(request: ApiRequest, current: PostRecord, input: PostInput
   const { id } = current;
   if (JSON.stringify(textsOf(current, input)) !== JSON.stringify(textsOf(current, {}))) {
     const draft = await draftOf(request, current, input);
-    const corrected = draft.ok ? await correctPost(ctx, viewer, id, current.version, draft.value) : draft;
+    const corrected = draft.ok ? await correctPost(ctx, viewer, id, current.version, await withRichBodies(request, current, draft.value)) : draft;
     if (!corrected.ok) return refused(request, corrected.refusals);
   }
   if (input.state === undefined) return ok(id);

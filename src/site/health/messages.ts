@@ -154,6 +154,7 @@ const taskLabels: Readonly<Record<string, Said>> = {
   'follow-ups': { fr: 'Relances', en: 'Follow-ups' },
   needs: { fr: 'Besoins des entreprises', en: 'Company needs' },
   'followed-searches': { fr: 'Recherches suivies', en: 'Followed searches' },
+  posts: { fr: 'Actualités programmées', en: 'Scheduled posts' },
   'page-views': { fr: 'Comptage des pages vues', en: 'Counting page views' },
   obligations: { fr: 'Sauvegarde des effacements et des refus', en: 'Backing up erasures and refusals' },
   documents: { fr: 'Conservation des documents émis', en: 'Storing issued documents' },

@@ -26,8 +26,7 @@ function both(text: (lang: Lang) => string): Said {
 async function postCard(ctx: Ctx, slug: string): Promise<Content | null> {
   const [post] = await listPosts(ctx, { slug, limit: 1 });
   if (!post) return null;
-  const [image] = post.images;
-  const { happenedOn, publishedAt } = post;
+  const { cover: image, happenedOn, publishedAt } = post;
   return {
     title: post.title,
     when: both((lang) => (happenedOn ? formatPartialDate(happenedOn, lang) : formatDay(publishedAt, lang))),

@@ -17,6 +17,7 @@ import { postVerb, sitePermissions } from '../core/permissions.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PostSource, SiteTables } from '../core/tables.ts';
 import type { Post } from './queries.ts';
+import { hasTableOrPicture } from './text.rules.ts';
 
 export interface PostDraft {
   readonly titleFr: string;
@@ -30,6 +31,8 @@ export interface PostDraft {
   readonly happenedOn?: PartialDate | undefined;
   /** Keeps a new post for the team until they publish it. */
   readonly keepAsDraft?: boolean;
+  /** Keeps it as a draft until then. */
+  readonly publishAt?: Date | null;
   /** For a new post that announces this call's labels. */
   readonly labelCall?: string | undefined;
   /** The first image of a new post. */
@@ -50,10 +53,12 @@ export async function publishPost(
 ): Promise<Result<string, PostRefusal>> {
   await requireEditor(ctx, viewer, postVerb(draft.labelCall));
   const at = ctx.now();
+  const { publishAt = null, keepAsDraft } = draft;
+  const event = publishAt ? 'post.scheduled' : keepAsDraft ? 'post.drafted' : 'post.published';
   return runAction<string, PostRefusal>(ctx, {
     allowed: those(sitePermissions, 'post.write'),
     once: draft.once,
-    events: { event: draft.keepAsDraft ? 'post.drafted' : 'post.published', subject: `site/post/${id}` },
+    events: { event, subject: `site/post/${id}` },
     work: async (tx) => {
       await tx
         .withTables<SiteTables>()
@@ -64,13 +69,14 @@ export async function publishPost(
           kind: 'news',
           territory_id: ctx.territory?.id ?? null,
           published_at: at,
+          publish_at: publishAt,
           label_call: draft.labelCall ?? null,
           author_id: viewer.personId,
         })
         .execute();
       await storeVersion(tx, id, 1, draft, at);
       if (draft.photo) await insertPostImage(tx, { id: newId(at), postId: id, at }, draft.photo);
-      if (draft.keepAsDraft) await storeDraftMark(tx, id, at);
+      if (keepAsDraft || publishAt) await storeDraftMark(tx, id, at);
       return ok(slug);
     },
     constraints: {
@@ -128,7 +134,7 @@ export async function storeVersion(
       title_en: draft.titleEn || draft.titleFr,
       body_fr: draft.bodyFr,
       body_en: draft.bodyEn || draft.bodyFr,
-      syntax: draft.syntax ?? 1,
+      syntax: draft.syntax === 2 && [draft.bodyFr, draft.bodyEn].some(hasTableOrPicture) ? 2 : 1,
     })
     .execute();
   await db
@@ -206,13 +212,15 @@ export async function liftWithdrawal(
   at: Date,
 ): Promise<boolean> {
   const db = tx.withTables<SiteTables>();
+  // The post's row first, as when it is scheduled.
+  await db.selectFrom('site.post').select('id').where('id', '=', id).forUpdate().execute();
   const lifted = await db
     .deleteFrom('site.post_withdrawal')
     .where('post_id', '=', id)
     .returning('post_id')
     .executeTakeFirst();
   if (!lifted) return false;
-  if (draft) await db.updateTable('site.post').set({ published_at: at }).where('id', '=', id).execute();
+  if (draft) await db.updateTable('site.post').set({ published_at: at, publish_at: null }).where('id', '=', id).execute();
   return true;
 }
 

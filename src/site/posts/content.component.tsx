@@ -1,6 +1,10 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
-import { langOf } from '../core/text.component.tsx';
+import { inBoth } from '#kit/context/public-pages.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
+import { withPicturesLinked } from './text.rules.ts';
+import { hrefOf, langOf, PageText } from '../core/text.component.tsx';
 import { siteWords } from './messages.ts';
 import type { Post, PostImage } from './queries.ts';
 
@@ -42,4 +46,31 @@ export function PostFigure({ visit, post, image, removalPath }: Props): VNode {
       )}
     </figure>
   );
+}
+
+interface TextProps extends Pick<Props, 'visit' | 'post'> {
+  /** Tells a writer of each picture that came without its file. */
+  readonly showsMissing: boolean;
+}
+
+export function PostText({ visit, post, showsMissing }: TextProps): VNode {
+  if (!post.richBody) return <PageText visit={visit} text={post.body} topHeading={2} />;
+  return (
+    <RichText
+      visit={visit}
+      text={post.richBody[visit.lang]}
+      lang={langOf(post.body, visit)}
+      pictures={post.pictures}
+      images={`${post.path}/images`}
+      topHeading={2}
+      href={(address) => hrefOf(visit, address)}
+      drawOther={showsMissing ? () => <p class="muted">{siteWords.missingPicture[visit.lang]}</p> : undefined}
+    />
+  );
+}
+
+/** A body that has tables or pictures, for a reader of plain Markdown. Null for any other. */
+export function linkedBody({ richBody, path }: Post, urlOf: (path: string) => string): Said | null {
+  const pictures = urlOf(`${path}/images`);
+  return richBody && inBoth((lang) => withPicturesLinked(richBody[lang], pictures, siteWords.image[lang]));
 }

@@ -14,6 +14,7 @@ const heads = [
   'body_en',
   'source',
   'images',
+  'publish_at',
 ];
 
 /** The last version of the territory's news posts and own pages, published or not, with their images. */
@@ -25,7 +26,8 @@ export async function* postFiles({ ctx }: Visit): AsyncGenerator<ZipEntry> {
     const posts = await listPosts(ctx, { kind, state: 'any' });
     if (posts.length === 0) continue;
     yield { path: [`${name}.csv`], content: spreadsheetText(toCsv(heads, posts.map(cellsOf))) };
-    for (const { id, sha256 } of posts.flatMap((post) => post.images))
+    const files = posts.flatMap((post) => [...post.images, ...post.pictures]);
+    for (const [id, sha256] of new Map(files.map((one) => [one.id, one.sha256])))
       yield { path: ['images', `${id}.webp`], content: await ctx.files.get(sha256) };
     for (const { slug, documents } of posts)
       for (const [rank, { sha256 }] of documents.entries())
@@ -34,9 +36,10 @@ export async function* postFiles({ ctx }: Visit): AsyncGenerator<ZipEntry> {
 }
 
 function cellsOf(post: Post): (string | null)[] {
-  const { title, typedBody, source } = post;
+  const { title, source } = post;
+  const body = post.richBody ?? post.typedBody;
   const state = post.withdrawn ? 'withdrawn' : 'published';
-  const images = post.images.map(({ id, alt, credit }) => ({ file: `images/${id}.webp`, alt, credit }));
+  const images = [...post.images, ...post.pictures].map(({ id, alt, credit }) => ({ file: `images/${id}.webp`, alt, credit }));
   return [
     post.slug,
     post.draft ? 'draft' : state,
@@ -44,9 +47,10 @@ function cellsOf(post: Post): (string | null)[] {
     post.draft ? null : post.publishedAt.toISOString(),
     title.fr,
     title.en,
-    typedBody.fr,
-    typedBody.en,
+    body.fr,
+    body.en,
     source && JSON.stringify(source),
     images.length === 0 ? null : JSON.stringify(images),
+    post.publishAt?.toISOString() ?? null,
   ];
 }

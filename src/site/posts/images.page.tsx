@@ -23,7 +23,7 @@ export const showPostImage: Screen = async (visit) => {
 
 /** The image of this post that the address names. */
 export function postImageResponse(visit: Visit, post: Post): Promise<Response> {
-  const image = found(post.images.find((one) => one.id === visit.params['id']));
+  const image = found([...post.images, ...post.pictures].find((one) => one.id === visit.params['id']));
   // Caches ask again each time, so that unpublishing takes effect at once.
   return imageResponse(visit, image.sha256, post.withdrawn ? 'private, no-store' : 'public, no-cache');
 }

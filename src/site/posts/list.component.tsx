@@ -32,7 +32,7 @@ export function PostList({
             <p class="post-summary" lang={langOf(post.body, visit)}>
               {firstParagraph(post.body[visit.lang])}
             </p>
-            {post.images[0] && <PostImg visit={visit} post={post} image={post.images[0]} />}
+            {post.cover && <PostImg visit={visit} post={post} image={post.cover} />}
           </li>
         );
       })}

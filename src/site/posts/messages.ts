@@ -46,8 +46,8 @@ export const siteWords = {
     en: 'This post is unpublished: only your team sees it.',
   },
   unpublishedPosts: {
-    fr: 'Brouillons et actualités dépubliées, visibles de votre équipe seulement',
-    en: 'Drafts and unpublished posts, visible only to your team',
+    fr: 'Brouillons, actualités programmées ou dépubliées, visibles de votre équipe seulement',
+    en: 'Drafts, scheduled and unpublished posts, visible only to your team',
   },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
   english: { fr: 'Version anglaise', en: 'English version' },
@@ -59,8 +59,45 @@ export const siteWords = {
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },
   publishLead: {
-    fr: 'L’actualité et ses images seront publiées sur le site, à la date d’aujourd’hui.',
-    en: 'The post and its images appear on the site, with today’s date.',
+    fr: 'L’actualité et ses images seront publiées sur le site, maintenant ou à la date choisie.',
+    en: 'The post and its images appear on the site, now or on the date that you choose.',
+  },
+  later: { fr: 'Publier plus tard', en: 'Publish later' },
+  publishDay: { fr: 'Date de publication', en: 'Publication date' },
+  publishDayHint: { fr: 'Laissez vide pour publier maintenant.', en: 'Leave blank to publish now.' },
+  publishHour: { fr: 'Heure de publication', en: 'Publication time' },
+  inZone: { fr: (zone: string) => `En ${zone}.`, en: (zone: string) => `In ${zone}.` },
+  scheduled: {
+    fr: (when: string) => `Publication programmée le ${when}. D’ici là, seule votre équipe la voit.`,
+    en: (when: string) => `Scheduled for ${when}. Until then, only your team sees it.`,
+  },
+  reschedule: { fr: 'Changer la date de publication', en: 'Change the publication date' },
+  unschedule: { fr: 'Annuler la programmation', en: 'Cancel the scheduling' },
+  unscheduleLead: { fr: 'L’actualité reste un brouillon.', en: 'The post stays a draft.' },
+  delete: { fr: 'Supprimer', en: 'Delete' },
+  deleteLead: {
+    fr: 'Une actualité supprimée quitte le site et va dans la corbeille, d’où vous pouvez la rétablir.',
+    en: 'A deleted post leaves the site and goes to the bin, from which you can restore it.',
+  },
+  deleted: { fr: 'Suppression effectuée.', en: 'Deleted.' },
+  undo: { fr: 'Annuler la suppression', en: 'Undo the deletion' },
+  restore: { fr: 'Rétablir', en: 'Restore' },
+  restoreLead: {
+    fr: 'Une actualité qui était publiée revient sur le site, avec le même lien.',
+    en: 'A post that was published comes back on the site, with the same link.',
+  },
+  bin: { fr: 'Corbeille', en: 'Bin' },
+  manage: { fr: 'Gérer les actualités', en: 'Manage the news' },
+  count: {
+    fr: (count: number) => `${count} actualité${count > 1 ? 's' : ''}`,
+    en: (count: number) => `${count} post${count === 1 ? '' : 's'}`,
+  },
+  title: { fr: 'Titre', en: 'Title' },
+  state: { fr: 'État', en: 'Status' },
+  otherPosts: { fr: 'Autres actualités', en: 'More news' },
+  missingPicture: {
+    fr: 'Il manque ici le fichier d’une image. Les visiteurs ne voient pas ce message.',
+    en: 'A picture’s file is missing here. Visitors do not see this message.',
   },
   addImage: { fr: 'Ajouter une image', en: 'Add an image' },
   addImageLead: {
@@ -80,5 +117,36 @@ export const postImageRefusals = {
   IMAGE_ALREADY_THERE: {
     fr: 'Cette image est déjà dans l’actualité ou la page. Pour changer sa description, retirez-la puis ajoutez-la.',
     en: 'This image is already in the post or page. To change its description, remove it and add it again.',
+  },
+} as const;
+
+export const stateWords = {
+  draft: { fr: 'Brouillon', en: 'Draft' },
+  scheduled: { fr: 'Programmée', en: 'Scheduled' },
+  published: { fr: 'Publiée', en: 'Published' },
+  unpublished: { fr: 'Dépubliée', en: 'Unpublished' },
+  deleted: { fr: 'Supprimée', en: 'Deleted' },
+} as const;
+
+export const scheduleRefusals = {
+  TIME_PASSED: {
+    fr: 'Ce moment est passé. Choisissez-en un à venir, ou effacez la date et l’heure pour publier maintenant.',
+    en: 'This time has passed. Choose a later one, or clear the date and time to publish now.',
+  },
+  TIME_SKIPPED: {
+    fr: 'Cette heure n’existe pas ce jour-là, à cause du passage à l’heure d’été.',
+    en: 'This time does not exist on that day, because the clocks go forward.',
+  },
+  DRAFT_WITH_DATE: {
+    fr: 'Un brouillon n’a pas de date de publication. Effacez-la, ou choisissez « Publier » pour programmer l’actualité.',
+    en: 'A draft has no publication date. Clear it, or choose “Publish” to schedule the post.',
+  },
+  ALREADY_PUBLISHED: { fr: 'Cette actualité a déjà été publiée.', en: 'This post has already been published.' },
+} as const;
+
+export const restoreRefusals = {
+  ADDRESS_REUSED: {
+    fr: 'Une autre actualité a pris son adresse. Supprimez-la d’abord.',
+    en: 'Another post has taken its address. Delete that one first.',
   },
 } as const;

@@ -1,7 +1,6 @@
-import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -19,8 +18,8 @@ import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { JsonLd } from '#kit/ui/json-ld.tsx';
-import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
+import type { PageAction } from '#kit/ui/page-head.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
@@ -29,7 +28,7 @@ import { postVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
-import { langOf, PageText, TextLink } from '../core/text.component.tsx';
+import { langOf, TextLink } from '../core/text.component.tsx';
 import { readablePost, unpublishedPosts } from './access.page.ts';
 import {
   correctPost,
@@ -39,11 +38,16 @@ import {
   republishPost,
   unpublishPost,
 } from './actions.ts';
-import { imagePath, PostFigure } from './content.component.tsx';
+import { imagePath, linkedBody, PostFigure, PostText } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
-import { postImageRefusals, siteWords } from './messages.ts';
+import { postImageRefusals, scheduleRefusals, siteWords } from './messages.ts';
 import { countPosts, listPosts, type Post, territoryOfPost } from './queries.ts';
-import { summaryOf } from './text.rules.ts';
+import { postListPath, summaryOf } from './text.rules.ts';
+import { publishAtField } from './schedule.component.ts';
+import { schedulePost } from './states.actions.ts';
+import { richEditorData } from './text-pictures.page.ts';
+import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { type Syntax, toSyntax2 } from '#kit/formats/rich-text.ts';
 
 const pageSize = 100;
 
@@ -59,9 +63,11 @@ export const showPosts: Screen = async (visit) => {
     title: w.posts,
     description: w.postsLead,
     feed: '/actualites.atom',
+    layout: 'banner page',
     heading: { lead: w.postsLead },
     actions: [
       writes && { path: '/actualites/nouvelle', label: w.write, main: true },
+      writes && { path: postListPath, label: w.manage },
       { path: '/actualites.atom', label: w.feed },
     ],
     body: (
@@ -103,27 +109,25 @@ export const showPost: Screen = async (visit) => {
       removalPath={writes && `${imagePath(post, image)}/retrait`}
     />
   ));
+  const others = (await listPosts(visit.ctx, { limit: 4 })).filter(({ id }) => id !== post.id).slice(0, 3);
   return page(visit, {
     title: post.title[visit.lang],
     description: summaryOf(post.body[visit.lang]),
     crumbs: [{ path: '/actualites', label: w.posts }],
-    body: (
-      <article class="stack">
-        <header class="page-head">
-          {post.happenedOn && (
-            <p class="page-kicker">
-              {w.happened} {formatPartialDate(post.happenedOn, visit.lang)}
-            </p>
-          )}
-          <h1 lang={langOf(post.title, visit)}>{post.title[visit.lang]}</h1>
-          {writes && <PostActions visit={visit} post={post} />}
-        </header>
-        {post.withdrawn && <Notice kind="warning" text={post.draft ? w.draft : w.unpublished} />}
+    layout: 'banner page',
+    heading: {
+      kicker: post.happenedOn && `${w.happened} ${formatPartialDate(post.happenedOn, visit.lang)}`,
+      lang: langOf(post.title, visit),
+    },
+    actions: writes ? postActions(visit, post) : [],
+    notice: post.withdrawn && { kind: 'warning', text: hiddenNotice(visit, post) },
+    body: (<>
+      <article class="article stack">
         {writes && !post.withdrawn && (
           <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(post.path)} />
         )}
         {figures[0]}
-        <PageText visit={visit} text={post.body} topHeading={2} />
+        <PostText visit={visit} post={post} showsMissing={writes} />
         {figures.slice(1)}
         <dl class="facts">
           <Fact term={post.draft ? w.writtenAt : w.publishedAt}>
@@ -142,12 +146,19 @@ export const showPost: Screen = async (visit) => {
         </dl>
         {!post.withdrawn && <JsonLd data={articleData(visit, post)} />}
       </article>
+      {others.length > 0 && !visit.site.menu && (
+        <section aria-labelledby="other-posts">
+          <h2 id="other-posts">{w.otherPosts}</h2>
+          <PostList visit={visit} posts={others} level="h3" />
+        </section>
+      )}</>
     ),
   });
 };
 
 function articleData({ site, lang, href }: Visit, post: Post): object {
   const absolute = (path: string): string => site.publicUrl + href(path);
+  const images = [...post.images, ...post.pictures];
   const team = { '@type': 'Organization', name: site.identity.name, url: absolute('/') };
   return {
     '@type': 'NewsArticle',
@@ -157,7 +168,7 @@ function articleData({ site, lang, href }: Visit, post: Post): object {
     inLanguage: post.body.en === post.body.fr ? (post.title.lang ?? 'fr') : lang,
     datePublished: post.publishedAt,
     dateModified: updatedAt(post),
-    image: post.images.length > 0 ? post.images.map((one) => absolute(imagePath(post, one))) : undefined,
+    image: images.length > 0 ? images.map((one) => absolute(imagePath(post, one))) : undefined,
     author: team,
     publisher: team,
   };
@@ -167,22 +178,22 @@ function updatedAt({ versionAt, publishedAt }: Post): Date {
   return versionAt.getTime() > publishedAt.getTime() ? versionAt : publishedAt;
 }
 
-function PostActions({ visit, post }: { readonly visit: Visit; readonly post: Post }): VNode {
-  const w = inLang(siteWords, visit.lang);
-  const actions = [
-    ['modifier', w.edit],
-    ['images', w.addImage],
-    post.withdrawn ? ['republier', post.draft ? w.publish : w.republish] : ['depublier', w.unpublish],
+function postActions({ lang }: Visit, { path, withdrawn, draft, publishAt }: Post): PageAction[] {
+  const w = inLang(siteWords, lang);
+  const publish = publishAt ? w.reschedule : draft ? w.publish : w.republish;
+  return [
+    { path: `${path}/modifier`, label: w.edit, icon: 'pencil', main: !withdrawn },
+    withdrawn && { path: `${path}/republier`, label: publish, main: true },
+    { path: `${path}/images`, label: w.addImage },
+    (!withdrawn || publishAt) && { path: `${path}/depublier`, label: publishAt ? w.unschedule : w.unpublish },
+    { path: `${path}/supprimer`, label: w.delete, destroys: true },
   ];
-  return (
-    <div class="page-actions">
-      {actions.map(([path, label]) => (
-        <a key={path} class="button" data-kind="secondary" href={visit.href(`${visit.path}/${path}`)}>
-          {label}
-        </a>
-      ))}
-    </div>
-  );
+}
+
+function hiddenNotice({ lang }: Visit, { draft, publishAt }: Post): string {
+  const w = inLang(siteWords, lang);
+  if (publishAt) return w.scheduled(formatInstant(publishAt, lang));
+  return draft ? w.draft : w.unpublished;
 }
 
 /** Every territory's posts once had an address without a prefix: those links keep working. */
@@ -208,7 +219,7 @@ export const showFeed: Screen = async (visit) => {
       id: post.id,
       address: absolute(`/actualites/${post.slug}`),
       title: post.title[visit.lang],
-      text: post.typedBody[visit.lang],
+      text: withoutLiteralMarks(linkedBody(post, absolute)?.[visit.lang] ?? post.typedBody[visit.lang]),
       published: post.publishedAt,
       updated: updatedAt(post),
     })),
@@ -266,6 +277,13 @@ export function editedTexts(post: Post): Texts {
   return title.lang ? { titleFr: '', bodyFr: '', titleEn: title.en, bodyEn: body.en } : savedTexts(post);
 }
 
+/** The page writes in syntax 2. A program that does not say so keeps syntax 1. */
+const syntaxField: FormField<Syntax> = ask.hidden().map((text) => (text === '2' ? 2 : 1), String);
+
+function inSyntax2(post: Post): Post {
+  return { ...post, body: post.richBody ?? { fr: toSyntax2(post.body.fr), en: toSyntax2(post.body.en) } };
+}
+
 /** Programs may send their own idempotency key, in any alphabet. */
 const ownKeyField: FormField<string | null> = ask
   .hidden()
@@ -286,15 +304,25 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
   return fieldScreens({
     load,
     checksVersion: true,
-    fields: { ...newsFields, photo: newPhotoField(), draft: ask.hidden(), ownKey: ownKeyField },
+    fields: (visit) => ({
+      ...newsFields,
+      ...ask.section(siteWords.later, { publishAt: publishAtField(visit) }, { folded: true }),
+      photo: newPhotoField(),
+      draft: ask.hidden(),
+      syntax: syntaxField,
+      ownKey: ownKeyField,
+    }),
     page: (visit, prepared) => ({
       values: prepared?.texts,
       notice: prepared?.notice,
       title: siteWords.write[visit.lang],
       button: publishButtons(visit.lang),
       crumbs: crumbsTo(visit, null),
+      hidden: { syntax: '2' },
+      data: richEditorData(visit),
     }),
     act: async ({ ctx, viewer }, prepared, { values: { photo, draft, ownKey, ...typed }, once }) => {
+      if (draft && typed.publishAt) return refuse({ field: 'publishDay', code: 'DRAFT_WITH_DATE' } as const);
       const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
       if (!stored.ok) return stored;
       return publishPost(ctx, viewer, {
@@ -305,7 +333,7 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
         once: ownKey ?? once,
       });
     },
-    refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals },
+    refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals, ...scheduleRefusals },
     files: photoLimits,
     takesPlainPost: true,
     next: async (slug, { ctx }, prepared) =>
@@ -323,14 +351,15 @@ export const newPostScreens: ActScreens = postScreens(async ({ ctx, viewer }) =>
 export const editPostScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
   checksVersion: true,
-  fields: (_, post) => ({ ...newsFields, version: versionField(post.number), ownKey: ownKeyField }),
+  fields: (_, post) => ({ ...newsFields, version: versionField(post.number), syntax: syntaxField, ownKey: ownKeyField }),
   page: (visit, post) => ({
     title: siteWords.edit[visit.lang],
     lead: editorWords.formLead[visit.lang],
     button: siteWords.save[visit.lang],
     crumbs: crumbsTo(visit, post),
-    hidden: { version: String(post.number) },
-    saved: { ...editedTexts(post), happenedOn: post.happenedOn, source: post.source },
+    hidden: { version: String(post.number), syntax: '2' },
+    data: richEditorData(visit),
+    saved: { ...editedTexts(inSyntax2(post)), happenedOn: post.happenedOn, source: post.source },
   }),
   act: ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) =>
     correctPost(ctx, viewer, post.id, version, { ...typed, once: ownKey ?? once }),
@@ -340,24 +369,28 @@ export const editPostScreens: ActScreens = fieldScreens({
 
 export const unpublishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
-  fields: { reason: ask.text(siteWords.reason, { max: Infinity }).or('') },
+  fields: (_, post) => ({ reason: ask.text(siteWords.reason, { max: Infinity }).or('').askedIf(!post.publishAt) }),
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
-    return { title: w.unpublish, lead: w.unpublishLead, crumbs: crumbsTo(visit, post) };
+    const [title, lead] = post.publishAt ? [w.unschedule, w.unscheduleLead] : [w.unpublish, w.unpublishLead];
+    return { title, lead, crumbs: crumbsTo(visit, post) };
   },
-  act: ({ ctx, viewer }, post, { values }) => unpublishPost(ctx, viewer, post.id, values.reason),
-  refusals: siteRefusals,
+  act: ({ ctx, viewer }, post, { values }) => post.publishAt ? schedulePost(ctx, viewer, post.id, null) : unpublishPost(ctx, viewer, post.id, values.reason),
+  refusals: { ...siteRefusals, ...scheduleRefusals },
 });
 
 export const republishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
+  fields: (visit, post) => ({ publishAt: publishAtField(visit).askedIf(post.draft) }),
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
     const [title, lead] = post.draft ? [w.publish, w.publishLead] : [w.republish, w.republishLead];
-    return { title, lead, crumbs: crumbsTo(visit, post) };
+    const { publishAt } = post;
+    return { title, lead, crumbs: crumbsTo(visit, post), ...(publishAt && { values: { publishAt }, button: w.save }) };
   },
-  act: ({ ctx, viewer }, post) => republishPost(ctx, viewer, post),
-  refusals: siteRefusals,
+  act: ({ ctx, viewer }, post, { values: { publishAt } }) =>
+    publishAt ? schedulePost(ctx, viewer, post.id, publishAt) : republishPost(ctx, viewer, post),
+  refusals: { ...siteRefusals, ...scheduleRefusals },
 });
 
 export async function loadPost({ ctx, viewer, params }: Visit): Promise<Post | null> {

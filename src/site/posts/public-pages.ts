@@ -13,7 +13,7 @@ async function posts({ ctx, writesPosts }: SearchReader, kind: 'news' | 'page'):
     date: kind === 'page' ? null : (post.happenedOn ?? civilDay(post.publishedAt)),
     listedOn: kind === 'news' ? ['/actualites'] : [],
     changedAt: post.versionAt,
-    picture: post.images[0]?.sha256,
+    picture: post.cover?.sha256,
     flag: post.withdrawn ? 'restricted' : null,
   }));
 }

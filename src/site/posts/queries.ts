@@ -1,14 +1,17 @@
 import { sql } from 'kysely';
 import type { Said, WrittenText } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { inBoth } from '#kit/context/public-pages.ts';
 import { timeZone } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { plainParts } from '#kit/db/plain-texts.ts';
+import { type PlainParts, plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { asSyntax1, type Embed } from '#kit/formats/rich-text.ts';
 import { languageOf } from '#register/public.ts';
 import { ownPagePath, type Placement } from '../core/menu.rules.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PageDocument, PostKind, PostSource, SiteTables } from '../core/tables.ts';
+import { picturesNamedIn, readTextPictures, type TextPicture } from './text-pictures.queries.ts';
 
 export interface PostImage {
   readonly id: string;
@@ -32,8 +35,10 @@ export interface Post {
   readonly versionAt: Date;
   readonly number: number;
   readonly title: WrittenText;
-  /** Markdown. */
+  /** Markdown of syntax 1: without its pictures, and with its tables as lists. */
   readonly body: Said;
+  /** The body in syntax 2, if it has a table or a picture. */
+  readonly richBody: Said | null;
   /** The body as its author typed it, for where it is not rendered. */
   readonly typedBody: Said;
   readonly source: PostSource | null;
@@ -41,7 +46,15 @@ export interface Post {
   readonly withdrawn: boolean;
   /** Never published yet. */
   readonly draft: boolean;
+  /** When this draft is to be published. */
+  readonly publishAt: Date | null;
+  readonly deletedAt: Date | null;
+  /** Shown before and after the text. */
   readonly images: readonly PostImage[];
+  /** Shown inside it. */
+  readonly pictures: readonly PostImage[];
+  /** For cards and previews: the first image, or else the first picture. */
+  readonly cover: PostImage | null;
   readonly documents: readonly PageDocument[];
   /** The slug of the call whose labels it announces. */
   readonly labelCall: string | null;
@@ -61,12 +74,44 @@ interface PostFilter {
   readonly labelCall?: string;
   readonly limit?: number;
   readonly offset?: number;
-  readonly state?: 'withdrawn' | 'any';
+  /** Only what is public, unless said. */
+  readonly state?: 'withdrawn' | 'any' | 'deleted too';
 }
 
+/** The one rule of what visitors read. A scheduled post is a draft, and so withdrawn, until `publishDuePosts` publishes it. */
+const isPublic = sql<boolean>`(post.deleted_at is null and post.id not in (select post_id from site.post_withdrawal))`;
+
+type Version = SiteTables['site.post_version'];
+
 /** A title is often too short to show its language, so it is read with the text. */
-function isEnglishOnly({ title_fr, title_en, body_fr, body_en }: SiteTables['site.post_version']): boolean {
+function isEnglishOnly({ title_fr, title_en, body_fr, body_en }: Version): boolean {
   return title_fr === title_en && body_fr === body_en && languageOf(`${title_fr} ${body_fr}`) === 'en';
+}
+
+function bodiesOf(row: Version & { plain: PlainParts }): Pick<Post, 'body' | 'typedBody' | 'richBody'> {
+  const stored = { fr: row.body_fr, en: row.body_en };
+  const text = row.syntax === 2 ? inBoth((lang) => asSyntax1(stored[lang], () => '').trim()) : stored;
+  return {
+    body: inBoth((lang) => asMarkdown(text[lang], row.plain?.[lang])),
+    typedBody: inBoth((lang) => withoutLiteralMarks(text[lang])),
+    richBody: row.syntax === 2 ? stored : null,
+  };
+}
+
+function namedPictures({ syntax, body_fr, body_en }: Version): Embed[] {
+  return syntax === 2 ? picturesNamedIn(body_fr, body_en) : [];
+}
+
+function imagesOf(
+  row: Version & { images: PostImage[] },
+  files: readonly TextPicture[],
+): Pick<Post, 'images' | 'pictures' | 'cover'> {
+  const pictures = [...Map.groupBy(namedPictures(row), ({ id }) => id)].flatMap(([id, uses]) => {
+    const file = files.find((one) => one.id === id);
+    const alt = { fr: uses[0]?.label ?? '', en: uses.at(-1)?.label ?? '' };
+    return file ? { ...file, alt, credit: null } : [];
+  });
+  return { images: row.images, pictures, cover: row.images[0] ?? pictures[0] ?? null };
 }
 
 /** The posts of the site being read, each in its last version: news newest first, pages in the team's order. */
@@ -81,6 +126,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     .selectAll('version')
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
     .select(['post.address', 'post.placement', 'post.label_call', 'post.documents'])
+    .select(['post.publish_at', 'post.deleted_at'])
     .select(['withdrawal.at as withdrawn_at', 'draft.post_id as draft_id', images.as('images')])
     .select(plainParts('post', 'version.post_id', 'version.number').as('plain'))
     .where(await ownedBySite(ctx))
@@ -100,12 +146,14 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     .orderBy('post.id', 'desc')
     .offset(options.offset ?? 0);
   if (options.limit !== undefined) query = query.limit(options.limit);
-  if (options.state !== 'any')
-    query = query.where('withdrawal.post_id', options.state ? 'is not' : 'is', null);
+  if (options.state === undefined) query = query.where(isPublic);
+  if (options.state === 'withdrawn') query = query.where('withdrawal.post_id', 'is not', null);
+  if (options.state !== 'deleted too') query = query.where('post.deleted_at', 'is', null);
   if (options.slug !== undefined) query = query.where('post.slug', '=', options.slug);
   if (options.id !== undefined) query = query.where('post.id', '=', options.id);
   if (options.labelCall !== undefined) query = query.where('post.label_call', '=', options.labelCall);
   const rows = await query.execute();
+  const files = await readTextPictures(ctx, rows.flatMap(namedPictures));
   return rows.map((row) => ({
     id: row.id,
     slug: row.address ?? row.slug,
@@ -116,12 +164,13 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     versionAt: row.at,
     number: row.number,
     title: { fr: row.title_fr, en: row.title_en, ...(isEnglishOnly(row) && { lang: 'en' as const }) },
-    body: { fr: asMarkdown(row.body_fr, row.plain?.['fr']), en: asMarkdown(row.body_en, row.plain?.['en']) },
-    typedBody: { fr: withoutLiteralMarks(row.body_fr), en: withoutLiteralMarks(row.body_en) },
+    ...bodiesOf(row),
     source: row.source,
     withdrawn: row.withdrawn_at !== null,
     draft: row.draft_id !== null,
-    images: row.images,
+    publishAt: row.publish_at,
+    deletedAt: row.deleted_at,
+    ...imagesOf(row, files),
     documents: row.documents ?? [],
     labelCall: row.label_call,
   }));
@@ -135,7 +184,7 @@ export async function countPosts(ctx: Ctx): Promise<number> {
     .select(sql<number>`count(*)::int`.as('count'))
     .where(await ownedBySite(ctx))
     .where('post.kind', '=', 'news')
-    .where(sql<boolean>`post.id not in (select post_id from site.post_withdrawal)`)
+    .where(isPublic)
     .executeTakeFirstOrThrow();
   return count;
 }
@@ -144,8 +193,8 @@ export async function countPosts(ctx: Ctx): Promise<number> {
 export async function territoryOfPost(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
   const { rows } = await sql<{ territory_id: string | null }>`
     select territory_id from site.post
-    where slug = ${slug} and kind = 'news' and id not in (select post_id from site.post_withdrawal)
-      and id = (select id from site.post where slug = ${slug} order by published_at, id limit 1)`.execute(
+    where slug = ${slug} and kind = 'news' and ${isPublic}
+      and id = (select id from site.post where slug = ${slug} and deleted_at is null order by published_at, id limit 1)`.execute(
     ctx.db,
   );
   return rows[0]?.territory_id ?? null;

@@ -1,5 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
+import { bulkScreens, bulkSteps, deleteScreens, postList, showPostList } from './team-list.page.tsx';
+import { postListPath } from './text.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { championNewsScreens } from './champions.page.tsx';
 import { addImageScreens, removeImageScreens, showPostImage } from './images.page.tsx';
@@ -29,6 +32,10 @@ export const postsRoutes: readonly Route[] = [
   ...form('/actualites/:slug/modifier', writers, editPostScreens),
   ...form('/actualites/:slug/depublier', writers, unpublishScreens),
   ...form('/actualites/:slug/republier', writers, republishScreens),
+  ...form('/actualites/:slug/supprimer', writers, deleteScreens),
+  at('GET', postListPath, writers, showPostList),
+  ...listRoutes(postListPath, { readers: writers, load: postList }),
+  ...bulkSteps.flatMap((step) => form(`${postListPath}/selection/${step}`, writers, bulkScreens(step))),
   ...form('/actualites/:slug/images', writers, addImageScreens),
   at('GET', '/actualites/:slug/images/:id', everybody(), showPostImage),
   ...form('/actualites/:slug/images/:id/retrait', writers, removeImageScreens),

@@ -26,6 +26,7 @@ const bulkForms = [
     (name) => `/territoire/acteurs/selection/${name}`,
   ),
   ...['etiquettes', 'envois', 'retrait'].map((name) => `/territoire/personnes/selection/${name}`),
+  ...['publication', 'depublication', 'suppression', 'retablissement'].map((name) => `/actualites/gestion/liste/selection/${name}`),
   '/instruction/selection/affectation',
   '/conseil/membres/selection/groupe',
   '/mandats/selection/fin',
@@ -46,4 +47,6 @@ export const listSamples: Readonly<Record<string, string | null>> = {
   '/listes/vue': '/listes/vue?liste=/territoire/acteurs',
   '/territoire/archives.xlsx': null,
   '/territoire/archives.csv': null,
+  '/actualites/gestion/liste.xlsx': null,
+  '/actualites/gestion/liste.csv': null,
 };

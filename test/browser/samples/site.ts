@@ -5,6 +5,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/actualites/:slug/modifier': '/actualites/le-totem-ouvre/modifier',
   '/actualites/:slug/depublier': '/actualites/le-totem-ouvre/depublier',
   '/actualites/:slug/republier': '/actualites/le-totem-ouvre/republier',
+  '/actualites/:slug/supprimer': '/actualites/le-totem-ouvre/supprimer',
   '/actualites/:slug/images': '/actualites/le-totem-ouvre/images',
   // The example's posts have no image.
   '/actualites/:slug/images/:id': null,

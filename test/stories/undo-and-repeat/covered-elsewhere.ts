@@ -34,6 +34,12 @@ export const undoneElsewhere: readonly Exemption[] = [
     '/territoire/evenements/:id/annulation',
   ],
   [
+    'src/site/posts/publishing.story.test.ts',
+    'posts are deleted, one or a selection, and come back as they were',
+    '/actualites/gestion/liste/selection/retablissement',
+    'post.restored',
+  ],
+  [
     'src/funding/exchanges/questionnaire.story.test.ts',
     'a questionnaire is prepared, answered across versions, read, copied',
     '/financements/appels/:slug/questionnaire restore',
