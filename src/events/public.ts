@@ -3,11 +3,11 @@ export {
   countParticipants,
   eventsHeld,
   eventYear,
-  findEvent,
+  findEventAt,
   nextEvents,
   territoriesWithAgenda,
 } from './core/queries.ts';
 export { registrants } from './core/registrants.queries.ts';
-export { agendaTopic, picturePath, publicEventPath, publicPlace } from './core/rules.ts';
+export { agendaTopic, eventIn, picturePath, publicEventPath, publicPlace } from './core/rules.ts';
 export { firstDayOf, whenAndZone, whenText } from './core/schedule.rules.ts';
 export { eventsTitled } from './core/search.queries.ts';

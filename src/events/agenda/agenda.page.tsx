@@ -11,8 +11,8 @@ import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { isTeam } from '../core/access.page.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
-import { findEvent, publicEvents } from '../core/queries.ts';
-import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { findEventAt, publicEvents } from '../core/queries.ts';
+import { eventIn, givesSeats, isOver, publicEventPath, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { EventThumbnail } from '../pictures/picture.component.tsx';
 import { calendarEntry, calendarProduct, ownCalendarEntry } from '../registrations/calendar.rules.ts';
@@ -24,18 +24,18 @@ const pageSize = 30;
 
 /** The event in the address. Only the team sees a draft. */
 export async function visibleEvent(visit: Visit): Promise<TerritoryEvent> {
-  const event = found(await findEvent(visit.ctx, visit.params['id'] ?? ''));
+  const event = found(await findEventAt(visit.ctx, visit.params['id'] ?? ''));
   return found(event.state !== 'draft' || isTeam(visit) ? event : null);
 }
 
-export function eventUrl(visit: Visit, { id }: TerritoryEvent): string {
-  return visit.site.publicUrl + visit.href(`/agenda/${id}`);
+export function eventUrl(visit: Visit, event: TerritoryEvent): string {
+  return visit.site.publicUrl + visit.href(publicEventPath(event));
 }
 
 function Day({ visit, day }: { visit: Visit; day: string }): VNode {
   const date = new Date(day);
   return (
-    <p class="event-day" aria-hidden="true">
+    <p class="home-day" aria-hidden="true">
       <strong>{date.getUTCDate()}</strong> {formatMonthOfDay(day, visit.lang)}
     </p>
   );
@@ -43,15 +43,15 @@ function Day({ visit, day }: { visit: Visit; day: string }): VNode {
 
 function MissionCard({ visit, entry }: { visit: Visit; entry: AgendaEntry }): VNode {
   return (
-    <li class="card">
+    <li>
       <Day day={entry.day} visit={visit} />
       <div>
-        <h2 class="card-title" lang={entry.lang}>
+        <h2 lang={entry.lang}>
           <a href={visit.href(entry.path)}>{entry.title}</a>
         </h2>
         <p>{entry.detail}</p>
       </div>
-      {entry.picture && <img class="event-thumbnail" src={entry.picture} alt="" loading="lazy" />}
+      {entry.picture && <img src={entry.picture} alt="" loading="lazy" />}
     </li>
   );
 }
@@ -62,14 +62,14 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
   const tag =
     event.state === 'cancelled' ? eventWords.states[lang].cancelled : isFull && agendaWords.full[lang];
   return (
-    <li class="card">
+    <li>
       <Day day={firstDayOf(event)} visit={visit} />
       <div>
-        <h2 class="card-title">
-          <a href={visit.href(`/agenda/${event.id}`)}>{event.title}</a>
+        <h2>
+          <a href={visit.href(publicEventPath(event))}>{eventIn(event, lang).title}</a>
         </h2>
         <p>{whenText(event, lang)}</p>
-        <p class="card-meta">{publicPlace(event, lang)}</p>
+        <p>{publicPlace(event, lang)}</p>
         {tag && <span class="tag">{tag}</span>}{' '}
         {event.membersOnly && <span class="tag">{eventFields.membersOnly.label[lang]}</span>}
       </div>
@@ -90,7 +90,7 @@ async function eventList(visit: Visit, isPast: boolean): Promise<VNode> {
   const last = Math.min(askedPage(visit), Math.ceil(events.length / pageSize)) * pageSize;
   return (
     <>
-      <ul class="event-list" id="liste">
+      <ul class="site-cards event-cards" id="liste">
         {events
           .slice(last - pageSize, last)
           .map((one) =>
@@ -122,7 +122,8 @@ export const showAgenda: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.description(visit.site.identity.name),
-    heading: {},
+    layout: 'banner page',
+    heading: { lead: w.description(visit.site.identity.name) },
     tabs: [
       { path: '/agenda', label: w.upcoming, current: !isPast },
       { path: '/agenda?vue=passes', label: w.past, current: isPast },

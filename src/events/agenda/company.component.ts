@@ -3,7 +3,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { MailedSource } from '#register/public.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { nextEvents } from '../core/queries.ts';
-import { publicEventPath, publicPlace } from '../core/rules.ts';
+import { eventIn, publicEventPath, publicPlace } from '../core/rules.ts';
 import { participationWords } from '../registrations/history.messages.ts';
 import { participationsOf } from '../registrations/history.queries.ts';
 
@@ -22,7 +22,7 @@ export const eventItems: MailedSource = async ({ ctx, lang, company }) => {
     const who = own ? [participationWords[own.state][lang], own.people.join(', ')] : audience;
     return {
       section: own ? 'ongoing' : 'open',
-      title: event.title,
+      title: eventIn(event, lang).title,
       details: [formatDay(event.startsAt, lang, event.timeZone), publicPlace(event, lang), ...who],
       path: publicEventPath(event),
     };

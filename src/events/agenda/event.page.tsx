@@ -14,6 +14,7 @@ import { isTeam } from '../core/access.page.ts';
 import { eventDetails, eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import {
+  eventIn,
   isOver,
   picturePath,
   publicEventPath,
@@ -112,7 +113,8 @@ async function maySeeLink({ ctx }: Visit, { event, own, email }: Registering): P
 async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
   const { lang, site } = visit;
   const w = inLang(agendaWords, lang);
-  const { event, own } = thing;
+  const { own } = thing;
+  const event = eventIn(thing.event, lang);
   const image = event.picture && {
     ...event.picture,
     url: site.publicUrl + visit.href(picturePath(event)),
@@ -124,31 +126,43 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
     description: firstParagraph(event.description) || whenText(event, lang),
     image,
     crumbs: [{ path: '/agenda', label: w.title }],
+    layout: 'banner page',
+    heading: { lead: [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ') },
     actions: [isTeam(visit) && { path: registrationsPath(event), label: w.manage }],
     notice: noticeOf(visit, event),
     body: (
-      <div class="columns">
+      <div class="columns event-page">
         <JsonLd
           data={{ ...eventJsonLd(event, eventUrl(visit, event), site.identity.name), image: image?.url }}
         />
-        <div class="stack">
-          <EventPicture visit={visit} event={event} />
+        <div class="panel">
           <EventFacts
             visit={visit}
             event={event}
             showsLink={await maySeeLink(visit, thing)}
             calendarPath={own ? `${publicEventPath(event)}/evenement.ics?inscrit=1` : undefined}
           />
-          <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
         </div>
+        {(event.picture || event.description) && (
+          <div class="stack event-text">
+            <EventPicture visit={visit} event={event} />
+            <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
+          </div>
+        )}
         {(event.takesRegistrations || own) && <RegistrationPanel visit={visit} thing={thing} />}
       </div>
     ),
   });
 }
 
-/** GET /agenda/:id */
-export const showEvent: Screen = async (visit) => eventPage(visit, await registering(visit));
+/** GET /agenda/:id. Its id, or an earlier address, leads to the present one. */
+export const showEvent: Screen = async (visit) => {
+  const thing = await registering(visit);
+  if (visit.request.method === 'POST' || visit.params['id'] === thing.event.slug) return eventPage(visit, thing);
+  // Browsers must ask again, since the event may take this address back.
+  const location = visit.href(publicEventPath(thing.event)) + visit.url.search;
+  return new Response(null, { status: 301, headers: { location, 'cache-control': 'no-cache' } });
+};
 
 export const postEvent: Screen = byField('act', {
   open: ownRegistrationForm.postOn(showEvent),

@@ -16,7 +16,7 @@ import { page } from '#kit/ui/page.tsx';
 import { contactRetentionYears } from '#people/public.ts';
 import { newsBox } from '#register/parts.tsx';
 import { findEvent } from '../core/queries.ts';
-import { givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
+import { eventIn, givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { findInvitation } from '../invitations/queries.ts';
 import type { Invitee } from '../invitations/rules.ts';
 import { EventPicture } from '../pictures/picture.component.tsx';
@@ -110,7 +110,8 @@ function noticeOf({ lang }: Visit, { event, invitee: { answer } }: Invited): Not
 }
 
 function invitationPage(visit: Visit, thing: Invited): Response {
-  const { event, invitee } = thing;
+  const { invitee } = thing;
+  const event = eventIn(thing.event, visit.lang);
   return page(visit, {
     title: event.title,
     heading: { kicker: agendaWords.invitation[visit.lang] },

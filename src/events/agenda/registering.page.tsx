@@ -86,8 +86,8 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
   },
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email', MAILBOX_BUSY: 'email', MEMBERS_ONLY: 'email' },
-  next: (link, _, { event: { id } }) => link ?? `/agenda/${id}?envoi=1`,
-  back: ({ site }, { event: { id } }) => `/agenda/${id}${site.mail === 'none' ? '' : '?envoi=1'}`,
+  next: (link, _, { event }) => link ?? `${publicEventPath(event)}?envoi=1`,
+  back: ({ site }, { event }) => `${publicEventPath(event)}${site.mail === 'none' ? '' : '?envoi=1'}`,
 });
 
 /** Leads somebody who is signed in to the page that their mail links to. */

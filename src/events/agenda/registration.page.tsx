@@ -13,7 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { Ticket } from '../attendance/ticket.component.tsx';
 import { eventWords } from '../core/messages.ts';
 import { findEvent } from '../core/queries.ts';
-import { isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
+import { eventIn, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { type Answering, answersField, openAnswering } from '../questions/answering.component.ts';
 import { cancelRegistration, correctRegistration } from '../registrations/actions.ts';
 import { linkHolderFields } from '../registrations/fields.rules.ts';
@@ -80,7 +80,8 @@ const correctionForm: DeclaredForm<Correcting> = fieldForm({
 
 function registrationPage(visit: Visit, thing: Correcting): Response {
   const w = inLang(agendaWords, visit.lang);
-  const { event, row } = thing;
+  const { row } = thing;
+  const event = eventIn(thing.event, visit.lang);
   const saved = visit.url.searchParams.has('fait') ? `${eventWords.saved[visit.lang]} ` : '';
   const standing = saved + w.standings[row.state === 'removed' ? 'cancelled' : row.state];
   const isOpen = isActive(row) && event.state === 'published' && !row.attended;

@@ -20,7 +20,7 @@ import { hasPublicLink, seatsLeft } from '../agenda/rules.ts';
 import { type EventValues, eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { findEventAnywhere, lockEvent, publicEvents, readEvents } from '../core/queries.ts';
-import { givesSeats, picturePath, type TerritoryEvent } from '../core/rules.ts';
+import { givesSeats, picturePath, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { firstDayOf, isMidnight, startOfDay } from '../core/schedule.rules.ts';
 import { type Editor, saveEvent, takeStep } from '../editing/actions.ts';
 import { editRefusals } from '../editing/messages.ts';
@@ -40,6 +40,7 @@ const eventRecord = z.object({
     .describe('For the team'),
   url: z.string(),
   pictureUrl: z.string().nullable(),
+  readableUrl: z.string().describe('Made from the title. After a rename, the former one still leads to the event'),
 });
 const eventPatch = z.strictObject({
   state: state.optional(),
@@ -73,6 +74,7 @@ function recordOf(request: ApiRequest, territory: Scope, event: TerritoryEvent):
     ...(isTeam && { registrations: { registered, waiting, attended } }),
     url: request.publicUrl + scopedPath('territory', territory, `/agenda/${id}`),
     pictureUrl: event.picture && request.publicUrl + scopedPath('territory', territory, picturePath(event)),
+    readableUrl: request.publicUrl + scopedPath('territory', territory, publicEventPath(event)),
   };
 }
 

@@ -24,6 +24,8 @@ export const eventFieldExportNames = {
   sendsReminder: { fr: 'Rappel la veille', en: 'Reminder the day before' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
   registrationUrl: { fr: 'Lien d’inscription', en: 'Registration link' },
+  titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
+  descriptionEn: { fr: 'Description en anglais', en: 'Description in English' },
 } as const satisfies ExportNames;
 
 export const eventExportNames = {

@@ -153,6 +153,21 @@ const declarations = {
     public: true,
     apiNote: 'Giving it turns takesRegistrations off',
   },
+  titleEn: {
+    type: 'text',
+    label: { fr: 'Titre en anglais', en: 'Title in English' },
+    public: true,
+    max: 150,
+    parseOne: (text) => ok(text.replace(/\s+/g, ' ')),
+    apiNote: 'Null: English pages show the title',
+  },
+  descriptionEn: {
+    type: 'markdown',
+    label: { fr: 'Description en anglais', en: 'Description in English' },
+    public: true,
+    max: 10_000,
+    apiNote: 'Markdown. Null: English pages show the description',
+  },
 } as const satisfies Record<string, FieldDeclaration>;
 
 export const eventFields = declareFields(declarations, eventFieldExportNames);
@@ -170,6 +185,8 @@ const laidOut: readonly (keyof EventValues)[] = [
   'description',
   'takesRegistrations',
   'capacity',
+  'titleEn',
+  'descriptionEn',
 ];
 
 /** The others: a line of the public page when they are public, and the last columns of the team's list. */

@@ -16,7 +16,7 @@ export async function readEvents(
   which: RawBuilder<unknown> = sql`true`,
 ): Promise<TerritoryEvent[]> {
   const { rows } = await sql<TerritoryEvent>`
-    select e.id, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*,
+    select e.id, e.slug, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*,
       picture, reminded_for::text as "remindedFor"
     from events.event as e, lateral (
       select count(seat)::int as registered, count(*) filter (where r.state = 'waiting')::int as waiting,
@@ -28,6 +28,13 @@ export async function readEvents(
 
 export async function findEvent(ctx: Reader, id: string): Promise<TerritoryEvent | null> {
   return isId(id) ? ((await readEvents(ctx, sql`e.id = ${id}`))[0] ?? null) : null;
+}
+
+/** By the end of any public address that it has had: its id, its slug, or its slug before a rename. */
+export async function findEventAt(ctx: Reader, address: string): Promise<TerritoryEvent | null> {
+  if (isId(address)) return findEvent(ctx, address);
+  if (!/^[a-z0-9-]+$/.test(address)) return null;
+  return (await readEvents(ctx, sql`(e.slug = ${address} or ${address} = any(e.former_slugs))`))[0] ?? null;
 }
 
 /** For a task or an API address, which names no territory. */

@@ -18,6 +18,8 @@ export interface Picture {
 
 export interface TerritoryEvent extends EventValues {
   readonly id: string;
+  /** The end of its public address. */
+  readonly slug: string;
   readonly state: 'draft' | 'published' | 'cancelled';
   readonly revision: number;
   readonly updatedAt: Date;
@@ -30,8 +32,14 @@ export interface TerritoryEvent extends EventValues {
   readonly attended: number | null;
 }
 
-export function publicEventPath({ id }: Pick<TerritoryEvent, 'id'>): string {
-  return `/agenda/${id}`;
+export function publicEventPath({ slug }: Pick<TerritoryEvent, 'slug'>): string {
+  return `/agenda/${slug}`;
+}
+
+/** The event with the title and the text that a reader of this language gets. */
+export function eventIn<Event extends EventValues>(event: Event, lang: Lang): Event {
+  if (lang === 'fr') return event;
+  return { ...event, title: event.titleEn ?? event.title, description: event.descriptionEn ?? event.description };
 }
 
 /** It changes with the picture, since link previews keep what they have read. */

@@ -17,7 +17,7 @@ export async function eventsTitled(
   const found = await readEvents(
     ctx,
     sql`(${isTeam} or e.state <> 'draft') and not exists (select from unnest(${words}::text[]) as word
-      where strpos(register.plain(e.title), register.plain(word)) = 0)`,
+      where strpos(register.plain(concat_ws(' ', e.title, e.title_en)), register.plain(word)) = 0)`,
   );
   const past = found.filter((one) => isOver(one, ctx.now()));
   return [...found.filter((one) => !past.includes(one)), ...past.reverse()].map((event) => ({

@@ -17,6 +17,7 @@ import { copyQuestions } from '../questions/actions.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive } from '../registrations/rules.ts';
 import { fillSeats, type Locked, type Sender, tell } from '../registrations/seats.actions.ts';
+import { addressWords, freeSlug, moveAddress } from './address.actions.ts';
 import {
   changedEvent,
   concernsGuests,
@@ -70,11 +71,13 @@ export function saveEvent(
       if (!changed.ok) return changed;
       const values = changed.value;
       const columns = { ...columnsOf(eventFields, values), updated_at: ctx.now() };
+      const territoryId = found(ctx.territory).id;
       if (!before) {
         const state = publishes ? 'published' : 'draft';
         await insertRow(tx, 'events.event', {
           id,
-          territory_id: found(ctx.territory).id,
+          territory_id: territoryId,
+          slug: await freeSlug(tx, territoryId, id, values.title),
           state,
           revision: 0,
           ...columns,
@@ -84,7 +87,9 @@ export function saveEvent(
         if (model) await copyQuestions(tx, model.id, id);
         return ok(id);
       }
-      const event = { ...before, ...values, revision: before.revision + 1, updatedAt: ctx.now() };
+      const isRenamed = addressWords(values.title) !== addressWords(before.title);
+      const slug = isRenamed ? await moveAddress(tx, territoryId, id, values.title) : before.slug;
+      const event = { ...before, ...values, slug, revision: before.revision + 1, updatedAt: ctx.now() };
       await updateRow(tx, 'events.event', id, { ...columns, revision: event.revision });
       const locked = { ctx, site, isSilent, tx, event };
       if (before.state === 'published' && hasMoved(before, values)) await tellEverybody(locked, 'eventMoved');

@@ -5,9 +5,9 @@ export const editingData: DataWithFiles = {
   download: 'evenements.xlsx',
   tables: {
     'events.event': {
-      page: "'/agenda/' || id",
+      page: "'/agenda/' || slug",
       plain: 'state venue picture_sha256 time_zone',
-      text: 'title description place price picture registration_url',
+      text: 'title description place price picture registration_url slug former_slugs title_en description_en',
       files: {
         hashes: ['picture_sha256'],
         name: { fr: ['image d’événement', 'images d’événement'], en: ['event picture', 'event pictures'] },

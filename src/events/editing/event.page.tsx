@@ -12,7 +12,7 @@ import { type PageOptions, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
-import { eventsPath, isOver, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { publicEventPath, eventsPath, isOver, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { inviteeWords } from '../invitations/messages.ts';
@@ -65,7 +65,7 @@ function eventFrame(
       { path: `${base}/modifier`, label: w.edit },
       { path: `${base}/image`, label: pictureWords.title[lang] },
       { path: questionsPath(event), label: questionWords.title[lang] },
-      { path: `/agenda/${event.id}`, label: w.publicPage },
+      { path: publicEventPath(event), label: w.publicPage },
       { path: `${eventsPath}/nouveau?depuis=${event.id}`, label: w.duplicate },
       ...steps.map((step) => ({ path: `${base}/${stepPaths[step]}`, label: w.steps[step], destroys: true })),
     ],
@@ -92,7 +92,7 @@ export const showRegistrations: Screen = async (visit) => {
     body: (
       <>
         {event.state === 'published' && !isOver(event, ctx.now()) && (
-          <CopyLink lang={lang} address={visit.site.publicUrl + visit.href(`/agenda/${event.id}`)} />
+          <CopyLink lang={lang} address={visit.site.publicUrl + visit.href(publicEventPath(event))} />
         )}
         {await listView(visit, await registrationList(visit, event))}
       </>

@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
-import { type OwnZone, timeZoneName } from '#kit/dates/instant.ts';
+import { timeZoneName } from '#kit/dates/instant.ts';
 import { timeZoneChoices } from '#kit/dates/time-zones.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
@@ -13,6 +13,7 @@ import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
@@ -47,7 +48,9 @@ function rareFields(sendsReminder: boolean): string[] {
   ];
 }
 
-function eventField({ lang, site }: Visit, zone: OwnZone): FormField<Changes<EventFormValues>> {
+function eventField({ lang, site }: Visit, shown: TerritoryEvent | undefined): FormField<Changes<EventFormValues>> {
+  const zone = shown?.timeZone;
+  const isTranslated = lang === 'en' || Boolean(shown?.titleEn ?? shown?.descriptionEn);
   const choices = timeZoneChoices(lang);
   if (zone && !choices.some((one) => one.value === zone)) choices.push({ value: zone, label: zone });
   return ask.record(eventFormFields, {
@@ -56,7 +59,7 @@ function eventField({ lang, site }: Visit, zone: OwnZone): FormField<Changes<Eve
     },
     timeZone: { choices },
     sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
-  });
+  }).folding(formWords.englishVersion, isTranslated ? [] : ['titleEn', 'descriptionEn']);
 }
 
 interface TypedEvent {
@@ -104,7 +107,7 @@ export const newEventForm: ActScreens = fieldScreens({
   revise: () => null,
   // A copy shows all that it takes over.
   fields: (visit, { model, sendsReminder }) => ({
-    event: eventField(visit, model?.timeZone).folding(
+    event: eventField(visit, model).folding(
       editWords.moreOptions,
       model ? [] : rareFields(sendsReminder),
     ),
@@ -149,7 +152,7 @@ export const editEventForm: ActScreens = fieldScreens({
     return { event, guests: await countGuests(visit, event.state === 'published' ? event : null) };
   },
   fields: (visit, { event, guests }) => ({
-    event: eventField(visit, event.timeZone),
+    event: eventField(visit, event),
     tellGuests: tellGuestsField(guests, visit.lang, 'replaced'),
     optionsAsked: ask.hidden(),
   }),

@@ -48,7 +48,7 @@ function eventRow({ ctx, lang, href }: Visit, event: TerritoryEvent): CardRow {
   const invites = day > civilDayIn(ctx.now(), event.timeZone) && takesInvitations(event, ctx.now());
   return {
     picture: (
-      <p class="event-day" aria-hidden="true">
+      <p class="home-day" aria-hidden="true">
         <strong>{Number(day.slice(8))}</strong> {formatMonthOfDay(day, lang)}
       </p>
     ),

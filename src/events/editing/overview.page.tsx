@@ -80,6 +80,8 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
       { id: 'presents', head: e.attended, type: 'number', value: (row) => row.attended },
       { ...columns.description, exportOnly: true },
       ...eventDetails.map((field) => ({ ...columns[field.key as keyof EventValues], exportOnly: true })),
+      { ...columns.titleEn, exportOnly: true },
+      { ...columns.descriptionEn, exportOnly: true },
     ],
     empty: {
       title: w.empty,

@@ -4,7 +4,7 @@ import { found } from '#kit/http/stop.ts';
 import type { InvitedEvent } from '#people/public.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
 import { lockEvent } from '../core/queries.ts';
-import { publicEventPath } from '../core/rules.ts';
+import { publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { urlOf } from '../registrations/mail.rules.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
@@ -14,7 +14,7 @@ type Link = ReturnType<typeof newLink>;
 /** The links of one mailing, which are stored in its transaction. */
 export function invitationLinks(
   { ctx, site }: Sender,
-  eventId: string,
+  { id: eventId, slug }: Pick<TerritoryEvent, 'id' | 'slug'>,
 ): Pick<InvitedEvent, 'publicUrl' | 'personalUrl' | 'record'> {
   const at = ctx.now();
   const links = new Map<string, Link>();
@@ -25,7 +25,7 @@ export function invitationLinks(
   };
   const languages = new Map<string, Lang>();
   return {
-    publicUrl: (lang) => urlOf({ ctx, site }, publicEventPath({ id: eventId }), lang),
+    publicUrl: (lang) => urlOf({ ctx, site }, publicEventPath({ slug }), lang),
     personalUrl: (address, lang) => {
       languages.set(address, lang);
       return urlOf({ ctx, site }, `/agenda/invitation/${linkOf(address).secret}`, lang);

@@ -10,7 +10,7 @@ import type { MergeField } from '#kit/lists/list.ts';
 import type { EventSource, OfferedEvent } from '#people/public.ts';
 import { requireTeam } from '../core/access.page.ts';
 import { findEvent, nextEvents } from '../core/queries.ts';
-import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { eventIn, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenAndZone, whenText } from '../core/schedule.rules.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive } from '../registrations/rules.ts';
@@ -48,7 +48,7 @@ function eventMergeFields(event: TerritoryEvent, lang: Lang): MergeField[] {
     };
   };
   return [
-    field('title', () => event.title),
+    field('title', (written) => eventIn(event, written).title),
     field('date', (written) => whenAndZone(event, written)),
     field('place', (written) => publicPlace(event, written)),
   ];
@@ -69,7 +69,7 @@ export const invitedEvents: EventSource = {
     const registrations = (await readRegistrations(ctx, id)).filter(isActive);
     return {
       ...offerOf(event, lang),
-      ...invitationLinks(visit, id),
+      ...invitationLinks(visit, event),
       isOpen: takesInvitations(event, ctx.now()),
       about: mailAbout(invitationTopic, id),
       guestsPath: inviteesPath(event),

@@ -27,7 +27,7 @@ export function EventPicture({ visit, event }: Props): VNode | null {
 export function EventThumbnail({ visit, event }: Props): VNode | null {
   return (
     event.picture && (
-      <img class="event-thumbnail" src={visit.href(picturePath(event))} alt="" loading="lazy" />
+      <img src={visit.href(picturePath(event))} alt="" loading="lazy" />
     )
   );
 }

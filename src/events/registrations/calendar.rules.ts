@@ -3,14 +3,14 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
-import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { eventIn, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { firstDayOf, lastDayOf } from '../core/schedule.rules.ts';
 import { isActive, type Registration } from './rules.ts';
 
 export const calendarProduct = '-//Totem//Events//EN';
 
 export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): CalendarEvent {
-  const { startsAt, endsAt, allDay } = event;
+  const { startsAt, endsAt, allDay, title, description } = eventIn(event, lang);
   return {
     uid: `${event.id}@${new URL(url).hostname}`,
     sequence: event.revision,
@@ -18,9 +18,9 @@ export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): C
     start: allDay ? firstDayOf(event) : startsAt,
     end: allDay ? addDays(lastDayOf(event), 1) : endsAt,
     status: event.state === 'cancelled' ? 'CANCELLED' : 'CONFIRMED',
-    summary: event.title,
+    summary: title,
     location: publicPlace(event, lang),
-    description: firstParagraph(event.description),
+    description: firstParagraph(description),
     url,
   };
 }

@@ -9,7 +9,7 @@ export const eventHistory: HistorySource = async ({ ctx, lang }, subject, limit)
     kind: 'event',
     when: event.startsAt,
     label: participationWords[event.state][lang],
-    title: event.title,
+    title: (lang === 'en' && event.titleEn) || event.title,
     path: subject.reader ? publicEventPath(event) : registrationsPath(event),
     details: [event.people.join(', '), event.isCancelled ? participationWords.cancelled[lang] : null],
   }));

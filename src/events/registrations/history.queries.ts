@@ -6,7 +6,9 @@ import { type HistorySubject, identityOfName, isSameOrganisation } from '#regist
 
 export interface Participation {
   readonly id: string;
+  readonly slug: string;
   readonly title: string;
+  readonly titleEn: string | null;
   readonly startsAt: Date;
   readonly isCancelled: boolean;
   /** The best among the organisation's people. */
@@ -47,7 +49,7 @@ export async function participationsOf(
     ? sql`r.email = ${reader.email} or ${isNamed} and ${isColleague}`
     : sql`r.email = any(${addresses}::text[]) or ${isNamed}`;
   const { rows } = await sql<Participation>`
-    select e.id, e.title, e.starts_at as "startsAt", e.state = 'cancelled' as "isCancelled",
+    select e.id, e.slug, e.title, e.title_en as "titleEn", e.starts_at as "startsAt", e.state = 'cancelled' as "isCancelled",
       case when bool_or(r.attended) then 'attended' when bool_or(r.state = 'registered') then 'registered' else 'waiting' end as state,
       array_remove(coalesce(array_agg(r.name order by r.rank) filter (where r.attended), array_agg(r.name order by r.rank)), null) as people
     from events.registration as r join events.event as e on e.id = r.event_id

@@ -3,7 +3,7 @@ import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import type { CalendarEvent } from '#kit/formats/icalendar.ts';
-import { publicEventPath, publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { eventIn, publicEventPath, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenAndZone } from '../core/schedule.rules.ts';
 import { calendarEntry } from './calendar.rules.ts';
 
@@ -51,14 +51,15 @@ export function eventMail(
   { note, closing, hasSeat }: Details,
 ): EventMail {
   const joins = event.venue === 'online' && event.state === 'published' && hasSeat;
-  const facts = [event.title, whenAndZone(event, lang), publicPlace(event, lang), joins && event.place];
+  const { title } = eventIn(event, lang);
+  const facts = [title, whenAndZone(event, lang), publicPlace(event, lang), joins && event.place];
   const paragraphs = [sentence, note, facts.filter(Boolean).join('\n'), closing, site.identity.name];
   return {
     recipient: email,
     lang,
     // One registrant's cancellation promotes another, who must not get their address.
     from: { role: 'territory_lead', organisationId: ctx.territory?.id },
-    subject: `${subject} – ${event.title}`,
+    subject: `${subject} – ${title}`,
     body: paragraphs.filter(Boolean).join('\n\n'),
     confidential: true,
   };

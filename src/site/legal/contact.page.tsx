@@ -66,11 +66,12 @@ export const showContact: Screen = async (visit) => {
   const { contacts } = legal;
   return page(visit, {
     title: frameWords.contact[lang],
-    heading: {},
+    layout: 'banner page',
+    heading: { lead: contacts && <span lang="fr">{contacts.organisation}</span> },
     actions: administers(visit) ? [{ path: legalPaths.contacts, label: legalWords.edit[lang] }] : [],
     body: contacts ? (
-      <dl class="facts">
-        {(['organisation', 'address', 'phone'] as const).map(
+      <dl class="site-cards">
+        {(['address', 'phone'] as const).map(
           (key) =>
             contacts[key] && (
               <Fact key={key} term={w[key][lang]}>

@@ -1,5 +1,5 @@
 // What a territory's mailings show of its site: cards of posts and events, and the lines of their footer.
-import { findEvent, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
+import { eventIn, findEventAt, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -36,14 +36,14 @@ async function postCard(ctx: Ctx, slug: string): Promise<Content | null> {
   };
 }
 
-async function eventCard(ctx: Ctx, id: string): Promise<Content | null> {
-  const event = await findEvent(ctx, id);
+async function eventCard(ctx: Ctx, address: string): Promise<Content | null> {
+  const event = await findEventAt(ctx, address);
   if (event?.state !== 'published') return null;
   const isOpen = (event.takesRegistrations || event.registrationUrl !== null) && event.startsAt > ctx.now();
   return {
-    title: both(() => event.title),
+    title: both((lang) => eventIn(event, lang).title),
     when: both((lang) => [whenAndZone(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
-    summary: both(() => summaryOf(event.description)),
+    summary: both((lang) => summaryOf(eventIn(event, lang).description)),
     button: isOpen ? w.register : w.open,
     picture: event.picture && { ...event.picture, path: picturePath(event) },
   };

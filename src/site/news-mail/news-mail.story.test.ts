@@ -33,7 +33,7 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   });
   const place = 'https://visio.example/salle';
   const event = { state: 'published', venue: 'online', place, takesRegistrations: true };
-  const { id } = await api.done('POST', '/events', {
+  await api.done('POST', '/events', {
     ...event,
     title: 'Apéro',
     startsAt: '2026-12-10T18:00:00Z',
@@ -44,7 +44,7 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   const form = await team.follow(await team.get('/territoire/personnes'), listWords.writeNews);
   const late = await team.get(newsMailPath('/territoire/personnes'));
   const drafted = form.form(mailingWords.send).fields['text'] ?? '';
-  const urls = [`${site}/agenda/${id}`, `${site}/actualites/levee-record`];
+  const urls = [`${site}/agenda/apero`, `${site}/actualites/levee-record`];
   assert.deepEqual(drafted.match(/^http.*/gm), urls);
   const other = 'https://ailleurs.example/actualites/levee-record';
   const text = [drafted, `${site}/actualites/secret`, `[${other}](${other})`].join('\n\n');

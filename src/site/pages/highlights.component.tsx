@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { firstDayOf, nextEvents, publicPlace, whenText } from '#events/public.ts';
+import { eventIn, firstDayOf, nextEvents, publicEventPath, publicPlace, whenText } from '#events/public.ts';
 import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -43,9 +43,9 @@ const events: Draw = async (visit) => {
   const w = inLang(highlightWords, lang);
   const hasAgenda = hasArea(visit.ctx, 'events') && Boolean(visit.ctx.territory);
   const own = (hasAgenda ? await nextEvents(visit.ctx, 4) : []).map((event) => ({
-    path: `/agenda/${event.id}`,
-    title: event.title,
-    lang: lang === 'fr' ? undefined : 'fr',
+    path: publicEventPath(event),
+    title: eventIn(event, lang).title,
+    lang: lang === 'fr' || event.titleEn ? undefined : 'fr',
     day: firstDayOf(event),
     detail: [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · '),
   }));

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { eventPermissions, eventsTitled, firstDayOf, registrants } from '#events/public.ts';
+import { eventIn, eventPermissions, eventsTitled, firstDayOf, registrants } from '#events/public.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -114,7 +114,7 @@ async function eventSuggestions({ ctx, viewer, lang, href }: Visit, query: strin
   const isTeam = !!ctx.territory && mayWithAny(viewer, eventPermissions, 'event.manage', ctx.territory.id);
   return (await eventsTitled(ctx, query.split(/\s+/), { isTeam })).slice(0, eventsShown).map((event) => ({
     href: href(event.path),
-    name: event.title,
+    name: eventIn(event, lang).title,
     kind: words.event[lang],
     place: formatPartialDate(firstDayOf(event), lang),
   }));
