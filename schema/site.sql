@@ -68,8 +68,9 @@ CREATE TABLE site.post (
   sort_order integer,
   label_call text,
   documents jsonb,
+  publish_at timestamptz,
+  deleted_at timestamptz,
   PRIMARY KEY (id),
-  CONSTRAINT post_slug_once UNIQUE NULLS NOT DISTINCT (slug, territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (kind IN ('news', 'page', 'deleted_page')),
   CONSTRAINT post_page_placed CHECK (num_nonnulls(address, placement, sort_order) =
@@ -80,6 +81,7 @@ END),
   CHECK (placement IN ('menu', 'footer', 'none')),
   CHECK (slug ~ '^[a-z0-9-]+$')
 );
+CREATE UNIQUE INDEX post_slug_once ON site.post (slug, territory_id) NULLS NOT DISTINCT WHERE deleted_at IS NULL;
 
 CREATE TABLE site.post_draft (
   post_id uuid NOT NULL,
@@ -89,20 +91,23 @@ CREATE TABLE site.post_draft (
 
 CREATE TABLE site.post_image (
   id uuid NOT NULL,
-  post_id uuid NOT NULL,
+  post_id uuid,
   sha256 text NOT NULL,
   width integer NOT NULL,
   height integer NOT NULL,
-  alt_fr text NOT NULL,
-  alt_en text NOT NULL,
+  alt_fr text,
+  alt_en text,
   credit text,
   added_at timestamptz NOT NULL,
+  territory_id uuid,
   PRIMARY KEY (id),
   CONSTRAINT post_image_once UNIQUE (post_id, sha256),
   FOREIGN KEY (post_id) REFERENCES site.post(id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (length(alt_en) >= 1 AND length(alt_en) <= 300),
   CHECK (length(alt_fr) >= 1 AND length(alt_fr) <= 300),
   CHECK (length(credit) >= 1 AND length(credit) <= 200),
+  CONSTRAINT post_image_described CHECK (num_nulls(post_id, alt_fr, alt_en) IN (0, 3)),
   CHECK (height > 0),
   CHECK (sha256 ~ '^[0-9a-f]{64}$'),
   CHECK (width > 0)
@@ -116,9 +121,11 @@ CREATE TABLE site.post_version (
   title_en text NOT NULL,
   body_fr text NOT NULL,
   body_en text NOT NULL,
+  syntax integer NOT NULL DEFAULT 1,
   CONSTRAINT post_version_once PRIMARY KEY (post_id, number),
   FOREIGN KEY (post_id) REFERENCES site.post(id),
   CHECK (number > 0),
+  CHECK (syntax IN (1, 2)),
   CHECK (length(title_en) >= 1 AND length(title_en) <= 200),
   CHECK (length(title_fr) >= 1 AND length(title_fr) <= 200)
 );

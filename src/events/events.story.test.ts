@@ -334,7 +334,10 @@ onPeople(
       ['Bob', address('bob')],
       ['Eva', address('eva')],
     ])
-      assert.equal((await visitor.send(form, { name: person, email: given })).path, `/agenda/${id}?envoi=1`);
+      assert.equal(
+        (await visitor.send(form, { name: person, email: given })).path,
+        '/agenda/cafe-des-start-up?envoi=1',
+      );
     assert.deepEqual(
       (await readRegistrations(world.ctx, id)).map((row) => row.name),
       ['Zoé', 'Ana'],

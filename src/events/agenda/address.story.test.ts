@@ -10,13 +10,19 @@ onPeople('an event has an address made from its title, and keeps every earlier o
   const add = (title: string) => api.done('POST', '/events', { ...event, title });
   const slugOf = ({ readableUrl }: { readableUrl: string }) => readableUrl.split('/').at(-1);
   const first = await add('L’apéro du cœur');
-  const uid = async () => /^UID:.*/m.exec((await visitor.get('/agenda/l-apero-du-coeur/evenement.ics')).body)?.[0];
+  const uid = async () =>
+    /^UID:.*/m.exec((await visitor.get('/agenda/l-apero-du-coeur/evenement.ics')).body)?.[0];
   const rename = async (title: string) => slugOf(await api.done('PATCH', `/events/${first.id}`, { title }));
   assert.equal(await rename('Forum'), 'forum');
   for (const address of [first.id, 'l-apero-du-coeur', 'forum'])
     assert.equal((await visitor.get(`/en/agenda/${address}?inscrit=1`)).path, '/en/agenda/forum?inscrit=1');
   assert.ok((await uid())?.includes(first.id));
-  const others = [await add('L’apéro du cœur'), await add('Forum !'), await add('Inscription'), await add('東京')];
+  const others = [
+    await add('L’apéro du cœur'),
+    await add('Forum !'),
+    await add('Inscription'),
+    await add('東京'),
+  ];
   assert.deepEqual(others.map(slugOf), ['l-apero-du-coeur-2', 'forum-2', 'inscription-2', 'evenement']);
   assert.equal(await rename('L’Apéro du cœur'), 'l-apero-du-coeur');
   assert.equal((await visitor.get('/agenda/forum')).path, '/agenda/l-apero-du-coeur');
@@ -28,7 +34,14 @@ onPeople('an event’s English title and text are used wherever it is read in En
   const [api, visitor] = [await apiAs(world, 'territory-lead'), world.visitor()];
   const texts = { title: 'Apéro', description: 'Venez', titleEn: 'Drinks', descriptionEn: 'Come along' };
   const { id } = await api.done('POST', '/events', { ...event, ...texts, takesRegistrations: true });
-  for (const path of ['', '/agenda', '/agenda/apero', '/agenda.ics', '/integrer/agenda', '/recherche?q=along']) {
+  for (const path of [
+    '',
+    '/agenda',
+    '/agenda/apero',
+    '/agenda.ics',
+    '/integrer/agenda',
+    '/recherche?q=along',
+  ]) {
     const { body } = await visitor.get(`/en${path}`);
     assert.ok(body.includes('Drinks') && !/Apéro|Venez/.test(body), path);
   }

@@ -12,7 +12,14 @@ import { isTeam } from '../core/access.page.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { findEventAt, publicEvents } from '../core/queries.ts';
-import { eventIn, givesSeats, isOver, publicEventPath, publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import {
+  eventIn,
+  givesSeats,
+  isOver,
+  publicEventPath,
+  publicPlace,
+  type TerritoryEvent,
+} from '../core/rules.ts';
 import { firstDayOf, whenText } from '../core/schedule.rules.ts';
 import { EventThumbnail } from '../pictures/picture.component.tsx';
 import { calendarEntry, calendarProduct, ownCalendarEntry } from '../registrations/calendar.rules.ts';

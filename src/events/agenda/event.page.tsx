@@ -158,7 +158,8 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
 /** GET /agenda/:id. Its id, or an earlier address, leads to the present one. */
 export const showEvent: Screen = async (visit) => {
   const thing = await registering(visit);
-  if (visit.request.method === 'POST' || visit.params['id'] === thing.event.slug) return eventPage(visit, thing);
+  if (visit.request.method === 'POST' || visit.params['id'] === thing.event.slug)
+    return eventPage(visit, thing);
   // Browsers must ask again, since the event may take this address back.
   const location = visit.href(publicEventPath(thing.event)) + visit.url.search;
   return new Response(null, { status: 301, headers: { location, 'cache-control': 'no-cache' } });

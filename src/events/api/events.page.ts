@@ -40,7 +40,9 @@ const eventRecord = z.object({
     .describe('For the team'),
   url: z.string(),
   pictureUrl: z.string().nullable(),
-  readableUrl: z.string().describe('Made from the title. After a rename, the former one still leads to the event'),
+  readableUrl: z
+    .string()
+    .describe('Made from the title. After a rename, the former one still leads to the event'),
 });
 const eventPatch = z.strictObject({
   state: state.optional(),

@@ -39,7 +39,11 @@ export function publicEventPath({ slug }: Pick<TerritoryEvent, 'slug'>): string 
 /** The event with the title and the text that a reader of this language gets. */
 export function eventIn<Event extends EventValues>(event: Event, lang: Lang): Event {
   if (lang === 'fr') return event;
-  return { ...event, title: event.titleEn ?? event.title, description: event.descriptionEn ?? event.description };
+  return {
+    ...event,
+    title: event.titleEn ?? event.title,
+    description: event.descriptionEn ?? event.description,
+  };
 }
 
 /** It changes with the picture, since link previews keep what they have read. */

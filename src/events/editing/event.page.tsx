@@ -12,7 +12,14 @@ import { type PageOptions, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
-import { publicEventPath, eventsPath, isOver, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import {
+  eventsPath,
+  isOver,
+  publicEventPath,
+  publicPlace,
+  registrationsPath,
+  type TerritoryEvent,
+} from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { inviteeWords } from '../invitations/messages.ts';

@@ -48,18 +48,23 @@ function rareFields(sendsReminder: boolean): string[] {
   ];
 }
 
-function eventField({ lang, site }: Visit, shown: TerritoryEvent | undefined): FormField<Changes<EventFormValues>> {
+function eventField(
+  { lang, site }: Visit,
+  shown: TerritoryEvent | undefined,
+): FormField<Changes<EventFormValues>> {
   const zone = shown?.timeZone;
   const isTranslated = lang === 'en' || Boolean(shown?.titleEn ?? shown?.descriptionEn);
   const choices = timeZoneChoices(lang);
   if (zone && !choices.some((one) => one.value === zone)) choices.push({ value: zone, label: zone });
-  return ask.record(eventFormFields, {
-    hour: {
-      hint: `${editWords.hourZone[lang](timeZoneName(lang, zone))} ${eventFormFields.hour.hint?.[lang] ?? ''}`,
-    },
-    timeZone: { choices },
-    sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
-  }).folding(formWords.englishVersion, isTranslated ? [] : ['titleEn', 'descriptionEn']);
+  return ask
+    .record(eventFormFields, {
+      hour: {
+        hint: `${editWords.hourZone[lang](timeZoneName(lang, zone))} ${eventFormFields.hour.hint?.[lang] ?? ''}`,
+      },
+      timeZone: { choices },
+      sendsReminder: site.mail === 'none' ? { hint: eventWords.noReminder[lang] } : {},
+    })
+    .folding(formWords.englishVersion, isTranslated ? [] : ['titleEn', 'descriptionEn']);
 }
 
 interface TypedEvent {
@@ -107,10 +112,7 @@ export const newEventForm: ActScreens = fieldScreens({
   revise: () => null,
   // A copy shows all that it takes over.
   fields: (visit, { model, sendsReminder }) => ({
-    event: eventField(visit, model).folding(
-      editWords.moreOptions,
-      model ? [] : rareFields(sendsReminder),
-    ),
+    event: eventField(visit, model).folding(editWords.moreOptions, model ? [] : rareFields(sendsReminder)),
     photo: newPhotoField(),
     optionsAsked: ask.hidden(),
     publish: ask.hidden(),

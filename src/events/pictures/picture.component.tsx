@@ -25,9 +25,5 @@ export function EventPicture({ visit, event }: Props): VNode | null {
 
 /** Beside the event's title, so it has no description. */
 export function EventThumbnail({ visit, event }: Props): VNode | null {
-  return (
-    event.picture && (
-      <img src={visit.href(picturePath(event))} alt="" loading="lazy" />
-    )
-  );
+  return event.picture && <img src={visit.href(picturePath(event))} alt="" loading="lazy" />;
 }

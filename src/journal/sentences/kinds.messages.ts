@@ -269,9 +269,15 @@ export const kinds: Phrases = {
   'post.document_removed': ['a retiré un PDF d’une page', 'removed a PDF from a page'],
   'post.image_added': ['a ajouté une image à une actualité', 'added an image to a news post'],
   'post.image_removed': ['a retiré une image d’une actualité', 'removed an image from a news post'],
-  'post.picture_sent': ['a envoyé une image pour un texte du site', 'uploaded an image for a text of the site'],
+  'post.picture_sent': [
+    'a envoyé une image pour un texte du site',
+    'uploaded an image for a text of the site',
+  ],
   'post.scheduled': ['a programmé une actualité', 'scheduled a news post'],
-  'post.unscheduled': ['a annulé la programmation d’une actualité', 'cancelled the scheduling of a news post'],
+  'post.unscheduled': [
+    'a annulé la programmation d’une actualité',
+    'cancelled the scheduling of a news post',
+  ],
   'presence_code.drawn': ['a tiré un code de présence', 'generated an attendance code'],
   'presence_code.mistaken': ['a saisi un code de présence erroné', 'entered a wrong attendance code'],
   'proxy.given': ['a enregistré un pouvoir', 'recorded a proxy'],

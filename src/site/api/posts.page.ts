@@ -5,10 +5,10 @@ import { faultsFrom } from '#kit/api/problem.ts';
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
 import { saidShape } from '#kit/api/shapes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { toSyntax2 } from '#kit/formats/rich-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
+import { toSyntax2 } from '#kit/formats/rich-text.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -70,7 +70,10 @@ async function recordsOf(
   );
   const urlOf = (path: string): string => publicUrl + sitePath(site, territory, path);
   return posts.map((post) => {
-    const { titleFr, titleEn, bodyFr, bodyEn } = savedTexts({ ...post, body: linkedBody(post, urlOf) ?? post.body });
+    const { titleFr, titleEn, bodyFr, bodyEn } = savedTexts({
+      ...post,
+      body: linkedBody(post, urlOf) ?? post.body,
+    });
     const hiddenState = post.draft ? 'draft' : 'unpublished';
     return {
       id: post.id,
@@ -132,7 +135,11 @@ async function draftOf(
 }
 
 /** A body that the request leaves as it was keeps its tables and pictures. */
-async function withRichBodies({ ctx }: ApiRequest, current: PostRecord, draft: PostDraft): Promise<PostDraft> {
+async function withRichBodies(
+  { ctx }: ApiRequest,
+  current: PostRecord,
+  draft: PostDraft,
+): Promise<PostDraft> {
   const rich = (await listPosts(ctx, { id: current.id, state: 'any' }))[0]?.richBody;
   if (!rich) return draft;
   const kept = (lang: Lang, given: string): string =>
@@ -155,7 +162,15 @@ async function update(request: ApiRequest, current: PostRecord, input: PostInput
   const { id } = current;
   if (JSON.stringify(textsOf(current, input)) !== JSON.stringify(textsOf(current, {}))) {
     const draft = await draftOf(request, current, input);
-    const corrected = draft.ok ? await correctPost(ctx, viewer, id, current.version, await withRichBodies(request, current, draft.value)) : draft;
+    const corrected = draft.ok
+      ? await correctPost(
+          ctx,
+          viewer,
+          id,
+          current.version,
+          await withRichBodies(request, current, draft.value),
+        )
+      : draft;
     if (!corrected.ok) return refused(request, corrected.refusals);
   }
   if (input.state === undefined) return ok(id);

@@ -220,7 +220,12 @@ export async function liftWithdrawal(
     .returning('post_id')
     .executeTakeFirst();
   if (!lifted) return false;
-  if (draft) await db.updateTable('site.post').set({ published_at: at, publish_at: null }).where('id', '=', id).execute();
+  if (draft)
+    await db
+      .updateTable('site.post')
+      .set({ published_at: at, publish_at: null })
+      .where('id', '=', id)
+      .execute();
   return true;
 }
 

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import type { Visit } from '#kit/http/visit.ts';
-import { inBoth } from '#kit/context/public-pages.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { inBoth } from '#kit/context/public-pages.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
-import { withPicturesLinked } from './text.rules.ts';
 import { hrefOf, langOf, PageText } from '../core/text.component.tsx';
 import { siteWords } from './messages.ts';
 import type { Post, PostImage } from './queries.ts';
+import { withPicturesLinked } from './text.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -22,14 +22,14 @@ export function imagePath(post: Post, image: PostImage): string {
 
 export function PostImg({ visit, post, image }: Props): VNode {
   return (
-      <img
-        src={visit.href(imagePath(post, image))}
-        alt={image.alt[visit.lang]}
-        lang={langOf(image.alt, visit)}
-        width={image.width}
-        height={image.height}
-        loading="lazy"
-      />
+    <img
+      src={visit.href(imagePath(post, image))}
+      alt={image.alt[visit.lang]}
+      lang={langOf(image.alt, visit)}
+      width={image.width}
+      height={image.height}
+      loading="lazy"
+    />
   );
 }
 

@@ -39,7 +39,11 @@ function cellsOf(post: Post): (string | null)[] {
   const { title, source } = post;
   const body = post.richBody ?? post.typedBody;
   const state = post.withdrawn ? 'withdrawn' : 'published';
-  const images = [...post.images, ...post.pictures].map(({ id, alt, credit }) => ({ file: `images/${id}.webp`, alt, credit }));
+  const images = [...post.images, ...post.pictures].map(({ id, alt, credit }) => ({
+    file: `images/${id}.webp`,
+    alt,
+    credit,
+  }));
   return [
     post.slug,
     post.draft ? 'draft' : state,

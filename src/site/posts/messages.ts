@@ -128,7 +128,7 @@ export const stateWords = {
   deleted: { fr: 'Supprimée', en: 'Deleted' },
 } as const;
 
-export const scheduleRefusals = {
+export const stateRefusals = {
   TIME_PASSED: {
     fr: 'Ce moment est passé. Choisissez-en un à venir, ou effacez la date et l’heure pour publier maintenant.',
     en: 'This time has passed. Choose a later one, or clear the date and time to publish now.',
@@ -141,10 +141,10 @@ export const scheduleRefusals = {
     fr: 'Un brouillon n’a pas de date de publication. Effacez-la, ou choisissez « Publier » pour programmer l’actualité.',
     en: 'A draft has no publication date. Clear it, or choose “Publish” to schedule the post.',
   },
-  ALREADY_PUBLISHED: { fr: 'Cette actualité a déjà été publiée.', en: 'This post has already been published.' },
-} as const;
-
-export const restoreRefusals = {
+  ALREADY_PUBLISHED: {
+    fr: 'Cette actualité a déjà été publiée.',
+    en: 'This post has already been published.',
+  },
   ADDRESS_REUSED: {
     fr: 'Une autre actualité a pris son adresse. Supprimez-la d’abord.',
     en: 'Another post has taken its address. Delete that one first.',

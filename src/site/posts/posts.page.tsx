@@ -9,6 +9,8 @@ import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
+import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { type Syntax, toSyntax2 } from '#kit/formats/rich-text.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { redirect } from '#kit/http/answers.ts';
@@ -40,14 +42,12 @@ import {
 } from './actions.ts';
 import { imagePath, linkedBody, PostFigure, PostText } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
-import { postImageRefusals, scheduleRefusals, siteWords } from './messages.ts';
+import { postImageRefusals, siteWords, stateRefusals } from './messages.ts';
 import { countPosts, listPosts, type Post, territoryOfPost } from './queries.ts';
-import { postListPath, summaryOf } from './text.rules.ts';
 import { publishAtField } from './schedule.component.ts';
 import { schedulePost } from './states.actions.ts';
+import { postListPath, summaryOf } from './text.rules.ts';
 import { richEditorData } from './text-pictures.page.ts';
-import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { type Syntax, toSyntax2 } from '#kit/formats/rich-text.ts';
 
 const pageSize = 100;
 
@@ -121,37 +121,39 @@ export const showPost: Screen = async (visit) => {
     },
     actions: writes ? postActions(visit, post) : [],
     notice: post.withdrawn && { kind: 'warning', text: hiddenNotice(visit, post) },
-    body: (<>
-      <article class="article stack">
-        {writes && !post.withdrawn && (
-          <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(post.path)} />
-        )}
-        {figures[0]}
-        <PostText visit={visit} post={post} showsMissing={writes} />
-        {figures.slice(1)}
-        <dl class="facts">
-          <Fact term={post.draft ? w.writtenAt : w.publishedAt}>
-            {formatDay(post.publishedAt, visit.lang)}
-            {post.number > 1 &&
-              post.versionAt >= post.publishedAt &&
-              `, ${w.corrected} ${formatDay(post.versionAt, visit.lang)}`}
-          </Fact>
-          {post.source && (
-            <Fact term={w.source}>
-              <TextLink visit={visit} address={post.source.url}>
-                {post.source.title}
-              </TextLink>
-            </Fact>
+    body: (
+      <>
+        <article class="article stack">
+          {writes && !post.withdrawn && (
+            <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(post.path)} />
           )}
-        </dl>
-        {!post.withdrawn && <JsonLd data={articleData(visit, post)} />}
-      </article>
-      {others.length > 0 && !visit.site.menu && (
-        <section aria-labelledby="other-posts">
-          <h2 id="other-posts">{w.otherPosts}</h2>
-          <PostList visit={visit} posts={others} level="h3" />
-        </section>
-      )}</>
+          {figures[0]}
+          <PostText visit={visit} post={post} showsMissing={writes} />
+          {figures.slice(1)}
+          <dl class="facts">
+            <Fact term={post.draft ? w.writtenAt : w.publishedAt}>
+              {formatDay(post.publishedAt, visit.lang)}
+              {post.number > 1 &&
+                post.versionAt >= post.publishedAt &&
+                `, ${w.corrected} ${formatDay(post.versionAt, visit.lang)}`}
+            </Fact>
+            {post.source && (
+              <Fact term={w.source}>
+                <TextLink visit={visit} address={post.source.url}>
+                  {post.source.title}
+                </TextLink>
+              </Fact>
+            )}
+          </dl>
+          {!post.withdrawn && <JsonLd data={articleData(visit, post)} />}
+        </article>
+        {others.length > 0 && !visit.site.menu && (
+          <section aria-labelledby="other-posts">
+            <h2 id="other-posts">{w.otherPosts}</h2>
+            <PostList visit={visit} posts={others} level="h3" />
+          </section>
+        )}
+      </>
     ),
   });
 };
@@ -182,7 +184,7 @@ function postActions({ lang }: Visit, { path, withdrawn, draft, publishAt }: Pos
   const w = inLang(siteWords, lang);
   const publish = publishAt ? w.reschedule : draft ? w.publish : w.republish;
   return [
-    { path: `${path}/modifier`, label: w.edit, icon: 'pencil', main: !withdrawn },
+    { path: `${path}/modifier`, label: w.edit, icon: 'document', main: !withdrawn },
     withdrawn && { path: `${path}/republier`, label: publish, main: true },
     { path: `${path}/images`, label: w.addImage },
     (!withdrawn || publishAt) && { path: `${path}/depublier`, label: publishAt ? w.unschedule : w.unpublish },
@@ -333,7 +335,7 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
         once: ownKey ?? once,
       });
     },
-    refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals, ...scheduleRefusals },
+    refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals, ...stateRefusals },
     files: photoLimits,
     takesPlainPost: true,
     next: async (slug, { ctx }, prepared) =>
@@ -351,7 +353,12 @@ export const newPostScreens: ActScreens = postScreens(async ({ ctx, viewer }) =>
 export const editPostScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
   checksVersion: true,
-  fields: (_, post) => ({ ...newsFields, version: versionField(post.number), syntax: syntaxField, ownKey: ownKeyField }),
+  fields: (_, post) => ({
+    ...newsFields,
+    version: versionField(post.number),
+    syntax: syntaxField,
+    ownKey: ownKeyField,
+  }),
   page: (visit, post) => ({
     title: siteWords.edit[visit.lang],
     lead: editorWords.formLead[visit.lang],
@@ -369,14 +376,19 @@ export const editPostScreens: ActScreens = fieldScreens({
 
 export const unpublishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
-  fields: (_, post) => ({ reason: ask.text(siteWords.reason, { max: Infinity }).or('').askedIf(!post.publishAt) }),
+  fields: (_, post) => ({
+    reason: ask.text(siteWords.reason, { max: Infinity }).or('').askedIf(!post.publishAt),
+  }),
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
     const [title, lead] = post.publishAt ? [w.unschedule, w.unscheduleLead] : [w.unpublish, w.unpublishLead];
     return { title, lead, crumbs: crumbsTo(visit, post) };
   },
-  act: ({ ctx, viewer }, post, { values }) => post.publishAt ? schedulePost(ctx, viewer, post.id, null) : unpublishPost(ctx, viewer, post.id, values.reason),
-  refusals: { ...siteRefusals, ...scheduleRefusals },
+  act: ({ ctx, viewer }, post, { values }) =>
+    post.publishAt
+      ? schedulePost(ctx, viewer, post.id, null)
+      : unpublishPost(ctx, viewer, post.id, values.reason),
+  refusals: { ...siteRefusals, ...stateRefusals },
 });
 
 export const republishScreens: ActScreens = fieldScreens({
@@ -386,11 +398,16 @@ export const republishScreens: ActScreens = fieldScreens({
     const w = inLang(siteWords, visit.lang);
     const [title, lead] = post.draft ? [w.publish, w.publishLead] : [w.republish, w.republishLead];
     const { publishAt } = post;
-    return { title, lead, crumbs: crumbsTo(visit, post), ...(publishAt && { values: { publishAt }, button: w.save }) };
+    return {
+      title,
+      lead,
+      crumbs: crumbsTo(visit, post),
+      ...(publishAt && { values: { publishAt }, button: w.save }),
+    };
   },
   act: ({ ctx, viewer }, post, { values: { publishAt } }) =>
     publishAt ? schedulePost(ctx, viewer, post.id, publishAt) : republishPost(ctx, viewer, post),
-  refusals: { ...siteRefusals, ...scheduleRefusals },
+  refusals: { ...siteRefusals, ...stateRefusals },
 });
 
 export async function loadPost({ ctx, viewer, params }: Visit): Promise<Post | null> {

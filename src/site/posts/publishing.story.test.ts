@@ -1,27 +1,30 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
+import { webhookSources } from '#app/webhook-sources.ts';
 import { formWords } from '#kit/forms/messages.ts';
-import { apiAs, ApiClient } from '../../../test/harness/api-client.ts';
-import { runTask } from '../../../test/harness/scheduler.ts';
-import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { addEndpoint } from '../../../test/harness/webhook-receiver.ts';
-import { onPeople, type World } from '../../../test/harness/world.ts';
-import type { Visitor } from '../../../test/harness/visitor.ts';
-import { readCards } from '../news-mail/cards.component.ts';
-import { siteState } from '../core/site.queries.ts';
 import { changeWatcher } from '#people/webhooks/changes.actions.ts';
 import { endpointsInForce } from '#people/webhooks/queries.ts';
-import { webhookSources } from '#app/webhook-sources.ts';
-import { restoreRefusals, scheduleRefusals, siteWords as w } from './messages.ts';
-import { textPicturesPath } from './text-pictures.page.ts';
+import { ApiClient, apiAs } from '../../../test/harness/api-client.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
+import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
+import { addEndpoint } from '../../../test/harness/webhook-receiver.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+import { siteState } from '../core/site.queries.ts';
+import { readCards } from '../news-mail/cards.component.ts';
+import { stateRefusals, siteWords as w } from './messages.ts';
 import { postListPath } from './text.rules.ts';
+import { textPicturesPath } from './text-pictures.page.ts';
 
 const table = '| Secteur | Emplois |\n| --- | --- |\n| Santé | 120 |';
 
 async function sendPicture(team: Visitor, bytes?: Buffer): Promise<Response> {
   const create = { width: 90, height: 60, channels: 3, background: 'teal' } as const;
   const body = new FormData();
-  body.set('file', new File([new Uint8Array(bytes ?? (await sharp({ create }).png().toBuffer()))], 'salle.png'));
+  body.set(
+    'file',
+    new File([new Uint8Array(bytes ?? (await sharp({ create }).png().toBuffer()))], 'salle.png'),
+  );
   return team.raw(textPicturesPath, { method: 'POST', body, headers: { origin: 'http://localhost:3000' } });
 }
 
@@ -39,7 +42,8 @@ async function readersOf(world: World, picture: string): Promise<string[]> {
     if ((await visitor.raw(path)).status === 200) found.push(path);
   if ((await new ApiClient(world).all('/posts')).length > 0) found.push('API');
   const preview = (path: string) => visitor.download(`/apercu.png?page=${path}`);
-  if (!(await preview('/actualites/zqforum')).equals(await preview('/actualites/aucune'))) found.push('preview');
+  if (!(await preview('/actualites/zqforum')).equals(await preview('/actualites/aucune')))
+    found.push('preview');
   const ctx = { ...world.ctx, territory: (await siteState(world.ctx)).root };
   const [card] = await readCards(ctx, ['http://localhost:3000/actualites/zqforum']);
   if (card?.picture?.path.endsWith(picture)) found.push('mail');
@@ -55,13 +59,17 @@ onPeople('a scheduled post reaches no reader before its time, and every one then
     return (await storedRows(world, 'people.outbox_webhook')).map((row) => row['type']);
   };
   const { id } = await (await sendPicture(team)).json();
-  const post = { titleFr: 'Zqforum', bodyFr: `Inauguration\n\n![La salle](image:${id})`, publishHour: '10h30' };
+  const post = {
+    titleFr: 'Zqforum',
+    bodyFr: `Inauguration\n\n![La salle](image:${id})`,
+    publishHour: '10h30',
+  };
   const past = await write(team, { ...post, publishDay: '2026-11-22' });
-  assert.deepEqual(past.refusals(scheduleRefusals), { publishDay: 'TIME_PASSED' });
+  assert.deepEqual(past.refusals(stateRefusals), { publishDay: 'TIME_PASSED' });
   const skipped = await write(team, { ...post, publishDay: '2027-03-28', publishHour: '2h30' });
-  assert.deepEqual(skipped.refusals(scheduleRefusals), { publishHour: 'TIME_SKIPPED' });
+  assert.deepEqual(skipped.refusals(stateRefusals), { publishHour: 'TIME_SKIPPED' });
   const draft = await write(team, { ...post, publishDay: '2026-11-25' }, formWords.saveDraft);
-  assert.deepEqual(draft.refusals(scheduleRefusals), { publishDay: 'DRAFT_WITH_DATE' });
+  assert.deepEqual(draft.refusals(stateRefusals), { publishDay: 'DRAFT_WITH_DATE' });
   const scheduled = await team.send(draft.form(formWords.publish));
 
   const kept = await team.send((await team.follow(scheduled, w.unschedule)).form(w.unschedule));
@@ -128,9 +136,11 @@ onPeople('posts are deleted, one or a selection, and come back as they were', as
   await toAll('depublication', w.unpublish);
   assert.deepEqual(await states(), ['deux unpublished', 'un unpublished']);
 
-  const list = await team.send((await team.follow(await team.get('/actualites/un'), w.delete)).form(w.delete));
+  const list = await team.send(
+    (await team.follow(await team.get('/actualites/un'), w.delete)).form(w.delete),
+  );
   await write(team, { titleFr: 'Un' });
   const refused = await team.send((await team.follow(list, w.undo)).form(w.restore));
-  assert.deepEqual(refused.refusals(restoreRefusals), { _form: 'ADDRESS_REUSED' });
+  assert.deepEqual(refused.refusals(stateRefusals), { _form: 'ADDRESS_REUSED' });
   assert.deepEqual(await states(), ['deux unpublished', 'un published']);
 });

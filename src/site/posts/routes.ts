@@ -1,8 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
-import { bulkScreens, bulkSteps, deleteScreens, postList, showPostList } from './team-list.page.tsx';
-import { postListPath } from './text.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { championNewsScreens } from './champions.page.tsx';
 import { addImageScreens, removeImageScreens, showPostImage } from './images.page.tsx';
@@ -16,6 +14,8 @@ import {
   showPosts,
   unpublishScreens,
 } from './posts.page.tsx';
+import { bulkScreens, bulkSteps, deleteScreens, postList, showPostList } from './team-list.page.tsx';
+import { postListPath } from './text.rules.ts';
 import { postTextPicture, showTextPicture, textPicturesPath } from './text-pictures.page.ts';
 
 const steady = { steady: true } as const;

@@ -7,10 +7,11 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
+import type { SaveRefusal } from '../core/editor.actions.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { liftWithdrawal, ownSlug } from './actions.ts';
 
-type Refusal = Fault<'ALREADY_DONE' | 'ALREADY_PUBLISHED' | 'ADDRESS_REUSED'>;
+type Refusal = Fault<'ALREADY_PUBLISHED' | 'ADDRESS_REUSED'> | SaveRefusal;
 type Changed = Promise<Result<string, Refusal>>;
 
 const allowed = those(sitePermissions, 'post.write');
@@ -54,8 +55,14 @@ export async function publishDuePosts(ctx: Ctx): Promise<void> {
   const due = sql<{ id: string; at: Date }>`
     select id, publish_at as at from site.post where publish_at <= ${ctx.now()} and deleted_at is null`;
   for (const { id } of (await due.execute(ctx.db)).rows)
-    await record<null, 'NOT_DUE'>(ctx, { event: 'post.published', subject: `site/post/${id}` }, async (tx) => {
-      const [post] = (await sql<{ at: Date }>`${due} and id = ${id} for update`.execute(tx)).rows;
-      return post && (await liftWithdrawal(tx, { id, draft: true }, post.at)) ? ok(null) : refuse('NOT_DUE');
-    });
+    await record<null, 'NOT_DUE'>(
+      ctx,
+      { event: 'post.published', subject: `site/post/${id}` },
+      async (tx) => {
+        const [post] = (await sql<{ at: Date }>`${due} and id = ${id} for update`.execute(tx)).rows;
+        return post && (await liftWithdrawal(tx, { id, draft: true }, post.at))
+          ? ok(null)
+          : refuse('NOT_DUE');
+      },
+    );
 }

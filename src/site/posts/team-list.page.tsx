@@ -18,7 +18,7 @@ import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
 import { republishPost, unpublishPost } from './actions.ts';
 import { postExportNames } from './export-names.rules.ts';
-import { restoreRefusals, scheduleRefusals, siteWords, stateWords } from './messages.ts';
+import { siteWords, stateRefusals, stateWords } from './messages.ts';
 import { crumbsTo, loadPost } from './posts.page.tsx';
 import { listPosts, type Post } from './queries.ts';
 import { setDeleted } from './states.actions.ts';
@@ -32,8 +32,14 @@ function stateOf({ deletedAt, publishAt, draft, withdrawn }: Post): State {
   return withdrawn ? 'unpublished' : 'published';
 }
 
-const meanings = { draft: 'neutral', scheduled: 'waiting', published: 'good', unpublished: 'neutral', deleted: 'failed' } as const;
-const refusals = { ...siteRefusals, ...scheduleRefusals, ...restoreRefusals };
+const meanings = {
+  draft: 'neutral',
+  scheduled: 'waiting',
+  published: 'good',
+  unpublished: 'neutral',
+  deleted: 'failed',
+} as const;
+const refusals = { ...siteRefusals, ...stateRefusals };
 
 /** By the end of their path: the label of each action, and the states that it changes. */
 const steps = {
@@ -53,7 +59,10 @@ export async function postList({ ctx, viewer, lang, href }: Visit): Promise<List
   const may = (verb: SiteVerb): boolean => mayEditSite(viewer, verb, state, ctx.territory);
   if (!may('post.write') && !may('labels.announce')) throw new Stop('FORBIDDEN');
   const rows = (await listPosts(ctx, { state: 'deleted too' })).filter((one) => may(postVerb(one.labelCall)));
-  const all = [{ id: 'actualites', caption: w.posts }, { id: 'corbeille', caption: w.bin }];
+  const all = [
+    { id: 'actualites', caption: w.posts },
+    { id: 'corbeille', caption: w.bin },
+  ];
   return {
     path: postListPath,
     title: w.posts,
@@ -91,7 +100,10 @@ export async function postList({ ctx, viewer, lang, href }: Visit): Promise<List
       sections: { all, of: (row) => (row.deletedAt ? 'corbeille' : 'actualites') },
     }),
     empty: { title: w.noPost, text: w.noPostHint },
-    actions: bulkSteps.map((step) => ({ path: `${postListPath}/selection/${step}`, label: w[steps[step].label] })),
+    actions: bulkSteps.map((step) => ({
+      path: `${postListPath}/selection/${step}`,
+      label: w[steps[step].label],
+    })),
   };
 }
 
@@ -105,18 +117,27 @@ export const showPostList: Screen = async (visit) => {
     title: w.manage,
     crumbs: crumbsTo(visit, null),
     actions: [{ path: '/actualites/nouvelle', label: w.write, main: true }],
-    notice: keys.length > 0 && { kind: 'success', text: w.deleted, children: <a href={visit.href(undo)}>{w.undo}</a> },
+    notice: keys.length > 0 && {
+      kind: 'success',
+      text: w.deleted,
+      children: <a href={visit.href(undo)}>{w.undo}</a>,
+    },
     body: await listView(visit, list),
   });
 };
 
 export function bulkScreens(step: keyof typeof steps): ActScreens {
   const { label, from } = steps[step];
-  return bulkFieldForm({
+  return bulkFieldForm<Post, unknown>({
     refusals,
     load: async (visit) => {
       const w = inLang(siteWords, visit.lang);
-      const leads = { publish: undefined, unpublish: w.unpublishLead, delete: w.deleteLead, restore: w.restoreLead };
+      const leads = {
+        publish: undefined,
+        unpublish: w.unpublishLead,
+        delete: w.deleteLead,
+        restore: w.restoreLead,
+      };
       return {
         list: await postList(visit),
         applies: (row: Post) => from.some((state) => state === stateOf(row)),
@@ -124,7 +145,7 @@ export function bulkScreens(step: keyof typeof steps): ActScreens {
         page: { title: w[label], lead: leads[label] },
         act: async ({ ctx, viewer }, rows) => {
           const at = step === 'suppression' ? ctx.now() : null;
-          const done = await runForEach(ctx, rows, (joined, row): ReturnType<typeof setDeleted | typeof republishPost> => {
+          const done = await runForEach(ctx, rows, (joined, row): ReturnType<typeof setDeleted> => {
             if (step === 'publication') return republishPost(joined, viewer, row);
             if (step === 'depublication') return unpublishPost(joined, viewer, row.id, '');
             return setDeleted(joined, viewer, row.id, at);

@@ -108,7 +108,7 @@ onPeople('people and events are suggested to those who may open them', async (wo
   const outsiders = [world.visitor(), await world.enter('mandate/expert')];
   for (const who of outsiders) {
     assert.deepEqual(await suggested(who, 'kerbrat'), []);
-    assert.deepEqual(await suggested(who, 'robotique'), [`/agenda/${id}`]);
+    assert.deepEqual(await suggested(who, 'robotique'), ['/agenda/soiree-robotique']);
   }
   await sqlOn(world, `update events.event set state = 'draft'`, []);
   for (const who of outsiders) assert.deepEqual(await suggested(who, 'robotique'), []);

@@ -26,7 +26,9 @@ const bulkForms = [
     (name) => `/territoire/acteurs/selection/${name}`,
   ),
   ...['etiquettes', 'envois', 'retrait'].map((name) => `/territoire/personnes/selection/${name}`),
-  ...['publication', 'depublication', 'suppression', 'retablissement'].map((name) => `/actualites/gestion/liste/selection/${name}`),
+  ...['publication', 'depublication', 'suppression', 'retablissement'].map(
+    (name) => `/actualites/gestion/liste/selection/${name}`,
+  ),
   '/instruction/selection/affectation',
   '/conseil/membres/selection/groupe',
   '/mandats/selection/fin',

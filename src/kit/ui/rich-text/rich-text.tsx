@@ -52,7 +52,9 @@ export function RichText({ visit, text, pictures, images, topHeading, lang, href
             />
           );
         if (part.kind !== 'table') return drawOther?.(part);
-        return <Table key={key} table={part} name={richTextWords.table[visit.lang](tables.indexOf(part) + 1)} />;
+        return (
+          <Table key={key} table={part} name={richTextWords.table[visit.lang](tables.indexOf(part) + 1)} />
+        );
       })}
     </div>
   );

@@ -36,7 +36,16 @@ export function AnswerText({ visit, answer: { text, rich }, images, topHeading }
       </figure>
     );
   };
-  return <RichText visit={visit} text={rich.text} pictures={rich.images} images={images} topHeading={topHeading} drawOther={drawOther} />;
+  return (
+    <RichText
+      visit={visit}
+      text={rich.text}
+      pictures={rich.images}
+      images={images}
+      topHeading={topHeading}
+      drawOther={drawOther}
+    />
+  );
 }
 
 /** Says that a picture has no file, or that a block has no data. */
