@@ -152,7 +152,7 @@ onPeople(
       '/territoires/armor',
     );
     const visitor = new Visitor(createApp({ ...world.parts, demo: false, smtp: true }));
-    const path = `/territoires/armor/agenda/${id}`;
+    const path = '/territoires/armor/agenda/cafe-des-start-up';
     assert.equal((await visitor.get(`/agenda/${id}`)).status, 404);
     assert.doesNotMatch(
       (await visitor.get(path)).body + (await visitor.get('/territoires/armor/agenda.ics')).body,
@@ -450,7 +450,10 @@ onPeople('a picture is public with its event, and can be described again or remo
   );
   const title = encodeURIComponent(root.querySelector('h1').text);
   for (const path of ['/sitemap.xml', `/recherche?q=${title}`])
-    assert.deepEqual(new Set((await visitor.get(path)).body.match(/(?<=\/agenda\/)[\w-]+/g)), new Set([id]));
+    assert.deepEqual(
+      new Set((await visitor.get(path)).body.match(/(?<=\/agenda\/)[\w-]+/g)),
+      new Set(['cafe-des-start-up']),
+    );
   await save({ remove: true });
   assert.equal((await visitor.raw(source)).status, 404);
   const draft = `/agenda/${copy.path.split('/')[3]}/image.jpg`;

@@ -204,6 +204,7 @@ const writesWithoutRequester = [
   'site/backups/runs.actions.ts',
   'site/health/actions.ts',
   'site/page-views/actions.ts',
+  'site/posts/due.actions.ts',
 ];
 
 test('what a person asks for goes through `runAction`, not straight to `record`', () => {

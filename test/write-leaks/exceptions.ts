@@ -74,7 +74,8 @@ export const openRoutes: Readonly<Record<string, string>> = {
 
 /** An instance runs one programme: in these sections, these roles act for it whichever organisation gave the mandate. */
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
-  administrator: /^\/(mandats|courriels|donnees-personnelles|site|territoire\/(pages|identite))\b/,
+  administrator:
+    /^\/(mandats|courriels|donnees-personnelles|site|pages\/texte|territoire\/(pages|identite))\b/,
   programme_office:
     /^\/(site\/pages|actualites\/nouvelle\/labels|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/(:slug\/label|selection\/etapes))\b/,

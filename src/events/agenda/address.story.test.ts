@@ -9,13 +9,19 @@ onPeople('an event has an address made from its title, and keeps every earlier o
   const [api, visitor] = [await apiAs(world, 'territory-lead'), world.visitor()];
   const add = (title: string) => api.done('POST', '/events', { ...event, title });
   const slugOf = ({ readableUrl }: { readableUrl: string }) => readableUrl.split('/').at(-1);
+  const canonical = async (address: string) =>
+    (await visitor.get(`/agenda/${address}`)).root
+      .querySelector('link[rel=canonical]')
+      ?.getAttribute('href')
+      ?.split('/')
+      .at(-1);
   const first = await add('L’apéro du cœur');
   const uid = async () =>
     /^UID:.*/m.exec((await visitor.get('/agenda/l-apero-du-coeur/evenement.ics')).body)?.[0];
   const rename = async (title: string) => slugOf(await api.done('PATCH', `/events/${first.id}`, { title }));
   assert.equal(await rename('Forum'), 'forum');
   for (const address of [first.id, 'l-apero-du-coeur', 'forum'])
-    assert.equal((await visitor.get(`/en/agenda/${address}?inscrit=1`)).path, '/en/agenda/forum?inscrit=1');
+    assert.equal(await canonical(address), 'forum');
   assert.ok((await uid())?.includes(first.id));
   const others = [
     await add('L’apéro du cœur'),
@@ -25,7 +31,7 @@ onPeople('an event has an address made from its title, and keeps every earlier o
   ];
   assert.deepEqual(others.map(slugOf), ['l-apero-du-coeur-2', 'forum-2', 'inscription-2', 'evenement']);
   assert.equal(await rename('L’Apéro du cœur'), 'l-apero-du-coeur');
-  assert.equal((await visitor.get('/agenda/forum')).path, '/agenda/l-apero-du-coeur');
+  assert.equal(await canonical('forum'), 'l-apero-du-coeur');
   await api.done('POST', '/events', { ...event, title: 'Secret', state: 'draft' });
   assert.equal((await visitor.raw('/agenda/secret')).status, 404);
 });

@@ -155,14 +155,12 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
   });
 }
 
-/** GET /agenda/:id. Its id, or an earlier address, leads to the present one. */
+/** GET /agenda/:id. Programs read it by its id without following redirects, so an earlier address only names the present one as canonical. */
 export const showEvent: Screen = async (visit) => {
   const thing = await registering(visit);
-  if (visit.request.method === 'POST' || visit.params['id'] === thing.event.slug)
-    return eventPage(visit, thing);
-  // Browsers must ask again, since the event may take this address back.
-  const location = visit.href(publicEventPath(thing.event)) + visit.url.search;
-  return new Response(null, { status: 301, headers: { location, 'cache-control': 'no-cache' } });
+  if (visit.request.method === 'POST') return eventPage(visit, thing);
+  const path = publicEventPath(thing.event);
+  return eventPage({ ...visit, path, address: visit.address.replace(visit.path, path) }, thing);
 };
 
 export const postEvent: Screen = byField('act', {

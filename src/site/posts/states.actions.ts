@@ -1,7 +1,6 @@
 // Schedules, deletes and restores posts.
 import { sql } from 'kysely';
-import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
+import { type EachResult, runAction, runForEach } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -9,7 +8,8 @@ import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { SaveRefusal } from '../core/editor.actions.ts';
 import { sitePermissions } from '../core/permissions.ts';
-import { liftWithdrawal, ownSlug } from './actions.ts';
+import { ownSlug, republishPost, unpublishPost } from './actions.ts';
+import type { Post } from './queries.ts';
 
 type Refusal = Fault<'ALREADY_PUBLISHED' | 'ADDRESS_REUSED'> | SaveRefusal;
 type Changed = Promise<Result<string, Refusal>>;
@@ -50,19 +50,19 @@ export async function setDeleted(ctx: Ctx, viewer: Viewer, id: string, at: Date 
   });
 }
 
-/** Each gets a journal entry, which renews the cached pages and wakes the webhooks. */
-export async function publishDuePosts(ctx: Ctx): Promise<void> {
-  const due = sql<{ id: string; at: Date }>`
-    select id, publish_at as at from site.post where publish_at <= ${ctx.now()} and deleted_at is null`;
-  for (const { id } of (await due.execute(ctx.db)).rows)
-    await record<null, 'NOT_DUE'>(
-      ctx,
-      { event: 'post.published', subject: `site/post/${id}` },
-      async (tx) => {
-        const [post] = (await sql<{ at: Date }>`${due} and id = ${id} for update`.execute(tx)).rows;
-        return post && (await liftWithdrawal(tx, { id, draft: true }, post.at))
-          ? ok(null)
-          : refuse('NOT_DUE');
-      },
-    );
+export type Change = 'publish' | 'unpublish' | 'delete' | 'restore';
+
+/** Changes all these posts, or none. Those that are deleted share the time `at`. */
+export function changePosts(
+  ctx: Ctx,
+  viewer: Viewer,
+  posts: readonly Post[],
+  change: Change,
+  at: Date,
+): Promise<EachResult<Post, Refusal>> {
+  return runForEach(ctx, posts, (joined, post): Changed => {
+    if (change === 'publish') return republishPost(joined, viewer, post);
+    if (change === 'unpublish') return unpublishPost(joined, viewer, post.id, '');
+    return setDeleted(joined, viewer, post.id, change === 'delete' ? at : null);
+  });
 }

@@ -1,5 +1,5 @@
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
-import { publishDuePosts } from './states.actions.ts';
+import { publishDuePosts } from './due.actions.ts';
 
 export const scheduledPostsTask: RecurringTask = {
   name: 'posts',

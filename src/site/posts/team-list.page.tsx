@@ -1,5 +1,4 @@
 // The team's list of posts, with its bin, and what is done to a selection.
-import { runForEach } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -16,12 +15,11 @@ import { page } from '#kit/ui/page.tsx';
 import { mayEditSite, postVerb, type SiteVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
-import { republishPost, unpublishPost } from './actions.ts';
 import { postExportNames } from './export-names.rules.ts';
 import { siteWords, stateRefusals, stateWords } from './messages.ts';
 import { crumbsTo, loadPost } from './posts.page.tsx';
 import { listPosts, type Post } from './queries.ts';
-import { setDeleted } from './states.actions.ts';
+import { type Change, changePosts, setDeleted } from './states.actions.ts';
 import { postListPath } from './text.rules.ts';
 
 type State = keyof typeof stateWords;
@@ -47,7 +45,7 @@ const steps = {
   depublication: { label: 'unpublish', from: ['published'] },
   suppression: { label: 'delete', from: ['draft', 'scheduled', 'published', 'unpublished'] },
   retablissement: { label: 'restore', from: ['deleted'] },
-} as const satisfies Record<string, { label: keyof typeof siteWords; from: readonly State[] }>;
+} as const satisfies Record<string, { label: Change; from: readonly State[] }>;
 export const bulkSteps = Object.keys(steps) as (keyof typeof steps)[];
 
 /** In the list's address, the time of the deletion that its notice offers to undo. */
@@ -144,13 +142,11 @@ export function bulkScreens(step: keyof typeof steps): ActScreens {
         fields: ask.group({}),
         page: { title: w[label], lead: leads[label] },
         act: async ({ ctx, viewer }, rows) => {
-          const at = step === 'suppression' ? ctx.now() : null;
-          const done = await runForEach(ctx, rows, (joined, row): ReturnType<typeof setDeleted> => {
-            if (step === 'publication') return republishPost(joined, viewer, row);
-            if (step === 'depublication') return unpublishPost(joined, viewer, row.id, '');
-            return setDeleted(joined, viewer, row.id, at);
-          });
-          return done.ok && at ? ok({ name: deletedParameter, value: String(at.getTime()) }) : done;
+          const at = ctx.now();
+          const done = await changePosts(ctx, viewer, rows, label, at);
+          return done.ok && label === 'delete'
+            ? ok({ name: deletedParameter, value: String(at.getTime()) })
+            : done;
         },
       };
     },

@@ -1,11 +1,11 @@
 // Receives the pictures of the editor, for any text of the site, and shows them back to those who edit it.
 import { photoRefusals } from '#kit/fields/image.messages.ts';
 import { photoLimits } from '#kit/fields/image-fields.ts';
+import { receivePicture } from '#kit/fields/receive-picture.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { receivePicture } from '#kit/ui/rich-text/receive-picture.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { addTextPicture } from './images.actions.ts';
 import { readTextPictures } from './text-pictures.queries.ts';

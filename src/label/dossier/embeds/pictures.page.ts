@@ -1,9 +1,9 @@
 // Receives a dossier's pictures, and serves each to the readers of a text that shows it.
 import { photoRefusals } from '#kit/fields/image.messages.ts';
+import { receivePicture } from '#kit/fields/receive-picture.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { receivePicture } from '#kit/ui/rich-text/receive-picture.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';

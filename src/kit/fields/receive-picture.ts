@@ -1,12 +1,12 @@
-import type { Said } from '../../base/i18n.ts';
-import type { Result } from '../../base/result.ts';
-import { photoLimits } from '../../fields/image-fields.ts';
-import type { IncomingFile } from '../../files/incoming-file.ts';
-import { readUpload } from '../../files/multipart.ts';
-import { refusedInBackground } from '../../forms/autosave.ts';
-import { type FormRefusal, faultsOf } from '../../forms/faults.ts';
-import { json } from '../../http/answers.ts';
-import type { Visit } from '../../http/visit.ts';
+import type { Said } from '../base/i18n.ts';
+import type { Result } from '../base/result.ts';
+import type { IncomingFile } from '../files/incoming-file.ts';
+import { readUpload } from '../files/multipart.ts';
+import { refusedInBackground } from '../forms/autosave.ts';
+import { type FormRefusal, faultsOf } from '../forms/faults.ts';
+import { json } from '../http/answers.ts';
+import type { Visit } from '../http/visit.ts';
+import { photoLimits } from './image-fields.ts';
 
 /** Answers the editor's upload with `{id}` or `{message}`. The caller has checked who sends it. */
 export async function receivePicture(
