@@ -35,7 +35,7 @@ export async function previewed(
     const given = page.root
       .querySelectorAll('main [name]')
       .flatMap(({ attributes: { name: field = '' } }) => {
-        const answer = answers[field.replace(/-.*/, '')];
+        const answer = answers[field.replace(/-.*/, '')] ?? answers[field.replace(/-[\da-f]{10}$/, '')];
         return answer === undefined ? [] : [[field, answer]];
       });
     page = await checkColumns(lead, page, Object.fromEntries(given));

@@ -81,6 +81,13 @@ export function holdsFewWords(cells: Sequence<string>): boolean {
   );
 }
 
+/** Whether a few names come back in this column, for organisations that column `nameAt` tells apart. */
+export function repeatsFewNames(rows: readonly SheetRow[], index: number, nameAt: number): boolean {
+  const filled = rows.filter(({ cells }) => cells[index]);
+  const count = (at: number): number => new Set(filled.map(({ cells }) => cells[at]?.toLowerCase())).size;
+  return count(nameAt) > 2 && count(index) <= 12 && count(index) * 3 <= count(nameAt) * 2;
+}
+
 /** The first day of a period such as « 2023-03-01/2023-12-31 ». Any other text is unchanged. */
 export function periodStart(text: string): string {
   return /^(\d{4}-\d\d-\d\d) ?[/_] ?\d{4}-\d\d-\d\d$/.exec(text)?.[1] ?? text;

@@ -124,9 +124,14 @@ async function refusalsOfFile(
   return settledRefusals(cells, { choices, ask: questions.ask }, (emails) => store.subscribed(ctx, emails));
 }
 
+interface RowsToPlan extends Pick<Review, 'target' | 'sheet' | 'choices'> {
+  readonly rows: Iterable<ChosenRow>;
+  readonly questions: Pick<Review['questions'], 'ask'>;
+}
+
 /** Gives the readable rows to `planFile`, and accounts for the others. */
 export async function planRows<Item>(
-  { target, sheet, choices, rows: stored, questions }: Review,
+  { target, sheet, choices, rows: stored, questions }: RowsToPlan,
   lang: Lang,
   planFile: (file: ImportFile) => ImportPlan<Item> | Promise<ImportPlan<Item>>,
 ): Promise<ImportPlan<Item>> {

@@ -57,7 +57,7 @@ function RowsTable({
 }
 
 /** A file's rows, by what the import would do with them. Every row that is left out is named, and the first ones are in sight. */
-function PreviewRows({ lang, rows: all }: RowsProps): VNode {
+export function PreviewRows({ lang, rows: all }: RowsProps): VNode {
   const w = inLang(previewWords, lang);
   const group = (outcome: PreviewRow['outcome']): VNode | null => {
     const rows = all.filter((one) => one.outcome === outcome);

@@ -63,7 +63,7 @@ export function ValueFields({ lang, state, review: { target, choices }, values }
     const vocabulary = fieldOf(target, column)?.vocabulary;
     if (own.length === 0 || !vocabulary) return null;
     const options = [
-      { value: '', label: vocabulary.read ? w.leaveRowsOut : w.leaveOut },
+      { value: '', label: vocabulary.leaveOut?.[lang] ?? (vocabulary.read ? w.leaveRowsOut : w.leaveOut) },
       ...choicesOf(vocabulary.options, lang),
     ];
     return (

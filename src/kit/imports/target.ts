@@ -50,6 +50,8 @@ export interface Vocabulary {
   read?(text: string): string | undefined;
   /** The option that a program gets, as in earlier releases, for a column of which no value is known. */
   readonly released?: string;
+  /** What leaving a value out does, where its rows are still imported. */
+  readonly leaveOut?: Said;
 }
 
 /** For a status or a kind: `read` gets the whole cell, and must know only what is certain. Nothing else gets a default. */

@@ -35,6 +35,7 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
 import { holdsDates, raisedField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
+import { duesFields, duesPrefix, isDuesColumn, withDuesColumns } from './dues/columns.rules.ts';
 import { isAboutBuyer } from './facts/acquisitions.rules.ts';
 import { suggestedKind } from './kinds/words.rules.ts';
 import { keptAddress } from './new-columns.rules.ts';
@@ -45,6 +46,7 @@ import { askAmountColumns } from './proposals/amount-columns.rules.ts';
 import { fieldsByValues } from './proposals/by-values.rules.ts';
 import { namesRaised, subjectOf } from './proposals/figure-headings.rules.ts';
 import { noYear, withListYears, yearColumnOf } from './proposals/figure-years.rules.ts';
+import { askFollowers, namesFollowers } from './proposals/followers.rules.ts';
 import { bilingualSummary } from './proposals/summary-columns.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
@@ -127,8 +129,9 @@ function review(
     [fieldOfHeading(headings[index] ?? ''), reducedField(target, headings[index] ?? '')].includes(
       guessed[index] ?? '',
     );
-  const fields = guessed.map((field, index) => {
+  const fields = guessed.map((guess, index) => {
     const [heading = '', cells] = [headings[index], samplesOf(rows, index)];
+    const field = isDuesColumn({ field: guess }) ? null : guess;
     const own =
       isExport &&
       target.fields.find(({ fallbackFor }) => fallbackFor?.map(headingKey).includes(headingKey(heading)));
@@ -155,6 +158,9 @@ function review(
   const valued = isExport ? fields : fieldsByValues(target, fields, { headings, rows }, thisYear);
   const kept = headings.map((heading, index) => {
     const [field = null, cells] = [valued[index], samplesOf(rows, index)];
+    const isFollower =
+      (field ?? 'contact_').startsWith('contact_') && namesFollowers(heading, rows, index, file.nameAt);
+    if (isFollower && !isExport) return null;
     if (isExport || field !== null) return field;
     if (namesColleagues(heading, cells)) return null;
     if (mostly('email', cells)) return 'contact_email';
@@ -163,7 +169,20 @@ function review(
     return namesContacts(heading, rows, index, file) ? 'contact_name' : null;
   });
   const isSingle = (field: string | null): boolean => !fieldOf(target, { field })?.repeats;
-  return kept.map((field, index) => (isSingle(field) && kept.indexOf(field) < index ? null : field));
+  const all = isExport
+    ? kept
+    : withDuesColumns(kept, headings, rows, (at) => staysAsItIs(target, kept[at], headings[at]));
+  return all.map((field, index) => (isSingle(field) && all.indexOf(field) < index ? null : field));
+}
+
+/** A name, a contact, or a column of the team's own, which may have been given a number: none of them becomes a membership. */
+function staysAsItIs(target: ImportTarget, field: string | null = null, heading = ''): boolean {
+  const isNamed = (label: string): boolean =>
+    headingKey(label.replace(/ \(\d+\)$/, '')) === headingKey(heading);
+  return (
+    /^(?:name$|contact_|column:)/.test(field ?? '') ||
+    target.fields.some(({ name, headings }) => name.startsWith('column:') && headings?.some(isNamed))
+  );
 }
 
 export const kindWords = {
@@ -301,6 +320,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
       ...figures,
       raisedTarget,
       unit,
+      ...duesFields,
       ...own,
       address,
     ],
@@ -310,7 +330,8 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     fieldOfHeading: (heading) => suggestedField(heading, own, terms.indicators),
     review: (fields, headings, rows) =>
       review(target, ...withoutBuyers(fields, headings, rows), terms.thisYear),
-    askFields: (columns, rows, ask) => askAmountColumns(target, terms.indicators, columns, rows, ask),
+    askFields: (columns, rows, ask) =>
+      askAmountColumns(target, terms.indicators, askFollowers(columns, rows, ask), rows, ask),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
       const { thisYear, usualYear = thisYear } = terms;
@@ -377,6 +398,7 @@ export function mappedColumns({ columns }: { readonly columns: readonly PlacedCo
         placeRole,
         refusals,
         isLeftOver,
+        dues: isDuesColumn({ field }) ? field?.slice(duesPrefix.length) : undefined,
         isBilingual: field === bilingualSummary.name || undefined,
         own: ownOf(field === keptAddress ? 'column:text:new' : field),
       };

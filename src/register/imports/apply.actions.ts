@@ -1,4 +1,5 @@
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Sequence } from '#kit/base/sequence.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -19,6 +20,7 @@ import { takePlan } from './batches/kept-plan.actions.ts';
 import { analyzeActors, analyzeFilledTables } from './batches/statistics.actions.ts';
 import { readStoredRows } from './batches/stored-rows.actions.ts';
 import { writePlan } from './batches/write-plan.actions.ts';
+import { confirmedDues, type DuesRefusal, storeDues } from './dues/actions.ts';
 import { storeKeptApart } from './identity/kept-apart.actions.ts';
 import { createOwn } from './own.actions.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
@@ -27,12 +29,20 @@ import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
 
-export type ApplyRefusal = Repeated | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_MOVED' | 'NOTHING_TO_IMPORT';
+export type ApplyRefusal =
+  | Repeated
+  | DuesRefusal
+  | 'NOT_A_DRAFT'
+  | 'NOT_JUDGED'
+  | 'REGISTER_MOVED'
+  | 'NOTHING_TO_IMPORT';
 
 export interface Confirmation extends Ticked {
   readonly id: string;
   /** The fingerprint of the difference that the person read. */
   readonly difference: string;
+  /** The same for its memberships. */
+  readonly duesSeen?: string;
   readonly once: string;
 }
 
@@ -48,30 +58,34 @@ export async function applyImport(
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
+  let duesEvents: JournalEvent[] = [];
   const done = await runAction<OutcomeCounts, ApplyRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
     once: given.once,
     isLong: true,
-    events: (counts) => ({
-      event: 'import.applied',
-      subject: `register/import/${given.id}`,
-      data: { ...counts },
-    }),
+    events: (counts) => [
+      ...duesEvents,
+      { event: 'import.applied', subject: `register/import/${given.id}`, data: { ...counts } },
+    ],
     work: async (tx) => {
       const held = found(await holdImport(tx, acting.organisationId, given.id));
       if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
       reportProgress(ctx, 'checking');
       const judged = await judgedAgain({ ...ctx, db: tx }, held, given, acting.id);
       if (!judged.ok) return judged;
-      const plan = judged.value;
+      const { plan, shown } = judged.value;
+      const confirmed = { shown: shown.rows, ticked: plan.rows, seen: given.duesSeen };
+      const dues = await confirmedDues(tx, { ctx, viewer }, held, confirmed);
+      if (!dues.ok) return dues;
+      const duesCount = dues.value?.items.length ?? 0;
       const refusesMail = ({ remarks }: PlannedRow): boolean =>
         remarks.some(({ code }) => code === 'MAIL_REFUSED');
-      if (plan.counts.created + plan.counts.updated === 0 && !plan.rows.some(refusesMail))
+      if (plan.counts.created + plan.counts.updated + duesCount === 0 && !plan.rows.some(refusesMail))
         return refuse('NOTHING_TO_IMPORT');
       const chosen = present(held.judged, 'a plan comes from chosen columns');
       const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
       const writer = { ...(await openWriter(tx, { ctx, viewer })), isSilent: true };
-      const sourceId = await writePlan(writer, {
+      const { sourceId, idOf } = await writePlan(writer, {
         held,
         plan,
         author: { acting, at },
@@ -79,6 +93,8 @@ export async function applyImport(
         isTicked: hasTicks(given),
         tell: (done, total) => reportProgress(ctx, 'writing', done, total),
       });
+      if (dues.value) await storeDues(tx, ctx, held.id, dues.value, idOf);
+      if (duesCount > 0) duesEvents = [{ event: 'memberships.changed', subject: 'register/memberships' }];
       if (given.apart?.size) await storeKeptApart(tx, ctx, held.id, { at, mandateId: acting.id });
       await storeJudged(tx, held.id, { ...chosen, columns });
       await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
@@ -97,13 +113,13 @@ function hasTicks({ accepted, same, apart, replaced, which }: Confirmation): boo
   return [accepted, same, apart, replaced, which].some((lines) => lines?.size);
 }
 
-/** The plan on the register as it is now; refused when it is no longer what was shown. */
+/** The plan on the register as it is now, with the ticks and without; refused when it is no longer what was shown. */
 async function judgedAgain(
   ctx: Ctx,
   held: ImportNow,
   given: Confirmation,
   mandateId: string,
-): Promise<Result<ImportPlan, ApplyRefusal>> {
+): Promise<Result<Readonly<Record<'plan' | 'shown', ImportPlan>>, ApplyRefusal>> {
   const { judged } = held;
   if (judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
   const kept = await takePlan(ctx, held.id, mandateId);
@@ -116,8 +132,9 @@ async function judgedAgain(
   };
   const plan = kept ?? (await planOfImport(ctx, held, judged, rows, { advance }));
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
-  if (!hasTicks(given)) return ok(plan);
-  return ok(await planOfImport(ctx, held, judged, rows, { ticked: given, list: plan.list, advance }));
+  if (!hasTicks(given)) return ok({ plan, shown: plan });
+  const ticked = await planOfImport(ctx, held, judged, rows, { ticked: given, list: plan.list, advance });
+  return ok({ plan: ticked, shown: plan });
 }
 
 export async function settleImport(

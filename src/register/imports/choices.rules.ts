@@ -3,6 +3,7 @@ import { headerOf, headingsOf, likeness, proposeColumns, sampleRows, sheetOf } f
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
+import { duesQuestionPrefix } from './dues/columns.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { perimeterFields } from './perimeter/questions.rules.ts';
 import { correctedField, replacesField, versionsField } from './versions/replaced.rules.ts';
@@ -58,6 +59,7 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
     Object.entries(followed)
       .filter(([name]) => ![replacesField, versionsField, correctedField].includes(name))
       .filter(([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'))
+      .filter(([name]) => !name.startsWith(duesQuestionPrefix))
       .filter(([name]) => isSameList || !perimeterFields.includes(name)),
   );
   const confidential = follows?.answers['confidential'];

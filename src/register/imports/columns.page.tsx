@@ -31,6 +31,7 @@ import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
+import { askAboutDues } from './dues/questions.page.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
 import { townContext } from './facts/towns.queries.ts';
 import { previewFacts } from './facts.actions.ts';
@@ -105,7 +106,7 @@ async function likeliestTarget(
 
 type ChosenFile = Pick<Review, 'target' | 'sheet' | 'choices'>;
 
-export async function reviewOf(
+async function reviewList(
   { ctx }: Visit,
   one: ImportNow,
   file: ChosenFile,
@@ -152,6 +153,16 @@ export async function reviewOf(
     title: `${one.fileName} ${one.source.title}`,
     isListed: (name) => index?.named(name).some(({ state }) => state !== 'withdrawn') ?? false,
   });
+}
+
+export async function reviewOf(
+  visit: Visit,
+  one: ImportNow,
+  file: ChosenFile,
+  given: Given,
+  rows?: Promise<ChosenRows>,
+): Promise<Review> {
+  return askAboutDues(visit, one, await reviewList(visit, one, file, given, rows));
 }
 
 /** The list that a file replaces is known only once it is reviewed. It is then reviewed with that list's answers. */
@@ -201,7 +212,9 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
 /** A kind, a year or a visibility that only became a question with the columns just sent is shown before it counts. */
 function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
-    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|linkTargets-|visibility)/.test(name))
+    .filter(
+      ({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|dues-|linkTargets-|visibility)/.test(name),
+    )
     .map(({ name }) => questionFault(name));
 }
 

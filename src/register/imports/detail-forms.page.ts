@@ -5,11 +5,13 @@ import { ok } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { planHash } from '#kit/imports/draft.ts';
 import { rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo } from '#kit/jobs/progress.ts';
 import { peopleImportPath } from '../contacts/paths.rules.ts';
+import { memberWords } from '../memberships/messages.ts';
 import { isAcceptable, isAlert, isNotLocal } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
 import { takeImportTurn } from './batches/job.page.ts';
@@ -18,6 +20,8 @@ import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
+import { type DuesPlan, hasDues } from './dues/actions.ts';
+import { duesWords } from './dues/messages.ts';
 import { withEffects } from './identity/effects.queries.ts';
 import { type RowPairs, rowPairs } from './identity/pairs.queries.ts';
 import { doubtQuestions, linesWithReasons, matchQuestions } from './identity/questions.page.ts';
@@ -41,6 +45,7 @@ export interface Preview {
   readonly matched: RowPairs;
   /** The values typed in Totem that the file would replace, and the rows that name several profiles. */
   readonly asked: readonly DoubtfulRow[];
+  readonly dues?: DuesPlan | null;
   /** Drawn inside the form, before and after its questions, so that its button stays in sight. */
   readonly content?: { readonly refusesMail: boolean; readonly summary: VNode; readonly rows: VNode };
 }
@@ -125,6 +130,18 @@ function foldedIfMany(questions: Question[], title: string): Question[] {
   return [{ kind: 'group', name: `all-${first.name}`, label: `${title} (${rows})`, folded: true, questions }];
 }
 
+function confirmLabel({ lang }: Visit, { draft: { judged }, content, dues }: Preview): string {
+  const w = inLang(importStepsWords, lang);
+  const { created = 0, updated = 0 } = judged?.counts ?? {};
+  const memberships = dues?.items.length ?? 0;
+  if (created + updated > 0) {
+    const label = w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]);
+    return memberships > 0 ? `${label}, ${duesWords.count[lang](memberships)}` : label;
+  }
+  if (memberships > 0) return memberWords.importCount[lang](memberships);
+  return content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
+}
+
 /** Ends the import's address when its preview was made again. */
 export const outdatedQuery = '?registre=change';
 
@@ -135,12 +152,15 @@ export const confirmForm = declareForm({
     const { lang } = visit;
     const w = inLang(importStepsWords, lang);
     const { id, judged } = preview.draft;
-    const { created = 0, updated = 0 } = judged?.counts ?? {};
-    const { content } = preview;
-    const withoutChanges = content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
+    const { content, dues } = preview;
     return {
       path: `${importsPath}/${id}/application`,
-      hidden: { ...progressField, difference: judged?.difference ?? '', asksNames: 'yes' },
+      hidden: {
+        ...progressField,
+        difference: judged?.difference ?? '',
+        asksNames: 'yes',
+        ...(dues && { duesSeen: planHash(dues) }),
+      },
       data: { import: 'preview' },
       intro: content?.summary,
       questions: [
@@ -154,10 +174,7 @@ export const confirmForm = declareForm({
           : []),
         { kind: 'note', name: 'hint', label: w.confirmHint },
       ],
-      button:
-        created + updated === 0
-          ? withoutChanges
-          : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
+      button: confirmLabel(visit, preview),
     };
   },
   act: async (visit, { draft, asked, doubtful }, { form, once }) => {
@@ -165,7 +182,7 @@ export const confirmForm = declareForm({
     const { id } = draft;
     const lines = (name: string): Set<number> =>
       new Set(form.all(name).map(Number).filter(Number.isSafeInteger));
-    const difference = form.text('difference');
+    const [difference, duesSeen] = [form.text('difference'), form.text('duesSeen')];
     const which = new Map(
       asked.map(({ line }) => [line, form.text(`which-${line}`)] as const).filter(([, slug]) => slug),
     );
@@ -181,7 +198,7 @@ export const confirmForm = declareForm({
     const path = `${importsPath}/${id}`;
     redirectProgramsTo(visit, path);
     await takeImportTurn(visit, draft);
-    const done = await applyImport(ctx, viewer, { id, difference, ...ticked, once });
+    const done = await applyImport(ctx, viewer, { id, difference, duesSeen, ...ticked, once });
     if (done.ok) return ok(path);
     const choices = await draftChoices(ctx.db, draft);
     if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;
@@ -196,11 +213,15 @@ export const confirmForm = declareForm({
 
 export const undoForm = declareForm({
   load: ownImport,
-  form: ({ lang }, { id, judged }) => ({
-    path: `${importsPath}/${id}/annulation`,
+  form: ({ lang }, one) => ({
+    path: `${importsPath}/${one.id}/annulation`,
     hidden: progressField,
     folded: importStepsWords.undoTitle[lang],
-    intro: `${importStepsWords.undoLead[lang](judged?.counts.created ?? 0)} ${importStepsWords.undoMerges[lang]}`,
+    intro: [
+      importStepsWords.undoLead[lang](one.judged?.counts.created ?? 0),
+      ...(hasDues(one) ? [duesWords.undo[lang]] : []),
+      importStepsWords.undoMerges[lang],
+    ].join(' '),
     button: { label: importStepsWords.undo[lang], kind: 'danger' },
   }),
   act: async (visit, one, { once }) => {

@@ -27,7 +27,12 @@ import { NextSteps } from './changes/next-steps.component.tsx';
 import { departures, undatedClosures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, doubtfulCodes, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
-import { countRemarks, firstRemarkedRows, type RemarkCount } from './changes/summary.queries.ts';
+import {
+  countContacts,
+  countRemarks,
+  firstRemarkedRows,
+  type RemarkCount,
+} from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, rowsTitle } from './detail.component.tsx';
 import {
@@ -39,6 +44,8 @@ import {
   undoForm,
   unseenRows,
 } from './detail-forms.page.ts';
+import { duesWords } from './dues/messages.ts';
+import { type DuesPreview, duesSection, previewDues } from './dues/summary.page.tsx';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { storedGain } from './headline/rules.ts';
 import { headlineTable } from './headline/table.component.tsx';
@@ -109,7 +116,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
 function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged; preview: Preview }): VNode {
   const w = inLang(importStepsWords, visit.lang);
   const { created, updated, unchanged } = judged.counts;
-  const nothing = created + updated === 0 && !preview.content?.refusesMail;
+  const nothing = created + updated === 0 && !preview.dues?.items.length && !preview.content?.refusesMail;
   const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   const hasForm = !nothing || preview.acceptable.length + preview.asked.length > 0;
   return (
@@ -128,12 +135,13 @@ function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged
 
 async function drawJudged(visit: Visit, one: ImportNow, judged: Judged): Promise<VNode> {
   const remarks = await countRemarks(visit.ctx, one.id);
-  const summary = await drawSummary(visit, one, judged, remarks);
+  const dues = await previewDues(visit, one);
+  const summary = await drawSummary(visit, one, judged, remarks, dues);
   const rows = await drawRows(visit, one, judged, remarks);
   const left = one.state !== 'undone' && <Left visit={visit} left={await departures(visit.ctx, one)} />;
   if (one.state !== 'draft') return <>{[summary, left, rows]}</>;
   const refusesMail = remarks.some(({ code }) => code === 'MAIL_REFUSED');
-  const preview = { ...(await previewOf(visit, one)), content: { summary, rows, refusesMail } };
+  const preview = { ...(await previewOf(visit, one)), dues, content: { summary, rows, refusesMail } };
   return (
     <>
       <Confirmation visit={visit} judged={judged} preview={preview} />
@@ -216,11 +224,28 @@ async function drawClosed(
   return <Closed visit={visit} actors={await undatedClosures(visit.ctx, one.id)} />;
 }
 
+/** What a draft brings besides its organisations. */
+async function drawCounts(
+  { ctx, lang }: Visit,
+  one: ImportNow,
+  remarks: readonly RemarkCount[],
+  dues: DuesPreview | null,
+): Promise<VNode | null> {
+  if (one.state !== 'draft') return null;
+  const hasContacts = remarks.some(({ code }) => code === 'CONTACT');
+  const counts = [
+    ...(hasContacts ? [summaryWords.contactCount[lang](await countContacts(ctx, one))] : []),
+    ...(dues ? [duesWords.toStore[lang](dues.items.length)] : []),
+  ];
+  return counts.length > 0 ? <p>{counts.join(' ')}</p> : null;
+}
+
 async function drawSummary(
   visit: Visit,
   one: ImportNow,
   judged: Judged,
   remarks: readonly RemarkCount[],
+  dues: DuesPreview | null,
 ): Promise<VNode> {
   const w = inLang(importStepsWords, visit.lang);
   const path = `${importsPath}/${one.id}`;
@@ -259,6 +284,7 @@ async function drawSummary(
         chosen={outcomes.find((outcome) => outcome === visit.url.searchParams.get('voir')) ?? null}
         unseen={unseenRows(remarks)}
       />
+      {await drawCounts(visit, one, remarks, dues)}
       <PerimeterCounts
         lang={visit.lang}
         counts={new Map(remarks.map(({ code, rows }) => [code, rows]))}
@@ -267,10 +293,11 @@ async function drawSummary(
       {draft && (
         <PreviewTotals
           lang={visit.lang}
-          totals={await amountTotals(visit.ctx.db, one.id, made, visit.lang)}
+          totals={[...(await amountTotals(visit.ctx.db, one.id, made, visit.lang)), ...(dues?.totals ?? [])]}
         />
       )}
       {draft && (await headlineTable(visit, storedGain(made)))}
+      {await duesSection(visit, one, dues)}
       {await drawClosed(visit, one, remarks)}
       {await linksSummary(visit, one)}
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}

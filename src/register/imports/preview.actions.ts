@@ -9,6 +9,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
 import { type Ask, asksChangesField, checksRowsField } from '#kit/imports/questions.ts';
+import type { Review } from '#kit/imports/review.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
@@ -29,10 +30,10 @@ import { withGain } from './headline/rules.ts';
 import { withWhoCounts } from './kinds/questions.rules.ts';
 import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
-import { planOfImport } from './plan.queries.ts';
+import { type ChosenColumns, type ImportPlan, planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
-import { findImport, holdImport, type Judged } from './queries.ts';
+import { findImport, holdImport, type ImportNow, type Judged } from './queries.ts';
 import { correctedField, earlierVersions } from './versions/replaced.rules.ts';
 import { withVisibility } from './visibility/questions.rules.ts';
 
@@ -62,6 +63,31 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
   return withUnits(withListingHosts(withUsualLanguage(counted, all), all), all, nameOf);
 }
 
+interface ChosenList extends Pick<Review, 'target' | 'choices' | 'rows'> {
+  /** With the rows that a filter leaves out. */
+  readonly all?: ChosenRows;
+}
+
+export async function planWithChoices(
+  ctx: Ctx,
+  draft: ImportNow,
+  { target, choices, rows: kept, all = kept }: ChosenList,
+  advance: (count: number) => void,
+): Promise<{ readonly plan: ImportPlan; readonly chosen: ChosenColumns }> {
+  const columns = plannedColumns(target, choices, all);
+  const rows = kept.map(cellWriter(target, choices)).map((row) => asText(row, columns));
+  const answer =
+    choices.answers['kind'] === unknownSizeKind.code ? unknownSizeKind.parent : choices.answers['kind'];
+  const defaultKind = codesOf(kinds).find((kind) => kind === answer) ?? null;
+  const replaces = earlierVersions(choices.answers);
+  const corrects = choices.answers[correctedField]?.split(' ').filter(Boolean);
+  const marked = columns.map((column) =>
+    column.field === 'name' ? { ...column, replaces, corrects } : column,
+  );
+  const chosen = { columns: marked, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
+  return { plan: await planOfImport(ctx, draft, chosen, rows, { advance }), chosen };
+}
+
 /**
  * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview
  * replaces the previous one. `read` spares reading the file again.
@@ -83,26 +109,15 @@ export async function judgeImport(
   // A draft of an earlier release does not say how its dates and numbers are written.
   const answered: Ask = ({ name, released }) => made.answers[name] ?? released;
   const choices = read ? made : { ...made, columns: await askNotation(target, made.columns, all, answered) };
-  const columns = plannedColumns(target, choices, all);
-  const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
-  const rows = kept.map(cellWriter(target, choices)).map((row) => asText(row, columns));
   let steps = 0;
   // Each row is read, planned, then stored.
   const advance = (count: number): void => {
     steps += count;
     reportProgress(ctx, 'checking', steps, 3 * kept.length);
   };
-  const answer =
-    choices.answers['kind'] === unknownSizeKind.code ? unknownSizeKind.parent : choices.answers['kind'];
-  const defaultKind = codesOf(kinds).find((kind) => kind === answer) ?? null;
-  const replaces = earlierVersions(choices.answers);
-  const corrects = choices.answers[correctedField]?.split(' ').filter(Boolean);
-  const marked = columns.map((column) =>
-    column.field === 'name' ? { ...column, replaces, corrects } : column,
-  );
-  const chosen = { columns: marked, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
-  const plan = await planOfImport(ctx, draft, chosen, rows, { advance });
-  const gain = await listGain(ctx, civilDay(ctx.now()), plan, columns);
+  const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
+  const { plan, chosen } = await planWithChoices(ctx, draft, { target, choices, rows: kept, all }, advance);
+  const gain = await listGain(ctx, civilDay(ctx.now()), plan, chosen.columns);
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
   const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(importPermissions, 'import.keep'),

@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import { storedImportWords } from '#kit/imports/messages.ts';
+import { duesRefusals } from './dues/messages.ts';
 
 /** What is said where columns are chosen, where the difference is read, and after it was written. */
 export const importStepsWords = {
@@ -148,6 +149,7 @@ export const importRefusals = {
     fr: 'L’annuaire a changé depuis l’aperçu. Rien n’a été importé : vérifiez ce nouvel aperçu.',
     en: 'The directory has changed since the preview. Nothing was imported: check this new preview.',
   },
+  ...duesRefusals,
   NOTHING_TO_IMPORT: { fr: 'Il n’y a rien à importer.', en: 'There is nothing to import.' },
   NOT_APPLIED: {
     fr: 'Cet import n’a pas été validé, ou il est déjà annulé.',

@@ -16,6 +16,7 @@ import { removeDiscardedUploads } from '../core/uploads.writes.ts';
 import type { FieldAuthor } from '../fields/values.actions.ts';
 import { withdrawLinks, withdrawSites } from '../links/store.actions.ts';
 import { type DecidedBy, endDecisions } from '../matching/decisions.actions.ts';
+import { lockMemberships, revertMemberships } from '../memberships/actions.ts';
 import { unlinkWithdrawnMembers } from '../memberships/linking.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { openWriter, type Writer } from '../table/change.actions.ts';
@@ -23,6 +24,7 @@ import { revertChange } from '../table/undo.actions.ts';
 import { forgetPlan } from './batches/kept-plan.actions.ts';
 import { batchLimits } from './batches/limits.rules.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
+import { hasDues } from './dues/actions.ts';
 import { setLocalSites } from './facts/local-sites.actions.ts';
 import { restoreDroppedLinks } from './links/actions.ts';
 import { createdTargets } from './links/queries.ts';
@@ -54,13 +56,13 @@ export async function undoImport(
 ): Promise<Result<Undone, UndoRefusal>> {
   const acting = found(viewer.acting);
   const at = ctx.now();
-  let separations: JournalEvent[] = [];
+  let others: JournalEvent[] = [];
   return runAction<Undone, UndoRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
     once: given.once,
     isLong: true,
     events: (undone) => [
-      ...separations,
+      ...others,
       {
         event: 'import.undone',
         subject: `register/import/${given.id}`,
@@ -72,8 +74,13 @@ export async function undoImport(
       if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       reportProgress(ctx, 'undoing');
       const writer = await openWriter(tx, { ctx, viewer });
-      separations = await undoLaterMerges(ctx, writer, held.id);
+      others = await undoLaterMerges(ctx, writer, held.id);
       if (await undoBlockers(tx, held.id)) return refuse('DECISIONS_REST_ON_IT');
+      if (hasDues(held)) {
+        await lockMemberships(tx, ctx);
+        if (!(await revertMemberships(tx, ctx, held.id)).ok) return refuse('DECISIONS_REST_ON_IT');
+        others.push({ event: 'memberships.undone', subject: 'register/memberships' });
+      }
       const undone = await takeBack(ctx, writer, held, { acting, at });
       await markUndone(tx, held.id, acting.id, at);
       return ok(undone);

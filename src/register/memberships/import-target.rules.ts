@@ -1,7 +1,7 @@
 // The columns of a list of members, and how they are recognised.
 
 import type { Sequence } from '#kit/base/sequence.ts';
-import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { mostly, repeatsFewNames, samplesOf } from '#kit/imports/column-values.ts';
 import { targetField } from '#kit/imports/field-target.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import {
@@ -174,7 +174,9 @@ function withContact(
   const headed = (pattern: RegExp): number | undefined => names.find((at) => pattern.test(words[at] ?? ''));
   const contact = headed(contactHeading);
   if (hasCompany) {
-    const person = contact ?? headed(/^(?:nom (?:du )?)?(?:referente?|responsable)$/);
+    const other = headed(/^(?:nom (?:du )?)?(?:referente?|responsable)$/);
+    const isColleague = repeatsFewNames(rows, other ?? -1, fields.indexOf('organisation'));
+    const person = contact ?? (isColleague ? undefined : other);
     return person === undefined || fields.includes('name') ? fields : fields.with(person, 'name');
   }
   const company = headed(/^(?:nom|name|(?:nom (?:de l |du )?)?(?:adherent|membre)|member(?: name)?)$/);
@@ -302,7 +304,9 @@ export const membersTarget: ImportTarget = {
     /^(?:cotisation |dues )?(?:19|20)\d\d$/.test(headingWords(heading)) ? 'dues' : null,
   ignores: (heading) =>
     (isDescriptive(heading) && !statusWord.test(headingWords(heading))) ||
-    /^(?:adherent|member|member since|membre depuis|carte d adherent)$/.test(headingWords(heading)),
+    /^(?:adherent|member|member since|membre depuis|carte d adherent|referente?|suivie? par|owner)$/.test(
+      headingWords(heading),
+    ),
   // Beside an amount that was paid, another one may be what was due. Without a heading, any amount or name may matter.
   suspects: (heading, cells) =>
     heading === ''

@@ -44,6 +44,12 @@ export const remarks = {
     en: `Rows where the amounts differ: ${lines}.`,
   }),
   year: { fr: 'L’année doit avoir quatre chiffres.', en: 'The year must have four digits.' },
+  gain: (year: number): Said => ({ fr: `Cotisations payées, ${year}`, en: `Dues paid, ${year}` }),
+  notMember: { fr: 'Pas d’adhésion dans cette ligne.', en: 'No membership in this row.' },
+  organisationLeftOut: {
+    fr: 'Cette organisation n’est pas importée. Son adhésion ne l’est qu’avec elle.',
+    en: 'This organisation is not imported. Its membership is only imported with it.',
+  },
   noYear: {
     fr: 'Aucune adhésion dans les colonnes des années.',
     en: 'No membership in the columns of the years.',

@@ -105,6 +105,17 @@ function isMemberIn(cells: readonly ImportCell[], ask: Ask): boolean {
   return ask({ name: 'no-in-year', label: questions.noInYear, options, remembered: true }) === 'unpaid';
 }
 
+/** In a list of organisations, a row is a member's only if it says so. */
+export function statesMembership({ cells }: RowYear, ask: Ask): boolean {
+  const all = yearlyFields.flatMap(cells);
+  const filled = all.filter(({ text }) => !isBlank(text));
+  const isDenied = all.some((cell) => cell.option() === 'other');
+  // A row that has an amount and is said to be no member goes on, to be named with its reason.
+  return isDenied
+    ? filled.some((cell) => cell.option() === 'paid' || /[1-9]/.test(cell.text))
+    : isMemberIn(filled, ask);
+}
+
 /** « Adhérent 2025 » beside « Payé » may give the list's year, or only recall last year. */
 function isAboutAnotherYear(
   { choices, ask }: ImportFile,

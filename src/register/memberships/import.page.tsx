@@ -1,25 +1,32 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { readErasedPeople } from '#people/public.ts';
-import { actorFinder } from '../actors/finder.queries.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
-import { importMemberships, storeMemberships } from './actions.ts';
-import { type ImportedMembership, newPrefix, planImport } from './import.rules.ts';
+import { importMemberships } from './actions.ts';
+import { storeImportedMemberships } from './import/actions.ts';
+import type { ImportedMembership } from './import/entries.rules.ts';
+import { planMemberships } from './import/queries.ts';
 import { membersTarget } from './import-target.rules.ts';
-import { duesGains, paymentsNote } from './import-totals.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { storeRepeats } from './payments/repeats.actions.ts';
-import { readImportHistory, readMemberships } from './queries.ts';
 import { membersPath } from './rules.ts';
 
 interface Years {
   readonly suggested: number;
   readonly choices: readonly string[];
+}
+
+function wholeImportLink({ href, lang }: Visit): VNode {
+  return (
+    <p>
+      <a href={href('/acteurs/imports/nouveau')}>{memberWords.importWhole[lang]}</a>
+    </p>
+  );
 }
 
 export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never> = {
@@ -29,14 +36,15 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
   words: { apply: memberWords.importCount },
   load: (visit) => ({ suggested: askedYear(visit), choices: yearChoices(thisYear(visit), askedYear(visit)) }),
   path: () => `${membersPath}/import`,
-  page: ({ lang }, { suggested, choices }) => {
-    const w = inLang(memberWords, lang);
+  page: (visit, { suggested, choices }) => {
+    const w = inLang(memberWords, visit.lang);
     const years = choices
       .filter((one) => Math.abs(Number(one) - suggested) <= 6)
       .map((one) => ({ value: one, label: one }));
     return {
       title: w.import,
       lead: w.importLead,
+      before: wholeImportLink(visit),
       crumbs: [{ path: yearPath(suggested), label: w.title }],
       questions: [
         {
@@ -53,30 +61,16 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
   },
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => membersTarget,
-  plan: async ({ ctx }, { place }, file) => {
-    const [all, history] = [await readMemberships(ctx), await readImportHistory(ctx)];
-    const isErased = await readErasedPeople(ctx);
-    const plan = planImport(
-      { all, ...history, isErased, findActor: await actorFinder(ctx), year: place },
-      file,
-    );
-    const totals = duesGains(all, plan.items).map(({ year, cents }) => ({
-      label: memberWords.importGain[file.lang](year),
-      cents,
-    }));
-    return { ...plan, totals, notes: [paymentsNote(plan, file.lang), ...(plan.notes ?? [])] };
-  },
+  plan: ({ ctx }, { place }, file) => planMemberships(ctx, file, { year: place }),
+  preview: (visit, items) =>
+    items.some(({ organisation, actorId }) => organisation !== null && actorId === null) ? (
+      <Notice kind="info" text={memberWords.importUnlisted[visit.lang]}>
+        {wholeImportLink(visit)}
+      </Notice>
+    ) : null,
   write: ({ ctx }, write) => importMemberships(ctx, write),
   apply: async (tx, { ctx }, { id }, items, repeated) => {
-    const planned = new Set(items.flatMap((row) => [row.id, row.holder]));
-    const ids = new Map([...planned].map((one) => [one, one.startsWith(newPrefix) ? newId(ctx.now()) : one]));
-    const rows = items.map((row) => ({
-      ...row,
-      id: ids.get(row.id) ?? row.id,
-      holder: ids.get(row.holder) ?? row.holder,
-    }));
-    await storeMemberships(tx, ctx, rows, id);
-    await storeRepeats(tx, id, repeated);
+    await storeImportedMemberships(tx, ctx, id, { items, repeated });
     return ok({ added: [...new Set(items.map((row) => String(row.year)))].sort(), events: [] });
   },
   next: ({ id, place }, years, sent) => {

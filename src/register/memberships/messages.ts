@@ -30,10 +30,6 @@ export const memberWords = {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'adhésion')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'membership')}`,
   },
-  importGain: {
-    fr: (year: number) => `Cotisations payées, ${year}`,
-    en: (year: number) => `Dues paid, ${year}`,
-  },
   ifUnstated: {
     fr: 'Valeur utilisée si le fichier n’en indique pas.',
     en: 'Used if not specified in the file.',
@@ -60,8 +56,16 @@ export const memberWords = {
   otherDues: { fr: 'Remplace le montant choisi ci-dessus.', en: 'Replaces the amount chosen above.' },
   join: { fr: 'Devenir adhérent', en: 'Become a member' },
   importLead: {
-    fr: 'Cet import n’enregistre que les adhésions. Pour ajouter ces organisations à l’annuaire, importez aussi le fichier dans « Organisations », en ignorant les colonnes de cotisation.',
-    en: 'This import records memberships only. To add these organisations to the directory, also import the file under “Organisations”, ignoring its columns about dues.',
+    fr: 'Cet import n’enregistre que les adhésions.',
+    en: 'This import records memberships only.',
+  },
+  importWhole: {
+    fr: 'Importer en une fois les organisations, leurs contacts et leurs adhésions',
+    en: 'Import organisations, their contacts and their memberships at once',
+  },
+  importUnlisted: {
+    fr: 'Des organisations de ce fichier ne sont pas dans l’annuaire, et cet import ne les y ajoute pas.',
+    en: 'Some of this file’s organisations are not in the directory, and this import does not add them.',
   },
   online: { fr: 'Cotisations et adhésion en ligne', en: 'Dues and online membership' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },

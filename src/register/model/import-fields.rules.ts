@@ -453,6 +453,8 @@ export interface MappedColumn {
   readonly placeRole?: 'international' | 'area' | 'country' | 'fallback' | undefined;
   /** Set where it fills one of the territory's own columns. The key is null until the import creates it. */
   readonly own?: { readonly type: FieldType; readonly key: string | null };
+  /** Set where it gives the row's membership, as this field of the import of members. Its own field is then null. */
+  readonly dues?: string | undefined;
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */
   readonly unit?: string;
   /** Its descriptions are in French or in English. Its field takes those that show no language. */

@@ -10,7 +10,7 @@ import type { SeenPage } from '../../harness/visitor.ts';
 import type { Action, Pick, Standing, Subject } from './subject.ts';
 import { type Team, teamOn } from './team.ts';
 
-interface Life extends Team {
+export interface Life extends Team {
   /** The memberships' ids, by member. */
   readonly ids: Readonly<Record<string, string>>;
 }

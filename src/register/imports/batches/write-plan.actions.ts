@@ -77,8 +77,11 @@ interface Run extends Writing {
 /** The rows take about this share of the time, in percent, and what was set aside the rest. */
 const rowsShare = 80;
 
-/** Answers the id of the list's source. */
-export async function writePlan(writer: Writer, writing: Writing): Promise<string> {
+/** Answers the id of the list's source, and how to find the id of an actor that the plan names. */
+export async function writePlan(
+  writer: Writer,
+  writing: Writing,
+): Promise<{ readonly sourceId: string; idOf(actor: string): string }> {
   const { db: tx } = writer;
   const { held, plan, author, columns, isTicked, tell } = writing;
   const sources = await storeRowSources(tx, held.source, plan.citesSources ? plan.rows : [], author.at);
@@ -110,7 +113,7 @@ export async function writePlan(writer: Writer, writing: Writing): Promise<strin
   } finally {
     await file.close();
   }
-  return sources.listId;
+  return { sourceId: sources.listId, idOf: (actor) => run.placer.idOf(actor) };
 }
 
 function place({ plan, placer, sources, later }: Run, planned: readonly PlannedRow[]): PlacedRows {

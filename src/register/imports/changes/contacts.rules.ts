@@ -2,8 +2,9 @@ import { isContactKey } from '../../contacts/cells.rules.ts';
 import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
-function isRead({ field, figure, own, keep }: MappedColumn): boolean {
-  return Boolean(field ?? figure ?? own ?? keep);
+/** A payment's reference is not among the cells that are kept, since it may name a person. */
+function isRead({ field, figure, own, keep, dues }: MappedColumn): boolean {
+  return Boolean(field ?? figure ?? own ?? keep ?? (dues && dues !== 'reference'));
 }
 
 /** Imported as a contact, or left out under a contact's heading. */

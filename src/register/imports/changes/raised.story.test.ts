@@ -80,7 +80,10 @@ onPeople(
     for (const amount of ['1 M€', '2 M€']) {
       const text = `Nom;Site;Fonds levés;Cotisation 2026\nAlgolab;algolab.example;${amount};oui`;
       const keptPrivate = { [questionName('year', 2, 'Fonds levés')]: 'none' };
-      await confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, text), keptPrivate));
+      const page = await sendOwnFile(lead, text);
+      // Once it was preferred to the membership, the private column is suggested.
+      const dues = amount === '1 M€' ? { c3: 'column:boolean:new' } : {};
+      await confirmImport(lead, await checkColumns(lead, page, { ...keptPrivate, ...dues }));
       assert.deepEqual(await ownNames(world), ['Cotisation 2026 (2)', 'Fonds levés (2)']);
     }
     // The released form took such a name, so a post still does.

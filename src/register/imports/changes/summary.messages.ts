@@ -7,6 +7,10 @@ export const summaryWords = {
   column: { fr: 'Colonne', en: 'Column' },
   contact: { fr: 'Contact privé', en: 'Private contact' },
   onProfile: { fr: 'Voir l’organisation', en: 'See the organisation' },
+  contactCount: {
+    fr: (count: number) => `Contacts à enregistrer : ${count}.`,
+    en: (count: number) => `Contacts to record: ${count}.`,
+  },
   contactsToRemove: {
     fr: 'Les contacts importés sont enregistrés et restent privés. Le fichier lui-même et ses colonnes non importées ne sont pas conservés. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
     en: 'Imported contacts are saved and stay private. The file itself and any columns you do not import are not kept. To correct rejected rows, download them before you import.',

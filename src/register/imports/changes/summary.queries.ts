@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { RowCode } from '../../model/import-row.rules.ts';
-import { isWorthShowing } from '../queries.ts';
+import { type ImportNow, isWorthShowing } from '../queries.ts';
 
 export interface RemarkCount {
   readonly code: RowCode;
@@ -18,6 +18,17 @@ export async function countRemarks(ctx: Reader, importId: string): Promise<Remar
     from register.import_count as c where c.import_id = ${importId}::uuid and c.subject = 'remark'
     order by 2 desc, 1`.execute(ctx.db);
   return rows;
+}
+
+/** The contacts that a draft adds or updates. Several rows about one organisation may give the same one. */
+export async function countContacts(ctx: Reader, { id, judged }: ImportNow): Promise<number> {
+  const nameIndex = judged?.columns.find(({ field }) => field === 'name')?.index ?? 0;
+  const { rows } = await sql<{ count: number }>`select count(*)::int from (
+      select distinct coalesce(actor_id::text, lower(cells ->> ${nameIndex}::int)),
+        coalesce(remark #>> '{contact,email}', remark #>> '{contact,name}', remark ->> 'text')
+      from register.import_row, jsonb_array_elements(remarks) as remark
+      where import_id = ${id}::uuid and remark ->> 'code' = 'CONTACT') as contact`.execute(ctx.db);
+  return rows[0]?.count ?? 0;
 }
 
 export interface RemarkedRow {

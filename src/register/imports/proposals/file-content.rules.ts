@@ -60,7 +60,7 @@ export function looksLikeFacts(
 ): boolean {
   const count = (fields: RegExp): number =>
     asActors.columns.filter(({ field }) => field !== stageField && fields.test(field ?? '')).length;
-  if (count(/^version$/) > 0) return false;
+  if (count(/^(?:version$|dues:)/) > 0) return false;
   const samples = samplesIn(asFacts);
   const hasContacts = asActors.columns.some(
     ({ field, index }) => /^contact_(?:email|phone)$/.test(field ?? '') && samples[index]?.cells.length,

@@ -12,6 +12,7 @@ import { chosenValue } from '#kit/imports/values.ts';
 import { isAccounts } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
+import { isDuesColumn } from '../dues/columns.rules.ts';
 import { factsTarget, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
 import { dataRows } from '../new-columns.rules.ts';
 import { noYear } from '../proposals/figure-years.rules.ts';
@@ -134,10 +135,11 @@ async function askCompanies(review: Review, { isPublicSource }: VisibilityContex
   if (chosen) askValues(chosen, ask, inDoubt);
 }
 
-/** Funds raised are no accounts: they are public, as when they are typed in the table. */
+/** Funds raised are no accounts: they are public, as when they are typed in the table. Dues are never public. */
 function isAccountsColumn(target: ImportTarget, column: Pick<ColumnChoice, 'field'>): boolean {
   return (
     fieldOf(target, column)?.type === 'amount' &&
+    !isDuesColumn(column) &&
     column.field !== raisedField &&
     column.field !== raisedToDateField
   );

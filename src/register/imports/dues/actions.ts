@@ -1,0 +1,109 @@
+// The memberships that a list of organisations gives. They are planned from its file, once each row's organisation is known.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import { planHash } from '#kit/imports/draft.ts';
+import { type Ask, Questions } from '#kit/imports/questions.ts';
+import { rowFilter } from '#kit/imports/rows.ts';
+import type { ImportPlan } from '#kit/imports/spec.ts';
+import { registerPermissions } from '../../core/permissions.ts';
+import { lockMemberships } from '../../memberships/actions.ts';
+import { storeImportedMemberships } from '../../memberships/import/actions.ts';
+import type { ImportedMembership } from '../../memberships/import/entries.rules.ts';
+import { planMemberships } from '../../memberships/import/queries.ts';
+import type { FoundMember } from '../../memberships/import-members.rules.ts';
+import { remarks } from '../../memberships/import-words.rules.ts';
+import { rowsOfFile, thisYear } from '../choices.actions.ts';
+import { draftChoices } from '../choices.queries.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+import type { ImportNow } from '../queries.ts';
+import { mixedListTarget } from './columns.rules.ts';
+import { defaultYear, type ListFile, planMemberRows } from './file.rules.ts';
+
+export type DuesPlan = ImportPlan<ImportedMembership>;
+export type DuesRefusal = 'DUES_NOT_ALLOWED' | 'DUES_QUESTION' | 'REGISTER_MOVED';
+
+type RowActors = Iterable<Pick<PlannedRow, 'line' | 'actor'>>;
+
+export function hasDues({ judged }: ImportNow): boolean {
+  return judged?.columns.some(({ dues }) => dues) ?? false;
+}
+
+export function mayRecordDues(ctx: Ctx, viewer: Viewer): boolean {
+  return may(viewer, registerPermissions, 'actor.edit', ctx.territory?.id);
+}
+
+/** A new organisation's membership has the `actorId` that the plan of the list gave it. */
+export function planDues(
+  ctx: Ctx,
+  file: ListFile,
+  rows: RowActors,
+  asking: { readonly lang: Lang; readonly ask: Ask },
+): Promise<DuesPlan> {
+  const actors = new Map([...rows].map(({ line, actor }) => [line, actor]));
+  const organisationOf = (row: ImportRow): FoundMember | Said => {
+    const actorId = actors.get(row.line);
+    const organisation = row.cell('organisation');
+    return actorId ? { actorId, organisation, name: null, email: null } : remarks.organisationLeftOut;
+  };
+  const year = defaultYear(file.choices, thisYear(ctx));
+  return planMemberRows(file, asking, (read) => planMemberships(ctx, read, { year, organisationOf }));
+}
+
+/** With the answers that the draft has stored. `isOpen`: the plan raises a question that they leave open. */
+export async function duesOfDraft(
+  ctx: Ctx,
+  draft: ImportNow,
+  rows: RowActors,
+  lang: Lang,
+): Promise<DuesPlan & { readonly isOpen: boolean }> {
+  const choices = present(await draftChoices(ctx.db, draft), 'a draft with dues has its choices');
+  const sheet = present(
+    draft.seen.sheets.find(({ name }) => name === choices.sheet),
+    'the chosen sheet is in the file',
+  );
+  const all = await rowsOfFile(ctx, draft, { ...mixedListTarget, rowsMax: undefined }, choices);
+  const file = { sheet, choices, rows: await all.where(rowFilter(choices.columns)) };
+  const questions = new Questions(undefined, choices.answers);
+  const plan = await planDues(ctx, file, rows, { lang, ask: questions.ask });
+  return { ...plan, isOpen: questions.asked.some(({ answer }) => answer === undefined) };
+}
+
+interface Confirmed {
+  /** The list as it was previewed, and as it is with the team's ticks. */
+  readonly shown: RowActors;
+  readonly ticked: RowActors;
+  /** The hash of the previewed memberships. A program need not send it. */
+  readonly seen: string | undefined;
+}
+
+/** Takes the memberships' lock, and plans them again. Refused unless they are those that were previewed. */
+export async function confirmedDues(
+  tx: Tx,
+  { ctx, viewer }: { readonly ctx: Ctx; readonly viewer: Viewer },
+  draft: ImportNow,
+  { shown, ticked, seen }: Confirmed,
+): Promise<Result<DuesPlan | null, DuesRefusal>> {
+  if (!hasDues(draft)) return ok(null);
+  if (!mayRecordDues(ctx, viewer)) return refuse('DUES_NOT_ALLOWED');
+  await lockMemberships(tx, ctx);
+  const plan = await duesOfDraft({ ...ctx, db: tx }, draft, shown, 'fr');
+  if (plan.isOpen) return refuse('DUES_QUESTION');
+  if (seen && planHash(plan) !== seen) return refuse('REGISTER_MOVED');
+  return ok(ticked === shown ? plan : await duesOfDraft({ ...ctx, db: tx }, draft, ticked, 'fr'));
+}
+
+/** After the organisations are written. `idOf` gives the id of one that the plan names. */
+export function storeDues(
+  tx: Tx,
+  ctx: Ctx,
+  importId: string,
+  plan: DuesPlan,
+  idOf: (actor: string) => string,
+): Promise<void> {
+  const items = plan.items.map((row) => ({ ...row, actorId: row.actorId && idOf(row.actorId) }));
+  return storeImportedMemberships(tx, ctx, importId, { ...plan, items });
+}

@@ -1,0 +1,42 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const duesWords = {
+  title: { fr: 'Adhésions', en: 'Memberships' },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'adhésion'),
+    en: (count: number) => counted(count, 'en', 'membership'),
+  },
+  toStore: {
+    fr: (count: number) => `Adhésions à enregistrer : ${count}.`,
+    en: (count: number) => `Memberships to record: ${count}.`,
+  },
+  stored: {
+    fr: (count: number) => `Adhésions enregistrées : ${count}.`,
+    en: (count: number) => `Memberships recorded: ${count}.`,
+  },
+  seeMembers: {
+    fr: (year: number) => `Voir les adhérents de ${year}`,
+    en: (year: number) => `See the members for ${year}`,
+  },
+  undo: {
+    fr: 'Ses adhésions et ses paiements sont retirés aussi. Ceux que vous avez enregistrés depuis restent.',
+    en: 'Its memberships and payments are removed too. Those that you have recorded since stay.',
+  },
+  tooLong: {
+    fr: (max: string) =>
+      `Les adhésions s’importent par fichiers de ${max} lignes au plus. Divisez le fichier, ou ignorez ses colonnes d’adhésion.`,
+    en: (max: string) =>
+      `Memberships are imported from files of ${max} rows at most. Split the file, or ignore its membership columns.`,
+  },
+} as const;
+
+export const duesRefusals = {
+  DUES_NOT_ALLOWED: {
+    fr: 'Votre rôle ne permet pas d’enregistrer des adhésions. Ignorez ces colonnes pour importer le reste.',
+    en: 'Your role does not allow you to record memberships. Ignore those columns to import the rest.',
+  },
+  DUES_QUESTION: {
+    fr: 'Les adhésions ont changé depuis vos réponses. Revenez aux colonnes pour répondre à une nouvelle question.',
+    en: 'The memberships have changed since you answered. Go back to the columns to answer a new question.',
+  },
+} as const;

@@ -1,0 +1,100 @@
+// Reads the rows of a list of members, and gathers them by membership.
+import type { Said } from '#kit/base/i18n.ts';
+import { tidyValue } from '#kit/base/text.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import { personOf } from '#kit/imports/person-columns.ts';
+import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import type { ImportFile } from '#kit/imports/spec.ts';
+import { type FoundMember, memberReader } from '../import-members.rules.ts';
+import { paymentReader } from '../import-payment.rules.ts';
+import { termsReader } from '../import-terms.rules.ts';
+import { questions, remarks } from '../import-words.rules.ts';
+import { type RowYear, statesMembership, yearReader } from '../import-years.rules.ts';
+import { paymentNews } from '../payment.rules.ts';
+import { MemberIndex, type Membership, withoutDuplicates } from '../rules.ts';
+import { describe } from './changes.rules.ts';
+import { type Group, nameOf, newMembership, newPrefix, type Recorded } from './entries.rules.ts';
+
+function sameKey(year: number | null, ...texts: readonly (string | null)[]): string {
+  return JSON.stringify([
+    year,
+    ...texts.map((text) =>
+      tidyValue(text ?? '')
+        .normalize('NFC')
+        .toLowerCase(),
+    ),
+  ]);
+}
+
+/** Takes the recorded membership that a row repeats exactly, as in the list's own export, where namesakes each have their row. */
+function exactFinder(all: readonly Membership[]): (row: ImportRow, year: RowYear) => Membership | undefined {
+  const byKey = Map.groupBy(all, (row) =>
+    sameKey(row.year, row.organisation, row.name, row.email, row.category),
+  );
+  return (row, { year, cells }) => {
+    const same =
+      byKey.get(sameKey(year, ...['organisation', 'name', 'email', 'category'].map(row.cell))) ?? [];
+    const [dues = null, payment] = [cells('dues')[0]?.amount(), cells('paid')[0]?.option()];
+    const at = same.findIndex((one) => one.duesCents === dues && payment === (one.paid ? 'paid' : 'unpaid'));
+    return at < 0 || row.cell('firstName') !== '' || cells('status').length > 0
+      ? undefined
+      : same.splice(at, 1)[0];
+  };
+}
+
+/** Gathers the rows by membership, and accounts for those that are about none. */
+export function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): Group[] {
+  const { all, findActor, organisationOf, year: asked } = recorded;
+  const { lang, ask } = file;
+  const options = asked.choices.map((value) => ({ value, label: { fr: value, en: value } }));
+  const yearsOf = yearReader(file, () =>
+    options.length === 0
+      ? asked.suggested
+      : Number(ask({ name: 'year', label: questions.year, options, suggested: String(asked.suggested) })),
+  );
+  const memberOf = organisationOf ?? memberReader(all, file, findActor, recorded.isErased);
+  const termsOf = termsReader(file);
+  // Only Totem's own export has both a year and these exact headings.
+  const isExport = file.choices.columns.some(({ heading }) =>
+    /^(?:Nom de la personne|Person’s name)$/.test(heading),
+  );
+  const exactOf = exactFinder(isExport ? all : []);
+  const index = new MemberIndex(all);
+  const paymentIn = paymentReader(file);
+  const groups = new Map<string, Group>();
+  const groupOf = (member: FoundMember, year: number): Group => {
+    const known = index.find(member);
+    const id = `${newPrefix}${groups.size}`;
+    const [held, ...namesakes] = withoutDuplicates(known.filter((one) => one.year === year));
+    const row = held ?? newMembership(member, year, id, known[0]?.holder);
+    if (!held) index.add(row);
+    const group = groups.get(row.id) ?? { row, namesakes, entries: [] };
+    groups.set(row.id, group);
+    return group;
+  };
+  for (const row of file.rows) {
+    const { line } = row;
+    const name = nameOf(personOf(row)) || row.cell('email');
+    const skip = (why: Said): unknown => preview.push({ line, name, outcome: 'skipped', detail: why[lang] });
+    const years = yearsOf(row).filter((one) => !organisationOf || statesMembership(one, ask));
+    if (years.length === 0 && organisationOf)
+      preview.push({ line, name, outcome: 'empty', detail: remarks.notMember[lang] });
+    else if (years.length === 0) skip(remarks.noYear);
+    for (const rowYear of years) {
+      const exact = exactOf(row, rowYear);
+      const payment = paymentIn(rowYear);
+      if (exact && paymentNews(payment, exact).length === 0) {
+        preview.push({ line, name, outcome: 'unchanged', detail: describe(exact, lang) });
+        continue;
+      }
+      const { year } = rowYear;
+      const terms = year === null ? remarks.year : termsOf(row, rowYear, name);
+      const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
+      if (!('order' in terms)) skip(terms);
+      else if (member && !('actorId' in member)) skip(member);
+      else if (member && year !== null)
+        groupOf(member, year).entries.push({ ...terms, line, member, payment });
+    }
+  }
+  return [...groups.values()];
+}
