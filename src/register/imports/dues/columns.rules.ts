@@ -111,14 +111,24 @@ export function withDuesColumns(
       : duesFieldOf(guess, headings[index] ?? '', samplesOf(rows, index), fields[index] === null),
   );
   const isDated = (index: number): boolean => yearsOfHeading(headings[index] ?? '').length > 0;
+  // « Montant » may be anything's: it is the dues only beside their payment, and where no other column gives them.
+  const isVague = (index: number): boolean =>
+    found[index] === 'dues' && !/cotis|dues|fee|adhe|memb/.test(words[index] ?? '');
+  const hasOwnAmount = found.some((field, index) => field === 'dues' && !isVague(index));
   const givesDues = found.some((field, index) => {
+    if (isVague(index)) return false;
     const cells = samplesOf(rows, index);
-    if (field === 'status') return tellsPayment(cells);
+    // Under a bare « Statut », anything may be « En attente ».
+    if (field === 'status')
+      return duesWord.test(words[index] ?? '')
+        ? tellsPayment(cells)
+        : cells.some((cell) => statusOf(cell) === 'paid');
     return cells.length > 0 && (field === 'member' ? isDated(index) : paymentFields.includes(field ?? ''));
   });
   const hasYears = found.some((field, index) => field !== null && isDated(index));
   return fields.map((field, index) => {
-    const own = givesDues && !(found[index] === 'year' && hasYears) && found[index];
+    const isSpare = (found[index] === 'year' && hasYears) || (isVague(index) && hasOwnAmount);
+    const own = givesDues && !isSpare && found[index];
     return own ? duesPrefix + own : field;
   });
 }

@@ -3,8 +3,11 @@ import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { previewed, undo } from '../../../../test/harness/list-versions.ts';
+import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { applyPreview, uploadPeople } from '../../../../test/harness/subscriber-steps.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { testAmongStories } from '../../../../test/plan.ts';
+import { importPermissions, registerPermissions } from '../../core/permissions.ts';
 import { ownColumns } from '../../fields/queries.ts';
 import { memberWords } from '../../memberships/messages.ts';
 import { readMemberships } from '../../memberships/queries.ts';
@@ -151,3 +154,16 @@ onPeople(
     );
   },
 );
+
+testAmongStories('a list that gives no dues keeps its private columns', async () => {
+  for (const file of [
+    'Nom;Adhérent;Date d’adhésion;Statut;Montant\nArvelle;oui;14/01/2021;En attente;500\nCorvane;non;;Validé;',
+    'Nom;Cotisations sociales 2026;Payé\nArvelle;12000;oui\nCorvane;8000;non',
+  ])
+    assert.deepEqual(new Set((await proposedList(file)).fields), new Set(['name', 'private']));
+});
+
+testAmongStories('whoever may import organisations may record dues', () => {
+  for (const role of importPermissions['import.keep'])
+    assert.ok(registerPermissions['actor.edit'].includes(role));
+});
