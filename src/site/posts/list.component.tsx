@@ -1,9 +1,10 @@
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { langOf } from '../core/text.component.tsx';
 import { PostImg } from './content.component.tsx';
+import { siteWords } from './messages.ts';
 import type { Post } from './queries.ts';
 
 /** Posts as dated entries; the date is the fact's when it is known, else the publication's. */
@@ -32,6 +33,9 @@ export function PostList({
             <p class="post-summary" lang={langOf(post.body, visit)}>
               {firstParagraph(post.body[visit.lang])}
             </p>
+            {post.publishAt && (
+              <p>{siteWords.scheduled[visit.lang](formatInstant(post.publishAt, visit.lang))}</p>
+            )}
             {post.cover && <PostImg visit={visit} post={post} image={post.cover} />}
           </li>
         );

@@ -71,6 +71,10 @@ export const siteWords = {
     fr: (when: string) => `Publication programmée le ${when}. D’ici là, seule votre équipe la voit.`,
     en: (when: string) => `Scheduled for ${when}. Until then, only your team sees it.`,
   },
+  publishNowLead: {
+    fr: 'Elles sont publiées maintenant, même si elles étaient programmées.',
+    en: 'They are published now, even if they were scheduled.',
+  },
   reschedule: { fr: 'Changer la date de publication', en: 'Change the publication date' },
   unschedule: { fr: 'Annuler la programmation', en: 'Cancel the scheduling' },
   unscheduleLead: { fr: 'L’actualité reste un brouillon.', en: 'The post stays a draft.' },

@@ -282,6 +282,11 @@ export function editedTexts(post: Post): Texts {
 /** The page writes in syntax 2. A program that does not say so keeps syntax 1. */
 const syntaxField: FormField<Syntax> = ask.hidden().map((text) => (text === '2' ? 2 : 1), String);
 
+/** The programme office may announce its labels on a territory's site, but not use that site's pictures. */
+function editorData(visit: Visit, labelCall: string | null | undefined): Record<string, string> {
+  return { ...richEditorData(visit), ...(labelCall && visit.ctx.territory && { images: '' }) };
+}
+
 function inSyntax2(post: Post): Post {
   return { ...post, body: post.richBody ?? { fr: toSyntax2(post.body.fr), en: toSyntax2(post.body.en) } };
 }
@@ -321,7 +326,7 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
       button: publishButtons(visit.lang),
       crumbs: crumbsTo(visit, null),
       hidden: { syntax: '2' },
-      data: richEditorData(visit),
+      data: editorData(visit, prepared?.labelCall),
     }),
     act: async ({ ctx, viewer }, prepared, { values: { photo, draft, ownKey, ...typed }, once }) => {
       if (draft && typed.publishAt) return refuse({ field: 'publishDay', code: 'DRAFT_WITH_DATE' } as const);
@@ -365,7 +370,7 @@ export const editPostScreens: ActScreens = fieldScreens({
     button: siteWords.save[visit.lang],
     crumbs: crumbsTo(visit, post),
     hidden: { version: String(post.number), syntax: '2' },
-    data: richEditorData(visit),
+    data: editorData(visit, post.labelCall),
     saved: { ...editedTexts(inSyntax2(post)), happenedOn: post.happenedOn, source: post.source },
   }),
   act: ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) =>

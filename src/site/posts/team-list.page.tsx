@@ -131,7 +131,7 @@ export function bulkScreens(step: keyof typeof steps): ActScreens {
     load: async (visit) => {
       const w = inLang(siteWords, visit.lang);
       const leads = {
-        publish: undefined,
+        publish: w.publishNowLead,
         unpublish: w.unpublishLead,
         delete: w.deleteLead,
         restore: w.restoreLead,
