@@ -1,12 +1,15 @@
 // The layout of a dossier (`dossier.ts`). It follows `brochure-parts.typ`.
 #show heading.where(level: 1): set text(size: 21pt)
-#show heading.where(level: 2): set text(size: 13.5pt)
+#let is-strong = data.hasStrongSubheadings
+#show heading.where(level: 2): set text(size: if is-strong { 14.5pt } else { 13.5pt })
 #show heading.where(level: 2): it => block(
   sticky: true, width: 100%, above: 0.9cm, below: 0.5cm, stroke: (left: 3pt + own), inset: (left: 0.35cm, y: 3pt), it,
 )
-#show heading.where(level: 3): set text(size: 12.5pt, fill: ink)
+#show heading.where(level: 3): set text(..if is-strong { (size: 13.5pt, fill: deep) } else { (size: 12.5pt, fill: ink) })
 #show heading.where(level: 3): set block(above: 0.7cm, below: 0.35cm)
-#show heading.where(level: 4): set text(size: 11pt, weight: "semibold", fill: soft)
+#show heading.where(level: 4): set text(
+  ..if is-strong { (size: 12pt, weight: "bold", fill: deep) } else { (size: 11pt, weight: "semibold", fill: soft) },
+)
 #show heading.where(level: 4): set block(above: 0.55cm, below: 0.3cm)
 
 // With `sticky`, the last one stays on the page where the next block starts.

@@ -88,6 +88,7 @@ function dossierData(
   return {
     splitsRows: !issuedBefore09,
     keepsTogether: !issuedBefore09,
+    hasStrongSubheadings: !issuedBefore09,
     coverText: set(coverText),
     contentsDepth,
     opening: blocksData(opening, set),
