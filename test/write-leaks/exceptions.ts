@@ -12,6 +12,8 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/territoire/evenements/:id/import': 'previews a file',
   '/territoire/personnes/refus': 'previews a file',
   '/territoire/personnes/import': 'previews a file',
+  '/candidatures/externes/formulaire': 'previews a file',
+  '/candidatures/:slug/externe/appel/formulaire': 'previews a file',
   '/reseau/territoires/import': 'previews a file',
   '/financements/dossiers/:id/start-up': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',

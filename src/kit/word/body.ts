@@ -3,6 +3,7 @@ import type { Node } from 'prosemirror-model';
 import { cellLines, joined } from '../editor/html-table.ts';
 import { textNodes, tidyLines } from '../editor/html-text.ts';
 import { nodes, paragraphOf, schema } from '../editor/schema.ts';
+import { inPageOrder } from './box-order.ts';
 import { withCaptions } from './captions.ts';
 import { type Field, hidesText } from './fields.ts';
 import { eachContent, isDeleted } from './markup.ts';
@@ -67,6 +68,9 @@ function readFlow(
       const { goesOn, toItems } = readParagraph(paragraph, place, flow, content);
       waiting = { content, end: () => items.push(...toItems()) };
       if (!goesOn) endWaiting();
+      const last = items.at(-1);
+      if (!goesOn && items.length === known && last?.kind === 'text')
+        items[known - 1] = { ...last, hasRoomAfter: true };
     } else return false;
     if (isBody) takeNotices(items, known, reading);
     return true;
@@ -168,7 +172,7 @@ function itemsOf(content: Content, { paragraph, id, style, level, place }: Descr
   if (items.some(({ kind }) => kind !== 'gap')) reading.bookmarks.met.clear();
   spend(reading, 'items', items.length);
   const boxes = content.drawings.flatMap((drawing) => drawing.boxes);
-  const inBoxes = boxes.flatMap((box) => {
+  const inBoxes = inPageOrder(boxes, reading).flatMap(({ content: box }) => {
     if (typeof box !== 'string') return readFlow(box, { ...place, tableStyle: [], fill: 'any' }, flow);
     spend(reading, 'characters', box.length);
     return [textItem(tidyLines(textNodes(box, { keepsBreaks: true })))];

@@ -1,4 +1,5 @@
 // The pictures and text boxes of a drawing, in DrawingML or in the older VML. Anything else is reported.
+import { anchorSpot, type Spot, type TextBox, vmlSpot } from './box-order.ts';
 import { isIcon, isNarrow, signOfIcon, stockIconName } from './icons.ts';
 import type { Crop, WordPicture } from './model.ts';
 import { isUnreadable, pictureFile, writtenDescription } from './pictures.ts';
@@ -7,8 +8,7 @@ import { child, descendants, shownChildren, type Xml } from './xml.ts';
 
 export interface Drawing {
   readonly pictures: WordPicture[];
-  /** Each `w:txbxContent`, and the words of each WordArt. */
-  readonly boxes: (Xml | string)[];
+  readonly boxes: TextBox[];
   /** The text that stands for its icons. */
   readonly signs: string[];
   isFloating: boolean;
@@ -26,6 +26,8 @@ interface Frame {
   readonly scale: readonly [x: number, y: number];
   readonly attributes: Xml['attributes'];
   readonly extent?: Xml | undefined;
+  /** The corner from which its members are placed. */
+  readonly origin: Spot;
 }
 
 interface Shown {
@@ -64,7 +66,7 @@ export function readDrawing(element: Xml, place: Place, reading: Reading): Drawi
   for (const one of shownChildren(element)) {
     if (one.name === 'wp:inline' || one.name === 'wp:anchor') readFrame(one, search);
     else if (one.name === 'w:drawing') for (const frame of one.children) readFrame(frame, search);
-    else readVml(one, [0, 0], search);
+    else readVml(one, [0, 0], undefined, search);
   }
   return search;
 }
@@ -81,7 +83,12 @@ function readFrame(element: Xml, search: Search): void {
     for (const graphic of graphics)
       readGraphic(
         graphic,
-        { scale: [mmPerEmu, mmPerEmu], attributes, extent: child(element, 'wp:extent') },
+        {
+          scale: [mmPerEmu, mmPerEmu],
+          attributes,
+          extent: child(element, 'wp:extent'),
+          origin: anchorSpot(element, search.reading),
+        },
         search,
       );
 }
@@ -98,7 +105,9 @@ function readGraphic(element: Xml, frame: Frame, search: Search): void {
     const [shape, box] = [child(element, 'wps:spPr'), child(element, 'wps:txbx', 'w:txbxContent')];
     const fill = child(shape, 'a:blipFill');
     if (fill) readPicture(fill, shape, frame, search);
-    if (box) search.boxes.push(box);
+    const transform = child(shape, 'a:xfrm');
+    const height = numberOf((frame.extent ?? child(transform, 'a:ext'))?.attributes['cy']) * frame.scale[1];
+    if (box) search.boxes.push({ content: box, ...cornerOf(transform, frame), height });
     if (!fill && descendants(box, 'w:t').length === 0) notices.add('shapes');
   } else if (/^wpg:(wgp|grpSp)$|^wpc:wpc$/.test(element.name)) {
     const transform = child(element, 'wpg:grpSpPr', 'a:xfrm');
@@ -106,8 +115,20 @@ function readGraphic(element: Xml, frame: Frame, search: Search): void {
       numberOf(child(transform, 'a:ext')?.attributes[side]) /
         (numberOf(child(transform, 'a:chExt')?.attributes[side]) || Number.NaN) || 1;
     const scale = [frame.scale[0] * ratio('cx'), frame.scale[1] * ratio('cy')] as const;
-    for (const member of shownChildren(element)) readGraphic(member, { scale, attributes: {} }, search);
+    const origin = moved(cornerOf(transform, frame), child(transform, 'a:chOff'), [-scale[0], -scale[1]]);
+    for (const member of shownChildren(element))
+      readGraphic(member, { scale, attributes: {}, origin }, search);
   } else notices.add('objects');
+}
+
+/** A shape that fills its frame has no offset of its own. */
+function cornerOf(transform: Xml | undefined, { origin, extent, scale }: Frame): Spot {
+  return extent ? origin : moved(origin, child(transform, 'a:off'), scale);
+}
+
+function moved(spot: Spot, offset: Xml | undefined, [across, down]: readonly [number, number]): Spot {
+  const { x, y } = offset?.attributes ?? {};
+  return { ...spot, x: spot.x + numberOf(x) * across, y: spot.y + numberOf(y) * down };
 }
 
 function readPicture(fill: Xml | undefined, shape: Xml | undefined, frame: Frame, search: Search): void {
@@ -153,17 +174,23 @@ function cutsOf(fill: Xml | undefined): number[] {
 const mmPerUnit: Readonly<Record<string, number>> = { pt: 25.4 / 72, in: 25.4, cm: 10, mm: 1, px: 25.4 / 96 };
 
 /** `scale` is for the lengths without a unit, which are in their group's own. */
-function readVml(element: Xml, scale: readonly number[], search: Search): void {
+function readVml(element: Xml, scale: readonly number[], group: Spot | undefined, search: Search): void {
   const { name, attributes } = element;
   const { notices } = search.reading;
   spend(search.reading, 'elements');
   if (/^(v:(shapetype|fill|stroke)|o:lock|w10:\w+)$/.test(name) || attributes['hr']) return;
   const style = (property: string): string | undefined =>
     new RegExp(`(?:^|;)\\s*${property}:([^;]*)`).exec(attributes['style'] ?? '')?.[1]?.trim();
-  const size = ['width', 'height'].map((side, axis) => {
-    const length = style(side) ?? '';
+  const lengthOf = (property: string, axis: number): number => {
+    const length = style(property) ?? '';
     return numberOf(length) * (mmPerUnit[length.slice(-2)] ?? scale[axis] ?? 0);
-  });
+  };
+  const size = ['width', 'height'].map(lengthOf);
+  const from = group ?? vmlSpot(style, size[0] ?? 0, search.reading);
+  const [x = 0, y = 0] = ['left', 'top'].map(
+    (side, axis) => lengthOf(side, axis) + lengthOf(`margin-${side}`, axis),
+  );
+  const spot = { ...from, x: from.x + x, y: from.y + y };
   const [image, box] = [child(element, 'v:imagedata')?.attributes, descendants(element, 'w:txbxContent')[0]];
   const words = child(element, 'v:textpath')?.attributes['string'];
   search.isFloating ||= style('position') === 'absolute';
@@ -173,7 +200,9 @@ function readVml(element: Xml, scale: readonly number[], search: Search): void {
   else if (name === 'v:group') {
     const units = (attributes['coordsize'] ?? '').split(',');
     const inner = size.map((length, axis) => length / (numberOf(units[axis]) || 1000));
-    for (const member of shownChildren(element)) readVml(member, inner, search);
+    const [left = 0, top = 0] = (attributes['coordorigin'] ?? '').split(',').map(numberOf);
+    const origin = { ...spot, x: spot.x - left * (inner[0] ?? 0), y: spot.y - top * (inner[1] ?? 0) };
+    for (const member of shownChildren(element)) readVml(member, inner, origin, search);
   } else {
     const hasImage = image !== undefined && Object.keys(image).some((key) => key !== 'title');
     const cuts = ['left', 'top', 'right', 'bottom'].map((side) => vmlShare(image?.[`crop${side}`]));
@@ -190,7 +219,7 @@ function readVml(element: Xml, scale: readonly number[], search: Search): void {
         name: '',
       });
     const text = box ?? words;
-    if (text) search.boxes.push(text);
+    if (text) search.boxes.push({ content: text, ...spot, height: size[1] ?? 0 });
     if (!hasImage && !words && descendants(box, 'w:t').length === 0) notices.add('shapes');
   }
 }

@@ -117,6 +117,10 @@ export const wordNotices = {
     fr: 'Le contenu des zones de texte est placé après leur paragraphe, sans leur cadre.',
     en: 'The content of each text box was placed after its paragraph, without the box.',
   },
+  boxOrder: {
+    fr: 'Les zones de texte ne sont peut-être pas dans l’ordre de la page : vérifiez que chaque chiffre suit son libellé.',
+    en: 'Text boxes may not be in the order of the page: check that each figure is with its label.',
+  },
   picturesPlaced: {
     fr: 'Les images flottantes ou prises dans une phrase sont placées après leur paragraphe.',
     en: 'Floating pictures and those inside a sentence were placed after their paragraph.',

@@ -1,4 +1,5 @@
 // What the reader of Word files gives. It is plain data, so a worker or a process can send it.
+import type { Marker } from '../editor/html-lists.ts';
 import { docxBytesMax } from '../editor/paste-limits.ts';
 import type { WordNotice, WordRefusal } from './messages.ts';
 
@@ -13,18 +14,18 @@ export interface WordDocument {
 }
 
 /** A top-level block. `wordText` turns any run of them into a stored text. */
-export interface WordBlock {
+export interface WordBlock<Picture = WordPicture> {
   /** A `list` holds all its items, and `pictures` one picture or one row of them. */
   readonly kind: 'heading' | 'paragraph' | 'list' | 'table' | 'pictures';
   /** A heading's level in Word, from 1 to 9, and 0 for the style Title. Null for other blocks. */
   readonly level: number | null;
   /** The words without marks. A heading's number is part of them. */
   readonly text: string;
-  /** The number that Word puts before a heading, such as `2.1`, or nothing. */
+  /** The number that Word puts before a heading or a paragraph, such as `2.1`, or nothing. */
   readonly number: string;
   /** Syntax 2, without a heading's `#` signs. For pictures, only the unreadable ones, as pictures without a file. */
   readonly source: string;
-  readonly pictures: readonly WordPicture[];
+  readonly pictures: readonly Picture[];
   /** The footnotes and endnotes that it calls, in syntax 2. */
   readonly notes: readonly string[];
   /** The id of its first paragraph's style, or of a table's own. Empty when it names none. */
@@ -35,6 +36,24 @@ export interface WordBlock {
   readonly tags: readonly string[];
   /** Those of the document's notices that are about this block, or about what was left out after it. */
   readonly notices: readonly WordNotice[];
+  /** An empty paragraph follows it, as a form leaves for an answer. */
+  readonly hasRoomAfter?: boolean;
+  /** A list's paragraphs, at every depth. */
+  readonly items?: readonly WordBlock<Picture>[];
+  /** Where one of those paragraphs stands in its list. */
+  readonly listed?: { readonly depth: number; readonly marker?: Marker | undefined };
+  /** The cells that start in each row of a table, unless it is too large to be a form. */
+  readonly rows?: readonly (readonly WordCell<Picture>[])[];
+  /** These pictures stood in the table before them, whose cells have them too. */
+  readonly isFromTable?: boolean;
+}
+
+export interface WordCell<Picture = WordPicture> {
+  readonly blocks: readonly WordBlock<Picture>[];
+  /** The lines of the table's grid on its left and on its right. */
+  readonly start: number;
+  readonly end: number;
+  readonly rowspan: number;
 }
 
 export interface WordPicture {

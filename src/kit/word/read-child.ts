@@ -14,7 +14,7 @@ export interface ReadJob {
 
 /** Its `bytes` are empty: they are in the folder. */
 export type UploadedPicture = WordPicture & { readonly sha256: string };
-export type UploadedBlock = Omit<WordBlock, 'pictures'> & { readonly pictures: readonly UploadedPicture[] };
+export type UploadedBlock = WordBlock<UploadedPicture>;
 
 export interface UploadedDocument {
   readonly blocks: readonly UploadedBlock[];
@@ -36,6 +36,14 @@ function read({ path, folder }: ReadJob): ReadAnswer {
     hashes.set(picture.bytes, hash);
     return { ...picture, bytes: new Uint8Array(), sha256: hash };
   };
-  const blocks = reading.document.blocks.map((block) => ({ ...block, pictures: block.pictures.map(onDisk) }));
+  const uploaded = ({ pictures, items, rows, ...block }: WordBlock): UploadedBlock => ({
+    ...block,
+    pictures: pictures.map(onDisk),
+    ...(items && { items: items.map(uploaded) }),
+    ...(rows && {
+      rows: rows.map((cells) => cells.map((cell) => ({ ...cell, blocks: cell.blocks.map(uploaded) }))),
+    }),
+  });
+  const blocks = reading.document.blocks.map(uploaded);
   return { document: { blocks, notices: reading.document.notices } };
 }

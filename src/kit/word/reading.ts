@@ -2,7 +2,7 @@
 import type { Node } from 'prosemirror-model';
 import type { RichTable } from '../formats/rich-table.ts';
 import type { WordNotice } from './messages.ts';
-import { refuseIf, type WordPicture } from './model.ts';
+import { refuseIf, type WordCell, type WordPicture } from './model.ts';
 import { type Numbered, Numbering } from './numbering.ts';
 import type { Part, WordPackage } from './package.ts';
 import { type Chain, Styles } from './styles.ts';
@@ -34,6 +34,8 @@ export interface Reading {
   readonly hasBackdrop: boolean;
   /** `open` is by id. `met` has the names that the next item takes. */
   readonly bookmarks: { readonly open: Map<string, string>; readonly met: Set<string> };
+  /** How many paragraphs had floating text boxes, and whether one of those may stand far from its paragraph. */
+  readonly boxAnchors: { count: number; hasDistantBox: boolean };
 }
 
 /** Where an element stands. */
@@ -51,7 +53,7 @@ export interface Origin {
   readonly bookmarks: readonly string[];
   readonly tags: readonly string[];
   readonly notes: readonly Node[];
-  /** What was lost or changed in it, or just after it. Only the body's own items have any. */
+  /** What was lost or changed in it, or just after it. Only tables and the body's own items have any. */
   readonly notices?: readonly WordNotice[];
 }
 
@@ -61,20 +63,24 @@ export interface TextItem extends Origin {
   readonly level: number | null;
   readonly numbered: Numbered | undefined;
   readonly isCaption: boolean;
+  readonly hasRoomAfter?: boolean;
 }
 
 export interface PicturesItem extends Origin {
   readonly kind: 'pictures';
   readonly pictures: readonly WordPicture[];
   readonly hasCaption: boolean;
+  readonly isFromTable?: boolean;
+}
+
+export interface TableItem extends Origin {
+  readonly kind: 'table';
+  readonly table: RichTable;
+  readonly rows: readonly (readonly (Omit<WordCell, 'blocks'> & { readonly items: readonly Item[] })[])[];
 }
 
 /** A `gap` is where a drawing was left out, so that its caption goes to no other picture. */
-export type Item =
-  | TextItem
-  | PicturesItem
-  | (Origin & { readonly kind: 'table'; readonly table: RichTable })
-  | (Origin & { readonly kind: 'gap' });
+export type Item = TextItem | PicturesItem | TableItem | (Origin & { readonly kind: 'gap' });
 
 export function startReading(file: WordPackage): Reading {
   const notices = new Notices();
@@ -90,6 +96,7 @@ export function startReading(file: WordPackage): Reading {
     textWidthMm: textWidthMm(child(file.main.root, 'w:body', 'w:sectPr')),
     hasBackdrop: pages.some(({ root }) => hasBackdrop(root)),
     bookmarks: { open: new Map(), met: new Set() },
+    boxAnchors: { count: 0, hasDistantBox: false },
   };
 }
 

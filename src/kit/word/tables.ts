@@ -6,6 +6,7 @@ import { tableOf } from '../editor/read-text.ts';
 import { marks, paragraphOf, schema } from '../editor/schema.ts';
 import { asLabel } from './captions.ts';
 import { entryOf } from './entries.ts';
+import type { WordNotice } from './messages.ts';
 import { joinPictures, pictureRows, picturesIn, textsIn } from './picture-grid.ts';
 import { type Item, joinOrigins, type PicturesItem, type Place, type Reading, spend } from './reading.ts';
 import { cellMark, markedCells } from './shaded-cells.ts';
@@ -20,7 +21,8 @@ export function readTable(element: Xml, place: Place, reading: Reading, readCell
   const items = cells.flatMap((cell) => cell.items);
   const hasOneColumn = rows.every(({ covering }) => covering.length === 1);
   const hasHeading = items.some((item) => item.kind === 'text' && item.level !== null);
-  const isFrame = hasOneColumn && !rows[0]?.isHeader && (cells.length === 1 || hasHeading);
+  const hasTable = items.some(({ kind }) => kind === 'table');
+  const isFrame = hasOneColumn && (hasTable || (!rows[0]?.isHeader && (cells.length === 1 || hasHeading)));
   if (isFrame || cells.length === 0) return items;
   const laidOut = pictureRows(rows);
   if (laidOut) return laidOut;
@@ -28,9 +30,11 @@ export function readTable(element: Xml, place: Place, reading: Reading, readCell
   const hasHeader = isMarked || (rows.length > 1 && mayHaveHeader(element, rows[0]?.cells ?? []));
   const pictures = movedPictures(rows, reading);
   const isList = (item: Item): boolean => item.kind === 'text' && item.numbered?.marker !== undefined;
-  if (hasHeader && !isMarked) notices.add('header');
-  if (pictures.length > 0) notices.add('picturesMoved');
-  if (items.some((item) => item.kind === 'table' || isList(item))) notices.add('cellLines');
+  const own: WordNotice[] = [];
+  if (hasHeader && !isMarked) own.push('header');
+  if (pictures.length > 0) own.push('picturesMoved');
+  if (hasTable || items.some(isList)) own.push('cellLines');
+  for (const notice of own) notices.add(notice);
   spend(reading, 'items', cells.length / 4);
   const origin = joinOrigins(items.filter(({ kind }) => kind !== 'pictures'));
   const table: Item = {
@@ -40,8 +44,10 @@ export function readTable(element: Xml, place: Place, reading: Reading, readCell
     tags: place.tags,
     bookmarks: [...new Set([...around, ...origin.bookmarks])],
     notes: origin.notes,
+    notices: own,
+    rows: rows.map((row) => row.cells),
   };
-  return [table, ...pictures];
+  return [table, ...pictures.map((item) => ({ ...item, isFromTable: true }))];
 }
 
 /** What a cell or a note keeps of these items, pictures apart. */

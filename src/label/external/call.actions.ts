@@ -23,12 +23,14 @@ import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { copyDraft } from '../dossier/copy.actions.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
+import type { BlankLabel } from '../dossier/word/blank-form.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { indicatorState, pieceState, questionState } from '../model/completeness.rules.ts';
 import type { CandidatureTables, ExternalCallTables, LabelTables } from '../model/tables.ts';
 import { readItemHistory } from './items.queries.ts';
 import { type CallItem, callItems, itemId } from './items.rules.ts';
 import { type OutlineFault, replacedLines, withOutline } from './outline.rules.ts';
+import { withWordForm } from './word-form.rules.ts';
 
 export interface CallDetails {
   readonly title: string;
@@ -118,6 +120,8 @@ export async function startExternal(
 interface CallEdit {
   readonly details: CallDetails;
   readonly outline: string;
+  /** Those of the blank Word form that proposed the outline. */
+  readonly labels: readonly BlankLabel[] | null;
   readonly lang: Lang;
   readonly mayDropAnswers: boolean;
   /** Holds the answers about replaced lines. */
@@ -177,7 +181,7 @@ export function editExternalCall(
 async function editedContent(
   ctx: Ctx,
   candidature: Candidature,
-  { outline, lang, posted, mayDropAnswers }: CallEdit,
+  { outline, labels, lang, posted, mayDropAnswers }: CallEdit,
 ): Promise<Result<CallContent, EditRefusal>> {
   const before = candidature.call.content;
   const history = mayAskFollow(posted) ? await readItemHistory(ctx, candidature) : undefined;
@@ -192,7 +196,8 @@ async function editedContent(
       .filter((item) => !replaced.some((one) => one.id === itemId(item)))
       .map(({ name }) => ({ field: 'questions', code: 'DROPS_ANSWER', text: name[lang] }) as const),
   ];
-  return refusals.length > 0 ? refuse(...refusals) : content;
+  if (refusals.length > 0) return refuse(...refusals);
+  return labels ? ok(withWordForm(content.value, labels, lang)) : content;
 }
 
 /** The items that are filled in and that `after` no longer asks for. */

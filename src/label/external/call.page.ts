@@ -6,6 +6,8 @@ import { parseHour } from '#kit/dates/parse-hour.ts';
 import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { asTexts } from '#kit/forms/form-spec.ts';
+import { versionField, versionOf } from '#kit/forms/form-version.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -23,6 +25,7 @@ import { callTemplates } from '../call-editor/queries.ts';
 import type { ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { dossierFrame, externalCallsPath } from '../candidatures/navigation.component.tsx';
+import { type BlankForm, type BlankLabel, readBlankLabels } from '../dossier/word/blank-form.rules.ts';
 import { emptyCall } from '../model/no-call.rules.ts';
 import { type CallDetails, editExternalCall, startExternal } from './call.actions.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
@@ -30,9 +33,22 @@ import { readItemHistory } from './items.queries.ts';
 import { callFileRefusals, externalRefusals, externalWords } from './messages.ts';
 import { loadExternal } from './outcome.page.tsx';
 import { outlineOf, replacedLines, withOutline } from './outline.rules.ts';
+import { wordFormOffer } from './word-form.component.tsx';
+import { proposedOutline, withWordForm } from './word-form.rules.ts';
 
 type Refusal = FormRefusal<keyof typeof externalRefusals | FieldRefusal>;
 type Templates = Awaited<ReturnType<typeof callTemplates>>;
+
+/** The blank Word form that a request has uploaded. Its answer is one of these pages, with the form's questions. */
+export const readForms = new WeakMap<Request, BlankForm>();
+
+const labelsField: Question = { kind: 'hidden', name: 'wordForm', label: '', optional: true };
+
+function readLabels(form: Form): Result<BlankLabel[] | null, Refusal> {
+  if (form.text(labelsField.name) === '') return ok(null);
+  const labels = readBlankLabels(form.text(labelsField.name));
+  return labels ? ok(labels) : refuse({ field: 'questions', code: 'WORD_FORM_LOST' });
+}
 
 function detailQuestions(lang: Lang): Question[] {
   const w = inLang(externalWords, lang);
@@ -75,9 +91,10 @@ async function readContent(
   const source = form.text('source');
   if (source === 'typed') {
     const read = withOutline(emptyCall, form.text('questions'), lang);
-    return read.ok
-      ? ok({ content: read.value })
-      : refuse(...read.refusals.map((one) => ({ ...one, field: 'questions' })));
+    if (!read.ok) return refuse(...read.refusals.map((one) => ({ ...one, field: 'questions' })));
+    const labels = readLabels(form);
+    if (!labels.ok) return labels;
+    return ok({ content: labels.value ? withWordForm(read.value, labels.value, lang) : read.value });
   }
   if (source === 'template') {
     const template = templates.find((one) => one.key === form.text('template'));
@@ -99,20 +116,29 @@ async function readContent(
 export const newExternalForm: ActScreens = actScreens({
   load: callTemplates,
   files: { maxBytes: 2_000_000, allowed: ['json'] },
-  page: ({ lang, viewer }, templates) => {
+  page: (visit, templates) => {
+    const { lang, viewer } = visit;
+    const read = readForms.get(visit.request);
     const w = inLang(externalWords, lang);
     const when = (source: string): NonNullable<Question['when']> => ({ name: 'source', is: [source] });
     const sources = choicesOf({ typed: w.typed, template: w.template, file: w.file });
     const choices = templates.map(({ key, label }) => ({ value: key, label: label[lang] }));
     return {
+      path: `${externalCallsPath}/nouveau`,
       title: w.start,
       lead: w.private,
       crumbs: [{ path: externalCallsPath, label: w.title }],
-      values: { carrier: viewer.acting?.organisationName, source: 'typed' },
+      before: wordFormOffer(visit, `${externalCallsPath}/formulaire`, read),
+      values: {
+        carrier: viewer.acting?.organisationName,
+        source: 'typed',
+        ...(read && { questions: proposedOutline(read.items, lang), wordForm: JSON.stringify(read.labels) }),
+      },
       questions: [
         ...detailQuestions(lang),
         { kind: 'radio', name: 'source', label: w.source, hint: w.sourceHint, choices: sources },
-        { ...outlineQuestion(lang, 10), when: when('typed') },
+        { ...outlineQuestion(lang, read ? 24 : 10), when: when('typed') },
+        labelsField,
         { kind: 'choice', name: 'template', label: w.templateName, choices, when: when('template') },
         {
           kind: 'files',
@@ -158,7 +184,7 @@ interface EditedCall extends Awaited<ReturnType<typeof loadExternal>> {
 async function loadEdited(visit: Visit): Promise<EditedCall> {
   const external = await loadExternal(visit);
   const { candidature } = external;
-  const posted = visit.request.method === 'POST' ? await visit.form() : null;
+  const posted = visit.request.method === 'POST' && !readForms.has(visit.request) ? await visit.form() : null;
   if (!posted || !mayAskFollow(posted)) return { ...external, posted, replaced: [] };
   const history = await readItemHistory(visit.ctx, candidature);
   const replaced = replacedLines(candidature.call.content, posted.text('questions'), visit.lang, history);
@@ -169,35 +195,46 @@ async function loadEdited(visit: Visit): Promise<EditedCall> {
 export const editCallForm: ActScreens = actScreens({
   load: loadEdited,
   revise: ({ posted, replaced }) => posted && withProposedAnswers(posted, replaced),
-  page: ({ lang }, { candidature, record, replaced }) => {
+  page: (visit, { candidature, record, posted, replaced }) => {
+    const { lang } = visit;
+    const read = readForms.get(visit.request);
+    const path = `/candidatures/${candidature.slug}/externe/appel`;
     const w = inLang(externalWords, lang);
     const { title, carrier, call } = candidature;
+    const labels = read ? JSON.stringify(read.labels) : posted?.text(labelsField.name);
+    const saved = {
+      title: title[lang],
+      carrier,
+      callName: call.name[lang],
+      organiser: record.organiser,
+      closes: call.closes,
+      closesAt: call.content.closesAt,
+      questions: outlineOf(call.content, lang),
+    };
+    const questions: Question[] = [
+      ...detailQuestions(lang),
+      outlineQuestion(lang, 18),
+      ...replaced.map((one) =>
+        followQuestion(
+          one,
+          externalWords[one.id.startsWith('section/') ? 'followSectionHint' : 'followHint'],
+          lang,
+        ),
+      ),
+      { kind: 'tick', name: 'drop', label: w.dropAnswers, optional: true },
+    ];
+    const names = questions.map(({ name }) => name);
     return {
+      path,
       title: w.editCall,
       lead: w.editLead,
       crumbs: dossierFrame(lang, candidature).crumbs,
-      hidden: asksFollow,
-      saved: {
-        title: title[lang],
-        carrier,
-        callName: call.name[lang],
-        organiser: record.organiser,
-        closes: call.closes,
-        closesAt: call.content.closesAt,
-        questions: outlineOf(call.content, lang),
-      },
-      questions: [
-        ...detailQuestions(lang),
-        outlineQuestion(lang, 18),
-        ...replaced.map((one) =>
-          followQuestion(
-            one,
-            externalWords[one.id.startsWith('section/') ? 'followSectionHint' : 'followHint'],
-            lang,
-          ),
-        ),
-        { kind: 'tick', name: 'drop', label: w.dropAnswers, optional: true },
-      ],
+      before: wordFormOffer(visit, `${path}/formulaire`, read),
+      hidden: { ...asksFollow, ...(labels && { [labelsField.name]: labels }) },
+      // The proposed questions are an edit of the stored ones.
+      values: read && { [versionField]: versionOf(names, asTexts(saved)) },
+      saved: read ? { ...saved, questions: proposedOutline(read.items, lang, call.content) } : saved,
+      questions,
       button: w.save,
     };
   },
@@ -208,7 +245,10 @@ export const editCallForm: ActScreens = actScreens({
   ): Promise<Result<null, Refusal | FollowRefusal | { code: 'ALREADY_DONE' }>> => {
     const details = readDetails(sent);
     if (!details.ok) return details;
+    const labels = readLabels(sent.form);
+    if (!labels.ok) return labels;
     return editExternalCall(ctx, candidature, {
+      labels: labels.value,
       details: details.value,
       outline: sent.form.text('questions'),
       lang,

@@ -1,4 +1,5 @@
 import { closingRefusals } from '#intake/public.ts';
+import { counted } from '#kit/base/grammar.ts';
 import { pieceRefusals } from '../dossier/pieces/messages.ts';
 
 export const externalWords = {
@@ -44,6 +45,23 @@ export const externalWords = {
   questionsHint: {
     fr: 'Une question par ligne. Commencez une ligne par « # » pour un titre de partie, par « Chiffre : » pour un chiffre, par « Pièce : » pour un document à joindre.',
     en: 'One question per line. Start a line with “#” for a section title, “Figure:” for a figure, or “Attachment:” for a document to attach.',
+  },
+  fromWord: { fr: 'Reprendre les questions d’un formulaire Word', en: 'Take the questions from a Word form' },
+  fromWordLead: {
+    fr: 'Envoyez le formulaire vierge de l’appel : Totem propose ses questions, que vous pourrez corriger. Le formulaire rempli donnera ensuite les réponses.',
+    en: 'Upload the call’s blank form, and Totem proposes its questions for you to correct. The filled form will then give the answers.',
+  },
+  wordFile: { fr: 'Formulaire vierge', en: 'Blank form' },
+  wordFileHint: { fr: 'Au format .docx, 40 Mo au plus.', en: 'A .docx file, up to 40 MB.' },
+  readWord: { fr: 'Lire le formulaire', en: 'Read the form' },
+  wordRead: {
+    fr: (count: number) =>
+      `${counted(count, 'fr', 'question trouvée', 'questions trouvées')} dans le formulaire`,
+    en: (count: number) => `${counted(count, 'en', 'question')} found in the form`,
+  },
+  wordReadHint: {
+    fr: 'Rien n’est encore enregistré. Comparez la liste « Questions » avec le formulaire : retirez les lignes en trop, et recopiez mot pour mot celles qui manquent.',
+    en: 'Nothing is saved yet. Compare the Questions list with the form: remove any extra lines, and copy any missing ones word for word.',
   },
   editCall: { fr: 'Modifier l’appel et les questions', en: 'Edit the call and its questions' },
   editLead: {
@@ -159,6 +177,10 @@ export const externalRefusals = {
     fr: 'La ligne « {text} » a déjà une réponse. Rétablissez-la, ou cochez la case ci-dessous pour la supprimer.',
     en: 'The line “{text}” already has an answer. Restore it, or tick the box below to remove it.',
   },
+  WORD_FORM_LOST: {
+    fr: 'La lecture du formulaire Word est incomplète. Envoyez-le de nouveau.',
+    en: 'The reading of the Word form is incomplete. Upload it again.',
+  },
   UNTIL_BEFORE_FROM: {
     fr: 'Saisissez une date de fin postérieure au début du label.',
     en: 'Enter an end date after the label’s start date.',
@@ -170,6 +192,13 @@ export const externalRefusals = {
   NOT_A_DRAFT: {
     fr: 'Retirez d’abord le dépôt et la décision de ce dossier.',
     en: 'Remove this application’s submission and decision first.',
+  },
+} as const;
+
+export const wordFormRefusals = {
+  NO_FORM_QUESTION: {
+    fr: 'Totem ne trouve aucune question dans ce fichier. Choisissez le formulaire de l’appel, ou saisissez ses questions.',
+    en: 'Totem finds no question in this file. Choose the call’s form, or enter its questions.',
   },
 } as const;
 

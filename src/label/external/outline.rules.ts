@@ -34,7 +34,7 @@ const markers = [
   ['piece', /^(pi[eè]ce( jointe)?|attachment)\s*:\s*/i],
 ] as const;
 
-const prefixes = {
+export const prefixes = {
   figure: { fr: 'Chiffre : ', en: 'Figure: ' },
   piece: { fr: 'Pièce : ', en: 'Attachment: ' },
 } as const;
@@ -189,6 +189,14 @@ function keyMaker(reserved: readonly string[]): (line: Line) => string {
   };
 }
 
+/** For each question, the rank of the former one that it keeps or rewords, or -1. */
+export function formerLines(questions: readonly string[], former: readonly string[]): number[] {
+  const lines = questions.map((text): Line => ({ kind: 'question', text }));
+  const items = former.map((text, rank) => ({ name: { fr: text, en: text }, rank }));
+  const pairs = pairLines(lines, items, undefined, 'fr');
+  return lines.map((line) => pairs.get(line)?.rank ?? -1);
+}
+
 /** The lines that have a former item, in their order. */
 function formerItems(
   lines: readonly Line[],
@@ -209,12 +217,12 @@ function formerItems(
  * Pairs by the same text, else a slight change, else the most shared words (half at least), else the same place.
  * Without `removed` nobody is asked: slight changes are not looked for, and a place counts only if one line is left.
  */
-function pairLines(
+function pairLines<Item extends Pick<CallItem, 'name'>>(
   lines: readonly Line[],
-  current: readonly CallItem[],
-  removed: readonly CallItem[] | undefined,
+  current: readonly Item[],
+  removed: readonly Item[] | undefined,
   lang: Lang,
-): Map<Line, CallItem> {
+): Map<Line, Item> {
   const known = [...current, ...(removed ?? [])].map((item, rank) => {
     const text = oneLine(item.name[lang]);
     return { item, text, words: wordsOf(text), terms: termsOf(text), isCurrent: rank < current.length };
@@ -230,7 +238,7 @@ function pairLines(
       .map((one) => ({ line, item: one.item, score: scoreOf(one) }))
       .filter((one) => one.score >= 0.5);
   });
-  const pairs = new Map<Line, CallItem>();
+  const pairs = new Map<Line, Item>();
   const left = new Set(known.map((one) => one.item));
   for (const { line, item } of candidates.sort((a, b) => b.score - a.score))
     if (!pairs.has(line) && left.delete(item)) pairs.set(line, item);

@@ -246,6 +246,17 @@ export interface CallFact {
   readonly sources: readonly SourceRef[];
 }
 
+/** A line of a call's blank Word form: a question, or a title. The first has no text, and stands for what precedes them. */
+export interface FormLabel {
+  readonly text: string;
+  /** The key of the question that it asks, if any. */
+  readonly question: string | null;
+  /** How many tables are around it. */
+  readonly depth: number;
+  /** The hashes of what the blank form has between it and the next. */
+  readonly hashes: readonly string[];
+}
+
 /** The content of one edition, as `label.edition.content` keeps it. */
 export interface CallContent {
   /** The closing hour on its last day. Absent from an edition that has none. */
@@ -264,6 +275,8 @@ export interface CallContent {
   readonly pieces: readonly CallPiece[];
   /** Typed questions, beside the long answers to the criteria. Absent from an edition that has none. */
   readonly questionnaire?: Questionnaire;
+  /** The blank Word form that gave an outside call its questions. */
+  readonly wordForm?: readonly FormLabel[];
   readonly parameters: CallParameters;
   readonly variants: readonly CallVariant[];
   readonly rules: readonly CallRule[];

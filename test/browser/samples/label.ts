@@ -41,6 +41,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   // The example has no application to an external call.
   '/candidatures/:slug/externe': null,
   '/candidatures/:slug/externe/appel': null,
+  '/candidatures/:slug/externe/appel/formulaire': null,
   '/candidatures/:slug/externe/depot': null,
   '/candidatures/:slug/externe/decision': null,
   '/candidatures/:slug/dossier/questions/:key/ajout':

@@ -9,8 +9,16 @@ export const wordImportWords = {
   },
   file: { fr: 'Fichier Word', en: 'Word file' },
   fileHint: {
-    fr: 'Au format .docx, 40 Mo au plus. Ses titres servent à le répartir entre les questions.',
-    en: 'A .docx file, up to 40 MB. Its headings are used to divide it among the questions.',
+    fr: 'Au format .docx, 40 Mo au plus. Totem le répartit d’après ses titres, et d’après les questions qu’il reprend.',
+    en: 'A .docx file, up to 40 MB. Totem divides it by its headings, and by the questions that it repeats.',
+  },
+  keepFormText: {
+    fr: 'Garder aussi les textes qui étaient déjà dans le formulaire vierge',
+    en: 'Also keep the texts that were already in the blank form',
+  },
+  formTextLeft: {
+    fr: 'Les consignes et les autres textes qui étaient déjà dans le formulaire vierge ne sont pas repris.',
+    en: 'The instructions and other texts that were already in the blank form were left out.',
   },
   upload: { fr: 'Lire le fichier', en: 'Read the file' },
   recent: { fr: 'Fichiers des 30 derniers jours', en: 'Files from the last 30 days' },

@@ -37,7 +37,7 @@ export function FileNotices({
   readonly lang: Lang;
   readonly imported: WordImport;
 }): VNode | null {
-  const { parts, notices, lostPictures } = imported.content;
+  const { parts, notices, lostPictures, lacksFormText } = imported.content;
   const placed = destinations(parts, imported.places);
   const hasOtherData = parts.some(
     ({ kind, base, text }) =>
@@ -45,6 +45,7 @@ export function FileNotices({
   );
   const flattened = flattenedParts(parts, placed);
   const sentences = [
+    ...(lacksFormText ? [w.formTextLeft[lang]] : []),
     ...(hasOtherData ? [w.otherDossier[lang]] : []),
     ...parts
       .filter(({ kind }, rank) => kind === 'generated' && placed[rank] === null)

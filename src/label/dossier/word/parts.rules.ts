@@ -22,6 +22,8 @@ export interface ReadFile {
   /** The dossier gets only those that an accepted answer shows. */
   readonly pictures: readonly AnswerImage[];
   readonly lostPictures: number;
+  /** What the call's blank form already said was left out. */
+  readonly lacksFormText?: boolean;
 }
 
 /** A question, left out, with its parent, with the part before, or not chosen yet. */

@@ -16,7 +16,7 @@ import { withWordEdits } from './edits.rules.ts';
 import { keyOfEmbed, withAnswerKey } from './keys.rules.ts';
 import { partsOf, proposedPlaces } from './parts.rules.ts';
 import { proposalsOf } from './proposals.rules.ts';
-import { sectionsOf } from './sections.rules.ts';
+import { divide } from './sections.rules.ts';
 
 const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
 const numRuns = Number(process.env['TOTEM_TEST_LIVES'] ?? 8);
@@ -143,7 +143,7 @@ function imported(docx: Uint8Array, texts: readonly string[]): Record<string, st
       .flatMap(richParts)
       .flatMap((part): [string, Embed][] => ('id' in part ? [[keyOfEmbed(part), part]] : [])),
   );
-  const sections = sectionsOf(read, call, embeds);
+  const { sections } = divide(read, call, embeds);
   assert.deepEqual(
     sections.map(({ kind, question }) => [kind, question]),
     questions.map((question) => ['exported', question]),

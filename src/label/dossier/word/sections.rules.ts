@@ -1,10 +1,15 @@
-// Cuts a Word file into sections: at its headings, and at the bookmarks of a file that Totem exported.
+// Cuts a Word file into sections: at its questions and headings, and at the bookmarks of a file that Totem exported.
 import type { Embed } from '#kit/formats/rich-text.ts';
 import type { UploadedBlock } from '#kit/word/read-child.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import { answerMax } from '../answers/rules.ts';
+import { boldHeadings, isBoldLine } from './bold-lines.rules.ts';
+import { type Answered, formAnswers, labelOf, withoutFormText } from './form-answers.rules.ts';
+import { wordCount } from './form-text.rules.ts';
 import { questionFinder, questionsOf } from './headings.rules.ts';
 import { keyOfQuestion, readAnswerKey } from './keys.rules.ts';
+import { type Found, findLabels } from './labels.rules.ts';
+import { asAnswer, type OpenedForm, openForm } from './open-form.rules.ts';
 import { type Region, regionsOf } from './regions.rules.ts';
 
 export interface Section {
@@ -29,16 +34,35 @@ const answerLevel = 3;
 /** By their `keyOfEmbed`. */
 export type KnownEmbeds = ReadonlyMap<string, Embed>;
 
-export function sectionsOf(
+export interface Divided {
+  readonly sections: readonly Section[];
+  /** It is the call's own Word form, filled in. */
+  readonly isForm: boolean;
+}
+
+export function divide(
   blocks: readonly UploadedBlock[],
   call: CallContent,
   embeds: KnownEmbeds,
-): Section[] {
+  keepsFormText = false,
+): Divided {
+  const isExported = regionsOf(blocks).some(({ mark }) => mark !== null);
+  const answers = isExported ? null : formAnswers(blocks, call, keepsFormText);
+  if (answers) return { sections: answers.flatMap(formSection).flatMap(inPieces), isForm: true };
+  const opened = isExported ? { blocks, labels: new Map() } : withQuestionsOut(blocks, call);
+  return { sections: sectionsOf(opened, call, embeds).flatMap(inPieces), isForm: false };
+}
+
+function sectionsOf({ blocks, labels }: OpenedForm, call: CallContent, embeds: KnownEmbeds): Section[] {
   const regions = regionsOf(blocks);
   const isExported = regions.some(({ mark }) => mark !== null);
   const findQuestion = questionFinder(call);
+  const questionOf = (block: UploadedBlock): string | null =>
+    labels.get(block)?.question ?? (mayNameQuestion(block) ? findQuestion(block.text) : null);
   const keys = new Map(questionsOf(call).map(({ key }) => [keyOfQuestion(key), key]));
-  const starts = isExported ? ({ level }: UploadedBlock) => (level ?? 9) < answerLevel : sectionStart(blocks);
+  const starts = isExported
+    ? ({ level }: UploadedBlock) => (level ?? 9) < answerLevel
+    : sectionStart(blocks, (block) => questionOf(block) !== null);
   const sections: Section[] = [];
   let open: Section | null = null;
   const start = (section: Omit<Section, 'content'>): Section => {
@@ -48,9 +72,8 @@ export function sectionsOf(
   };
   const current = (): Section => open ?? start({ kind: 'written', title: '', heading: null, question: null });
   const write = (block: UploadedBlock): void => {
-    const mayName = block.kind === 'heading' || (block.kind === 'paragraph' && isQuestionLike(block));
-    const question = mayName && (!isExported || starts(block)) ? findQuestion(block.text) : null;
-    if (question !== null || (starts(block) && sections.length < sectionsMax))
+    const question = !isExported || starts(block) ? questionOf(block) : null;
+    if (question !== null || ((starts(block) || labels.has(block)) && sections.length < sectionsMax))
       start({ kind: 'written', title: block.text, heading: block, question });
     else current().content.push(block);
   };
@@ -73,7 +96,7 @@ export function sectionsOf(
     } else if (embed && regions.slice(rank + 1, rank + 3).some((one) => isTitleOf(region, one))) continue;
     else if (mark?.kind !== 'blank' || mark.key !== '') own.forEach(write);
   }
-  return sections.flatMap(inPieces);
+  return sections;
 }
 
 function isTitleOf(title: Region, data: Region): boolean {
@@ -85,18 +108,53 @@ function generated({ blocks }: Region, title?: Region): Section {
   return { kind: 'generated', title: named?.text ?? '', heading: null, question: null, content: [...blocks] };
 }
 
-const isBoldLine = ({ kind, source }: UploadedBlock): boolean =>
-  kind === 'paragraph' && /^\*\*[^*\n]{3,150}\*\*\s?[:?.]?$/.test(source);
-
 /** A form may set its questions as ordinary paragraphs. A word that stands alone is none. */
-function isQuestionLike(block: UploadedBlock): boolean {
+function mayNameQuestion(block: UploadedBlock): boolean {
+  if (block.kind !== 'paragraph') return block.kind === 'heading';
   return isBoldLine(block) || block.text.split(' ', 5).length > 4;
 }
 
-/** The headings, down to the level that keeps the sections few enough. In a file without any, the lines in bold. */
-function sectionStart(blocks: readonly UploadedBlock[]): (block: UploadedBlock) => boolean {
+/**
+ * Looks in lists, cells and the starts of lines for the questions that no heading or paragraph names. A label of a few words
+ * could be a row of somebody's own table, so it counts only if several are found that way.
+ */
+function withQuestionsOut(blocks: readonly UploadedBlock[], call: CallContent): OpenedForm {
+  const findQuestion = questionFinder(call);
+  const named = new Set(blocks.filter(mayNameQuestion).flatMap(({ text }) => findQuestion(text) ?? []));
+  const sought = questionsOf(call).filter(({ key }) => !named.has(key));
+  const found = findLabels(blocks, sought.map(labelOf));
+  const isForm = found.length >= Math.min(3, Math.max(named.size, Math.min(2, sought.length)));
+  const isSure = ({ block, from, to }: Found): boolean => {
+    const label = block.text.slice(from, to);
+    return label.includes('?') || wordCount(label) > 4;
+  };
+  const form = openForm(blocks, isForm ? found : found.filter(isSure), false);
+  if (form.labels.size === 0) return form;
+  const cleaned = form.blocks.flatMap((block) => {
+    if (form.labels.has(block) || findQuestion(block.text) !== null) return block;
+    return withoutFormText(block.text.endsWith('.') ? asAnswer([block]) : [block], new Set());
+  });
+  return { ...form, blocks: cleaned };
+}
+
+/** A question that nobody answered keeps its section. A title with nothing under it needs none. */
+function formSection({ label, head, content }: Answered): Section[] {
+  const question = label?.question ?? null;
+  if (question === null && content.length === 0) return [];
+  const heading = head && { ...head, level: null, notes: [] };
+  return [{ kind: 'written', title: head?.text ?? '', heading, question, content }];
+}
+
+/** The headings, down to the level that keeps the sections few enough. In a file without any, some lines in bold. */
+function sectionStart(
+  blocks: readonly UploadedBlock[],
+  isQuestion: (block: UploadedBlock) => boolean,
+): (block: UploadedBlock) => boolean {
   const levels = blocks.flatMap(({ level }) => level ?? []).sort((a, b) => a - b);
-  if (levels.every((level) => level === 0)) return (block) => block.level === 0 || isBoldLine(block);
+  if (levels.every((level) => level === 0)) {
+    const bold = boldHeadings(blocks, isQuestion);
+    return (block) => block.level === 0 || bold.has(block);
+  }
   const deepest = Math.max(levels.find((level) => level > 0) ?? 1, (levels[sectionsMax] ?? 10) - 1);
   return ({ level }) => level !== null && level <= deepest;
 }

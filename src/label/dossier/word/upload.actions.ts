@@ -26,7 +26,7 @@ import { keyOfEmbed, keyOfQuestion, readAnswerKey } from './keys.rules.ts';
 import { joinedText, type Part, partsOf, proposedPlaces, type ReadFile } from './parts.rules.ts';
 import { storeWordPictures } from './pictures.actions.ts';
 import { findExportedText } from './queries.ts';
-import { type KnownEmbeds, sectionsOf } from './sections.rules.ts';
+import { divide, type KnownEmbeds } from './sections.rules.ts';
 
 /** Of all its texts together: about 300 pages. */
 const charactersMax = 1_000_000;
@@ -35,7 +35,7 @@ export type UploadRefusal = WordRefusal | 'DRAFT_CLOSED' | 'IMAGE_BUSY';
 
 export interface Uploaded {
   readonly id: string;
-  /** It is Totem's own file, and nothing in it has to be placed. */
+  /** It is Totem's own file or the call's form, and nothing in it has to be placed. */
   readonly isPlaced: boolean;
 }
 
@@ -44,13 +44,14 @@ export async function uploadWordFile(
   viewer: Viewer,
   candidature: Candidature,
   file: IncomingFile,
+  keepsFormText: boolean,
 ): Promise<Result<Uploaded, UploadRefusal>> {
   if (!mayStillChange(candidature.state)) return refuse('DRAFT_CLOSED');
   return withWordUpload<Uploaded, UploadRefusal>(file.path, async ({ blocks, notices }, pathOf) => {
     if (blocks.reduce((sum, { source }) => sum + source.length, 0) > charactersMax) return refuse('tooLarge');
     const exported = await exportedTexts(ctx, candidature, blocks);
     const embeds = await knownEmbeds(ctx, candidature, exported);
-    const sections = sectionsOf(blocks, candidature.call.content, embeds);
+    const { sections, isForm } = divide(blocks, candidature.call.content, embeds, keepsFormText);
     const shown = sections.flatMap(({ kind, content }) =>
       kind === 'generated' ? [] : content.flatMap((one) => ('pictures' in one ? one.pictures : [])),
     );
@@ -71,9 +72,17 @@ export async function uploadWordFile(
     );
     const places = proposedPlaces(parts);
     const isExported = parts.some(({ kind }) => kind === 'exported');
-    const isPlaced = isExported && !places.includes('');
-    const told = isExported ? notices.filter((notice) => !isAboutOwnLayout(notice, parts)) : notices;
-    const content: ReadFile = { parts, notices: told, pictures: added, lostPictures: lost };
+    const isPlaced = (isExported || isForm) && !places.includes('');
+    const told = notices.filter((notice) =>
+      isExported ? !isAboutOwnLayout(notice, parts) : !isAboutForm(notice, parts, isForm),
+    );
+    const content: ReadFile = {
+      parts,
+      notices: told,
+      pictures: added,
+      lostPictures: lost,
+      ...(isForm && !keepsFormText && { lacksFormText: true }),
+    };
     const { at, person_id, mandate_id } = signature(viewer, ctx.now());
     const id = newId(at);
     return runAction<Uploaded, never>(ctx, {
@@ -110,6 +119,13 @@ function isEdited(part: Part): boolean {
 function isAboutOwnLayout(notice: WordNotice, parts: readonly Part[]): boolean {
   if (!layoutNotices.includes(notice)) return notice === 'headers';
   return !parts.some((part) => part.notices?.includes(notice) && isEdited(part));
+}
+
+/** A table that only laid out the questions is gone, and so are the prompts of a known form. */
+function isAboutForm(notice: WordNotice, parts: readonly Part[], isForm: boolean): boolean {
+  if (notice === 'placeholders') return isForm;
+  const isOfTable = notice === 'header' || notice === 'cellLines' || notice === 'picturesMoved';
+  return isOfTable && !parts.some((part) => part.notices?.includes(notice));
 }
 
 /** The answers that the file was exported from, by the key of their bookmark. */

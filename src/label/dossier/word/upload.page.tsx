@@ -32,7 +32,10 @@ export const uploadForm: ActScreens = fieldScreens({
   },
   // The reader says more precisely what is wrong with another kind of file.
   files: { maxBytes: wordBytesMax, allowed: ['docx'], anyType: true },
-  fields: { files: ask.file(w.file, { hint: w.fileHint, accept: '.docx' }) },
+  fields: (_visit, { candidature }) => ({
+    files: ask.file(w.file, { hint: w.fileHint, accept: '.docx' }),
+    ...(candidature.call.content.wordForm && { keepsFormText: ask.tick(w.keepFormText) }),
+  }),
   page: (visit, { candidature, imports }) => ({
     title: dossierNavWords.word[visit.lang],
     lead: w.lead[visit.lang],
@@ -42,7 +45,7 @@ export const uploadForm: ActScreens = fieldScreens({
     after: imports.length > 0 && <RecentImports visit={visit} candidature={candidature} imports={imports} />,
   }),
   act: async ({ ctx, viewer }, { candidature }, { values }) => {
-    const done = await uploadWordFile(ctx, viewer, candidature, values.files);
+    const done = await uploadWordFile(ctx, viewer, candidature, values.files, Boolean(values.keepsFormText));
     return done.ok ? done : refuse(...done.refusals.map((code) => ({ code, field: 'files' })));
   },
   refusals: {

@@ -88,9 +88,11 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'It concerns a call that is judged on another site.',
     [
       'externes',
+      'externes/formulaire',
       'externes/nouveau',
       ':slug/externe',
       ':slug/externe/appel',
+      ':slug/externe/appel/formulaire',
       ':slug/externe/decision',
       ':slug/externe/depot',
       ':slug/externe/restauration',

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { territoryLead } from '../../../test/harness/territories.ts';
+import { paragraph, row, run, table, wordFile } from '../../../test/harness/word-files.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { readAnswers } from '../dossier/draft.queries.ts';
+import { questionsOf } from '../dossier/word/headings.rules.ts';
+import { wordImportWords } from '../dossier/word/messages.ts';
+import { externalWords as w, wordFormRefusals } from './messages.ts';
+
+const hint = paragraph(run('Dites à qui il sert, et comment.', '<w:i/>'));
+const fileOf = (body) => ({ files: new File([wordFile(body)], 'formulaire.docx') });
+const formOf = (name, project, ...more) =>
+  fileOf(
+    table(row(['Nom du projet', name]), row(['Décrivez votre projet', hint + paragraph(project)]), ...more),
+  );
+
+onPeople('a blank Word form proposes a call’s questions, and the filled form answers them', async (world) => {
+  const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
+  const upload = await lead.follow(await lead.get('/candidatures/externes/nouveau'), w.fromWord);
+  const prose = await lead.send(upload.form(w.readWord), fileOf(paragraph('Un texte.')));
+  assert.deepEqual(prose.refusals(wordFormRefusals), { files: 'NO_FORM_QUESTION' });
+  const proposed = await lead.send(upload.form(w.readWord), formOf('', '', row(['Fax', ''])));
+  assert.equal(
+    proposed.form(w.create).fields.questions,
+    '# Questions\nNom du projet\nDécrivez votre projet\nFax',
+  );
+  const questions = 'Nom du projet\nVotre projet';
+  const untitled = await lead.send(proposed.form(w.create), { questions });
+  const details = { title: 'Atelier', callName: 'Tiers-lieux' };
+  const slug = (await lead.send(untitled.form(w.create), details)).path.split('/')[2];
+  const stored = () => findCandidature(world.ctx, slug);
+  const helps = async () => questionsOf((await stored()).call.content).map(({ why }) => why.fr);
+  assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.']);
+
+  const imported = async (file, more = {}) => {
+    const page = await lead.get(`/candidatures/${slug}/dossier/word`);
+    return lead.send(page.form(wordImportWords.upload), { ...file, ...more });
+  };
+  const filled = formOf('Atelier', 'Réparer des vélos.', row(['Fax', '']));
+  (await imported(filled, { keepsFormText: 'yes' })).shows('Dites à qui il sert');
+  await lead.send((await imported(filled)).shows(wordImportWords.formTextLeft).form(wordImportWords.apply));
+  const answers = async () =>
+    Object.fromEntries(
+      (await readAnswers(world.ctx, (await stored()).id)).map((one) => [one.question, one.text]),
+    );
+  const written = { 'nom-du-projet': 'Atelier', 'votre-projet': 'Réparer des vélos.' };
+  assert.deepEqual(await answers(), written);
+
+  const again = await lead.follow(await lead.get(`/candidatures/${slug}/externe/appel`), w.fromWord);
+  const longer = await lead.send(again.form(w.readWord), formOf('', '', row(['Budget', ''])));
+  await lead.send(longer.form(w.save));
+  assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.', '']);
+  const corrected = await imported(formOf('Atelier', 'Réparer des vélos.', row(['Budget', '9 000 €'])));
+  await lead.send(corrected.form(wordImportWords.apply));
+  assert.deepEqual(await answers(), { ...written, budget: '9 000 €' });
+});
