@@ -148,7 +148,34 @@ function savedResults(docx: Xml, notices: readonly WordNotice[]): string[] {
   });
 }
 
-const moving: readonly WordNotice[] = ['textBoxes', 'footnotes', 'picturesMoved', 'picturesPlaced'];
+/** The numbers of the blocks that carry the notice `numbers`, and those that LibreOffice puts before the same words. */
+function changedNumbers({ blocks }: WordDocument, plain: string): { ours: string[]; theirs: string[] } {
+  const told = blocks.filter(({ notices }) => notices.includes('numbers')).flatMap((one) => one.items ?? one);
+  const lines = plain.split('\n').map((line) => /^\s*(\S+)\s(.*)/.exec(line) ?? []);
+  const theirs = told.flatMap(({ number, text }) => {
+    const words = wordsOf(text.startsWith(number) ? text.slice(number.length) : text).join(' ');
+    const line =
+      number === '' ? undefined : lines.find(([, , rest = '']) => wordsOf(rest).join(' ') === words);
+    return wordsOf(line?.[1] ?? '');
+  });
+  return { ours: told.flatMap(({ number }) => wordsOf(number)), theirs };
+}
+
+/** An ODT does not hold the numbers that LibreOffice draws in a text box. Only an item that it lists there is given ours. */
+function numbersInBoxes({ blocks }: WordDocument, body: Xml | undefined): string[] {
+  const listed = everywhere(body, /^draw:(text-box|custom-shape)$/)
+    .flatMap((box) => everywhere(box, /^text:list-item$/))
+    .flatMap(({ children: [first] }) => (first ? wordsOf(textIn(first)).join(' ') : []));
+  const told = blocks
+    .filter(({ notices }) => notices.includes('textBoxes'))
+    .flatMap((one) => one.items ?? one);
+  return told.flatMap(({ number, text }) => {
+    const rank = listed.indexOf(
+      wordsOf(text.startsWith(number) ? text.slice(number.length) : text).join(' '),
+    );
+    return rank >= 0 && listed.splice(rank, 1).length > 0 ? wordsOf(number) : [];
+  });
+}
 
 /** `told` counts the words that differ and that a notice accounts for. `silent` lists the others. */
 function compare(
@@ -166,28 +193,23 @@ function compare(
   const [body] = descendants(flat, 'office:text');
   const labels = document.blocks.flatMap(({ pictures }) => pictures.flatMap(({ label }) => wordsOf(label)));
   const saved = savedResults(docx, document.notices);
-  const isRenumbered = document.notices.includes('numbers');
-  const ourNumbers = isRenumbered ? document.blocks.flatMap(({ number }) => wordsOf(number)) : [];
-  const theirNumbers = isRenumbered ? wordsOf(plain.match(/^ +\d+(\.\d+)+/gm)?.join(' ') ?? '') : [];
+  const numbers = changedNumbers(document, plain);
+  const drawn = numbersInBoxes(document, body);
   // LibreOffice's plain text has the numbers of hidden, empty items.
   const bareNumbers = document.notices.includes('hidden') ? plain.match(/^ +\d[\d. ]*$/gm) : null;
-  // An ODT does not hold the numbers that LibreOffice draws before the items of a text box.
-  const boxItems = everywhere(body, /^draw:(text-box|custom-shape)$/).flatMap((box) =>
-    everywhere(box, /^text:list-item$/),
-  );
-  const boxNumbers = boxItems.map((_, rank) => String(rank + 1));
   const signs = equationSigns(docx);
   const equations = document.notices.includes('equations')
     ? added.filter((word) => [...word].every((sign) => signs.includes(sign)))
     : [];
+  const described = document.notices.includes('descriptions') ? descriptions : [];
   const copied = document.notices.includes('picturesMoved') ? labels : [];
   const silent = [
     ...without(lost, [
       ...wordsIn(left.filter(isTold)),
-      ...theirNumbers,
+      ...numbers.theirs,
       ...wordsOf(bareNumbers?.join(' ') ?? ''),
     ]).map((word) => `-${word}`),
-    ...without(added, [...descriptions, ...copied, ...saved, ...equations, ...ourNumbers, ...boxNumbers]).map(
+    ...without(added, [...described, ...copied, ...saved, ...equations, ...numbers.ours, ...drawn]).map(
       (word) => `+${word}`,
     ),
     ...[...placed, ...apart]
@@ -199,8 +221,7 @@ function compare(
     silent.push('(no notice of objects)');
   const changes = diffArrays(theirs, ours).flatMap(({ removed, value }) => (removed ? value : []));
   const moved = without(changes, [...lost, ...labels, ...wordsIn(left)]);
-  if (!moving.some((notice) => document.notices.includes(notice)))
-    silent.push(...moved.map((word) => `~${word}`));
+  silent.push(...moved.map((word) => `~${word}`));
   return {
     words: expected.length,
     told: Math.max(0, lost.length + wordsIn(apart).length - silent.length),
