@@ -57,6 +57,7 @@ import { publicationsNaming } from './publications.ts';
 import { createPushedPages, type PushedPages } from './pushed-pages.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
 import { toolsOf } from './searched-tools.ts';
+import { inChosenView } from './visitor-view.ts';
 import { createMenuReader } from './workspace-menu.ts';
 
 export interface AppParts {
@@ -363,7 +364,7 @@ async function answer(
   if (wait > 0) return rateLimitAnswer(route, { ...visit, site: await dispatching.frame(visit) }, wait);
   if (route.open) return openToAll(await dispatch(route, visit, dispatching));
   const draw = async (): Promise<Response> => {
-    if (!steady) return dispatch(route, visit, dispatching);
+    if (!steady) return inChosenView(route, visit, (seen) => dispatch(route, seen, dispatching));
     const version = memory.versionOf(steady, await head(), parts.now());
     const drawAnew = (): Promise<Response> => allowed.spend().then(() => dispatch(route, visit, dispatching));
     // A streamed file is read here, after its screen has returned.

@@ -32,8 +32,8 @@ export interface DispatchParts {
   readonly log: Log;
   /** The territory or council with this slug; the main one for null. */
   findScope(kind: ScopeKind, slug: string | null): Promise<Scope | null>;
-  /** The name, menu and colours around this request's page. */
-  frame(visit: Visit): Promise<SiteFrame>;
+  /** The name, menu and colours around this request's page. Only `showsMenu` may cost a query, to leave out the empty pages. */
+  frame(visit: Visit, showsMenu?: boolean): Promise<SiteFrame>;
   readonly menu: MenuReader;
 }
 
@@ -84,6 +84,9 @@ export async function publicFrame(route: Route, visit: Visit, parts: DispatchPar
   return parts.frame(kind && scope ? inScope(visit, visit.viewer, kind, scope) : visit);
 }
 
+/** Files, streams and frames have no menu. A meeting's pages are fetched again at every ballot. */
+const withoutFreshMenu = /\.|^\/(api|en-direct|logos|integrer|conseil\/seances)\b/;
+
 async function tryMandates(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
   const kind = scopeKindOf(route.path);
   const { slug } = splitScope(request.address);
@@ -98,7 +101,9 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
   const attempt = async (viewer: Viewer): Promise<Response> => {
     const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
-    const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
+    const menu = await parts.menu(route, visit, request.viewer);
+    const isPublicPage = !menu && route.method === 'GET' && !withoutFreshMenu.test(route.path);
+    const site = await parts.frame(visit, isPublicPage || route.preview);
     const frenchTexts = await frenchTextsFor(route, visit, parts.log);
     const story = await storyFrame(route, visit);
     const framed = { ...visit, person: request.viewer, site: { ...site, menu, frenchTexts, story } };

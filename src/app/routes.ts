@@ -110,6 +110,7 @@ import { programmePageRoute } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
 import { storyRoutes } from './example-story/routes.ts';
 import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
+import { viewSiteRoute } from './visitor-view.ts';
 
 /** A page whose drawing can be kept until the journal moves. */
 const steady = { steady: true } as const;
@@ -128,6 +129,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/reglages', signedIn(), showSettings),
   ...webhookRoutes(webhookSources),
   ...siteRoutes,
+  viewSiteRoute,
   at('GET', visitorGuidePath, everybody(), showVisitorGuide, steady),
   ...withActorChecks(companyRoutes(companySources, historySources)),
   ...ownPageRoutes(companyPage),

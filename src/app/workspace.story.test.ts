@@ -178,7 +178,7 @@ story('public pages and the pages of a live sitting keep the public frame', asyn
   ] as const) {
     const page = await visitor.get(path);
     assert.equal(page.status, 200, path);
-    assert.deepEqual([linksOf(page, '.shell-menu').length, linksOf(page, '.site-nav').length], [0, 6], path);
+    assert.deepEqual([linksOf(page, '.shell-menu').length, linksOf(page, '.site-nav').length], [0, 7], path);
   }
 });
 

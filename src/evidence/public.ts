@@ -74,4 +74,4 @@ export {
   listIndicators,
 } from './figures/queries.ts';
 export { findPiece, type Piece, pieceStream, piecesBySubject, piecesOf } from './pieces/queries.ts';
-export { listSources } from './sources/queries.ts';
+export { listSources, listSourceUses } from './sources/queries.ts';

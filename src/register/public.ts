@@ -95,6 +95,7 @@ export {
 } from './companies/reader.queries.ts';
 export { representativeOf } from './companies/representative.queries.ts';
 export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
+export { joinPath } from './companies/settings.rules.ts';
 export { companySiret, registrationCountry, siretFacts } from './companies/siret.queries.ts';
 export {
   type Confidentiality,

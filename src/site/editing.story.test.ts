@@ -30,7 +30,8 @@ onEmpty(
   'a section is added, placed and removed; HTML and bad links are refused with the text kept',
   async (world) => {
     const anna = await setUpWith(world, { 'Un territoire': true });
-    await anna.follow('Voir le site', 'Modifier cette page', 'Texte');
+    await anna.open('/');
+    await anna.follow('Modifier cette page', 'Texte');
     for (const [text, message] of [
       ['Un <b>mot</b> : oui', 'Le HTML n’est pas accepté'],
       ['[ici](javascript:void(0))', 'n’est pas un lien valide'],
@@ -147,7 +148,8 @@ for (const runs of ['Un territoire', 'Un programme'])
     assert.doesNotMatch(lead.text, /Modifier cette page/);
     await lead.follow('Les territoires', 'Léon', 'Modifier cette page', 'Modifier le titre');
     await lead.submit('Enregistrer', { 'Introduction, en français': 'Le Léon innove' });
-    await lead.follow('Actualités', 'Écrire une actualité');
+    await lead.open('/territoires/leon/actualites');
+    await lead.follow('Écrire une actualité');
     await lead.submit('Publier', { 'Titre en français': 'Bonjour', 'Texte en français': 'Du Léon' });
     await lead.open('/territoires/leon/territoire/identite');
     await lead.submit('Enregistrer', { 'Nom du site': 'Léon Tech' });

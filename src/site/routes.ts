@@ -3,6 +3,7 @@ import { inSite } from './core/scope.page.ts';
 import { guideRoutes } from './guides/routes.ts';
 import { healthRoutes } from './health/routes.ts';
 import { legalRoutes } from './legal/routes.ts';
+import { menuRoutes } from './menu/routes.ts';
 import { organisationRoutes } from './organisations/routes.ts';
 import { ownPagesRoutes } from './own-pages/routes.ts';
 import { pageViewRoutes } from './page-views/routes.ts';
@@ -14,6 +15,7 @@ import { sharingRoutes } from './sharing/routes.ts';
 
 export const siteRoutes: readonly Route[] = [
   ...pagesRoutes,
+  ...menuRoutes,
   ...legalRoutes,
   ...guideRoutes,
   ...settingsRoutes,

@@ -18,7 +18,7 @@ test('on a phone the header is one line, companies come early, and filters open 
   await page.goto(`${app.url}/en/acteurs`);
   assert.ok(((await page.locator('.site-header-bar').boundingBox())?.height ?? 99) <= 56);
   const boxes = await Promise.all((await page.locator('.actor-card').all()).map((one) => one.boundingBox()));
-  assert.ok((boxes[0]?.y ?? 999) <= 500, `the first company starts at ${boxes[0]?.y}`);
+  assert.ok((boxes[0]?.y ?? 999) <= 380, `the first company starts at ${boxes[0]?.y}`);
   assert.equal(new Set(boxes.map((box) => Math.round(box?.height ?? 0))).size, 1);
   await page.getByRole('button', { name: 'Filters' }).click();
   await page.getByLabel(/^Investor/).check();

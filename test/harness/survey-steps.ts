@@ -52,10 +52,10 @@ export async function answerSurvey(
   return company.raw(link, { method: 'POST', body });
 }
 
-/** Sends « Ajouter mon entreprise ». */
+/** Sends « Ajouter mon entreprise », without asking for a receipt. */
 export async function askToBeListed(visitor: Visitor, changes: Fields, prefix = ''): Promise<SeenPage> {
   const { action, fields } = (await visitor.get(`${prefix}/territoire/ajouter-mon-entreprise`)).form(
     submissionWords.send.fr,
   );
-  return visitor.post(action, { ...fields, kind: 'sme', ...respondent, ...changes });
+  return visitor.post(action, { ...fields, receipt: '', kind: 'sme', ...respondent, ...changes });
 }

@@ -350,6 +350,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'own-pages',
     'legal',
     'pages',
+    'menu',
     'guides',
     'work-search',
     'search',

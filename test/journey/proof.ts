@@ -28,7 +28,8 @@ export async function checkProofs(journey: Journey, run: (args: string[]) => Pro
     const report = await run(['verify', '--bundle', bundle, '--issuer', issuer, '--json']);
     assert.equal(JSON.parse(report).verdict, 'valid');
 
-    await visitor.follow('Journal des actes', 'Points de contrôle');
+    await visitor.open('/journal');
+    await visitor.follow('Points de contrôle');
     const checkpoint = await download(visitor, 'point-de-controle.json', folder);
     await assert.doesNotReject(run(['verify', '--checkpoint', checkpoint]));
   } finally {

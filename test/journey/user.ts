@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type HTMLElement, parse } from 'node-html-parser';
 import { frameWords } from '#kit/http/messages.ts';
+import { sections } from '#kit/http/workspace-sections.ts';
 
 type Name = string | RegExp;
 export interface Upload {
@@ -38,7 +39,6 @@ export interface Journey {
   readonly submissions: string[];
 }
 
-const { viewSite } = frameWords;
 const plain = (text: string) => text.replace(/\s+/g, ' ').trim();
 const textOf = (element: HTMLElement) => plain(element.text);
 
@@ -108,8 +108,16 @@ export class User {
     // Working pages have no footer: the site's own links are on its home page.
     if (matching.length === 0 && this.root.querySelector('.shell-foot')) {
       const from = this.path;
-      await this.#followIn('.shell-foot', this.path.startsWith('/en/') ? viewSite.en : viewSite.fr);
+      const prefix = from.startsWith('/en/') ? '/en' : '';
+      const home = this.root.querySelector('.shell-foot [name=vers]')?.getAttribute('value');
+      await this.open(prefix + (prefix && home === '/' ? '' : home));
       matching.push(...named(this.root.querySelectorAll('.site-header a, .site-footer a'), name));
+      // The public menu leaves out an empty page, which the workspace's « Site » has.
+      if (matching.length === 0) {
+        await this.open(`${prefix}/mon-espace`);
+        await this.#followIn('.shell-menu', sections.site.label[prefix ? 'en' : 'fr']);
+        matching.push(...named(this.root.querySelectorAll('.shell-tabs a'), name));
+      }
       if (matching.length === 0) this.#missing(`link ${name}`, links, from);
     }
     await this.window.click(nearest(matching, near) ?? this.#missing(`link ${name}`, links));

@@ -3,6 +3,7 @@ import type { Role } from '#kit/context/viewer.ts';
 /** POST routes that store nothing, so that no story can show them writing. */
 export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/acteurs/rapprochements/suivante': 'leads to the next question',
+  '/voir-le-site': 'sets a cookie',
   '/attestations': 'checks a credential',
   '/saisie/abandon': 'forgets a form that is kept in memory',
   '/conseil/membres/import': 'previews a file',
@@ -39,6 +40,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/territoire/questionnaire/:token': 'the secret link is the right',
   '/international/missions/:slug/bilan/:token': 'the secret link is the right',
   '/territoire/besoins/:token': 'the secret link is the right',
+  '/territoire/nous-rejoindre': 'anybody may subscribe, or ask to be listed or to be a member',
   '/territoire/adherer': 'anybody may ask to be a member, once the team has opened the form',
   '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',
   '/financements/appels/:slug/inscription': 'anybody may sign up for an open call',
@@ -77,7 +79,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
 /** An instance runs one programme: in these sections, these roles act for it whichever organisation gave the mandate. */
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator:
-    /^\/(mandats|courriels|donnees-personnelles|site|pages\/texte|territoire\/(pages|identite))\b/,
+    /^\/(mandats|courriels|donnees-personnelles|site|pages\/texte|territoire\/(pages|identite|menu|pied-de-page))\b/,
   programme_office:
     /^\/(site\/pages|actualites\/nouvelle\/labels|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/(:slug\/label|selection\/etapes))\b/,

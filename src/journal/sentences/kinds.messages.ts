@@ -152,6 +152,7 @@ export const kinds: Phrases = {
   'funding_call.rules_added': ['a ajouté le règlement d’un appel à projets', 'added a funding call’s rules'],
   'group_times.given': ['a réparti le temps de parole', 'shared out the speaking time'],
   'hub.counted': ['a enregistré un décompte des hubs', 'recorded a count of hubs'],
+  'menu.saved': ['a modifié un menu du site', 'changed one of the site’s menus'],
   'identity.saved': ['a enregistré l’identité du site', 'saved the site’s identity'],
   'import.file_kept': ['a conservé un fichier à importer', 'stored a file to import'],
   'import.judged': ['a prévisualisé un import', 'previewed an import'],

@@ -17,10 +17,15 @@ export function contrast(one: string, other: string): number {
 }
 
 /** The nearest shade, on the way to `towards`, that can be read on all these backgrounds. */
-export function readableShade(colour: string, towards: string, backgrounds: readonly string[]): string {
+export function readableShade(
+  colour: string,
+  towards: string,
+  backgrounds: readonly string[],
+  least: number = contrastMin,
+): string {
   for (let percent = 0; percent < 100; percent += 1) {
     const shade = mix(colour, towards, percent / 100);
-    if (backgrounds.every((background) => contrast(shade, background) >= contrastMin)) return shade;
+    if (backgrounds.every((background) => contrast(shade, background) >= least)) return shade;
   }
   return towards;
 }

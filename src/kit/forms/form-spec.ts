@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import type { IconName } from '../ui/icons/icon.tsx';
 import type { Mails } from './mailed.ts';
 import type { Question } from './questions.tsx';
 
@@ -7,6 +8,8 @@ export type FormValues = Readonly<Record<string, string | readonly string[] | nu
 
 export interface Button {
   readonly label: string;
+  /** Drawn in place of the label, which is still read aloud. */
+  readonly icon?: IconName | undefined;
   /** The main style unless said. */
   readonly kind?: 'secondary' | 'quiet' | 'danger' | undefined;
   /** Sent with the form when this button is pressed. */

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import type { FormState } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
+import { Icon } from '../ui/icons/icon.tsx';
 import { AutosaveStatus } from './autosave-status.tsx';
 import { conditionsOf } from './conditions.ts';
 import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
@@ -117,6 +118,14 @@ function SubmitButton({ button, about }: { button: Button; about: VNode | '' | u
           {button.blocked}
         </p>
       </>
+    );
+  if (button.icon)
+    return (
+      <button type="submit" class="tool" name={button.name} value={button.value} title={button.label}>
+        <Icon name={button.icon} />
+        <span class="visually-hidden">{button.label}</span>
+        {about}
+      </button>
     );
   return (
     <button type="submit" class="button" data-kind={button.kind} name={button.name} value={button.value}>

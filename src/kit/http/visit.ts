@@ -25,6 +25,9 @@ export interface SiteIdentity {
   readonly signature?: string | undefined;
   /** The address of its logo. */
   readonly logo?: string | undefined;
+  readonly hidesName?: boolean | undefined;
+  /** Its postal address. */
+  readonly address?: string | undefined;
   /** `#rrggbb`, for its documents. */
   readonly colour?: string | undefined;
   /** Its pages on social networks. */
@@ -36,6 +39,7 @@ export interface SiteIdentity {
 export const defaultIdentity: SiteIdentity = { name: 'Totem', home: '/' };
 
 export interface NavLink {
+  /** Or a web or mail address. */
   readonly path: string;
   readonly label: string;
   /** Other addresses that belong to its section. */
@@ -98,8 +102,16 @@ export interface RecordTab {
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
-  /** Every section of the site, for the footer: the menu holds six at most. */
+  /** Without the legal pages, which every footer has. */
+  readonly footer?: readonly NavLink[];
+  /** Every section of the site, in a menu or not. */
   readonly sections?: readonly NavLink[];
+  /** The sections that have nothing to show, without the territory's prefix. */
+  readonly emptyPaths?: readonly string[];
+  /** The path of the page on which to subscribe, list a company or become a member. */
+  readonly joinPath?: string | undefined;
+  /** The reader is signed in, and asked to see the site as a visitor. */
+  readonly isVisitorView?: boolean;
   readonly areasOff?: readonly Area[];
   /** The site's compliance with the RGAA, which the footer states. */
   readonly accessibility?: 'none' | 'partial' | 'full';

@@ -202,3 +202,6 @@ export interface WorkspaceMenu {
   readonly isListed: boolean;
   readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner'>)[];
 }
+
+/** Where « Voir le site » is posted. */
+export const viewSitePath = '/voir-le-site';

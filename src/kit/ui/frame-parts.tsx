@@ -24,11 +24,11 @@ export function BrandMark() {
 }
 
 export function Brand({ visit, path }: { visit: Visit; path: string }): VNode {
-  const { name, signature, logo } = visit.site.identity;
+  const { name, signature, logo, hidesName } = visit.site.identity;
   return (
     <a class="brand" href={visit.href(path)}>
       {logo ? <img class="brand-logo" src={logo} alt="" /> : <BrandMark />}
-      <span class="brand-text">
+      <span class={logo && hidesName && !visit.site.menu ? 'visually-hidden' : 'brand-text'}>
         <span class="brand-name">{name}</span> {signature && <span class="brand-territory">{signature}</span>}
       </span>
     </a>

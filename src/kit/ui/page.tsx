@@ -1,20 +1,17 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { inLang, type Said } from '../base/i18n.ts';
+import { inLang } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { isOffered } from '../context/areas.ts';
-import { splitScope } from '../context/scope.ts';
-import { isCompanyRole } from '../context/viewer.ts';
 import { timeZone } from '../dates/instant.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
 import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
-import { accessibilityLevels, frameWords } from '../http/messages.ts';
+import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { withTermsExplained } from '../http/terms.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
-import type { NavLink, Visit } from '../http/visit.ts';
-import { sections } from '../http/workspace-sections.ts';
+import type { Visit } from '../http/visit.ts';
 import {
   hasConfirmation,
   withConfirmationFocused,
@@ -23,7 +20,7 @@ import {
 } from './form-outcome.ts';
 import { Breadcrumb, type Crumb as BreadcrumbEntry, shownCrumbs } from './frame/breadcrumb.tsx';
 import { PageTop, SiteMark, showsSectionTabs, Trail } from './frame/page-top.tsx';
-import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { SiteFooter, SiteHeader } from './frame/public-frame.tsx';
 import { withIndexingRule } from './indexing.ts';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
@@ -31,31 +28,6 @@ import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-
 import { type Stage, Stages } from './record/stages.tsx';
 import { type SharedImage, SharingTags } from './sharing-tags.tsx';
 import { SectionTabs, ShellHeader, shellAttributes } from './shell.tsx';
-import { SiteSearch } from './site-search.tsx';
-
-const allSections: Said = { fr: 'Plan du site', en: 'Site map' };
-
-/** The way in, or the way out. */
-function SignInTools({ visit }: { visit: Visit }) {
-  const w = inLang(frameWords, visit.lang);
-  if (visit.viewer.personId === null) {
-    return (
-      <>
-        {visit.site.demo && <a href={visit.href('/entrer-comme')}>{w.enterAs}</a>}
-        <a href={visit.href('/connexion')}>{w.signIn}</a>
-      </>
-    );
-  }
-  return (
-    <>
-      {visit.viewer.mandates.some((one) => isCompanyRole(one.role)) && (
-        <a href={visit.href('/mon-entreprise')}>{sections.company.label[visit.lang]}</a>
-      )}
-      <a href={visit.href('/mon-espace')}>{w.workspace}</a>
-      <SignOut visit={visit} />
-    </>
-  );
-}
 
 export type Crumb = BreadcrumbEntry;
 
@@ -263,10 +235,10 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
       ) : (
         <body {...brand} {...liveOf(visit, options)}>
           {skipLink}
-          <Header visit={visit} />
+          <SiteHeader visit={visit} />
           {site.story?.bar}
           <Main visit={visit} options={options} />
-          <Footer visit={visit} />
+          <SiteFooter visit={visit} />
         </body>
       )}
     </html>
@@ -389,126 +361,4 @@ function liveOf({ ctx, began, viewer }: Visit, { live, confirmed }: DrawnOptions
     'data-live-version': drawnVersion(ctx.live, live, began),
     'data-live-public': viewer.personId === null ? '' : undefined,
   };
-}
-
-function Header({ visit }: { visit: Visit }) {
-  const w = inLang(frameWords, visit.lang);
-  return (
-    <header class="site-header">
-      {(visit.site.example || visit.site.isCopy) && <DemoBanner visit={visit} />}
-      <div class="site-header-bar">
-        <Brand visit={visit} path={visit.site.identity.home} />
-        <LanguageSwitch visit={visit} />
-        <button class="menu-button" type="button" popovertarget="site-menu">
-          Menu
-        </button>
-        {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
-        <div class="site-menu" id="site-menu" popover="auto">
-          <div class="site-tools">
-            <SignInTools visit={visit} />
-          </div>
-          <nav class="site-nav" aria-label={w.mainNav}>
-            <ul>
-              {visit.site.nav.map((link) => (
-                <li key={link.path}>
-                  <a
-                    href={visit.href(link.path)}
-                    aria-current={isUnder(visit.path, link) ? 'page' : undefined}
-                  >
-                    {link.label}
-                  </a>
-                </li>
-              ))}
-            </ul>
-          </nav>
-          <SiteSearch visit={visit} />
-          <ActingAs visit={visit} />
-        </div>
-      </div>
-    </header>
-  );
-}
-
-function SocialLinks({ visit: { site, lang } }: { visit: Visit }): VNode | null {
-  if (!site.identity.links?.length) return null;
-  return (
-    <nav class="site-sections" aria-label={frameWords.socialLinks[lang]}>
-      <ul>
-        {site.identity.links.map(({ label, url }) => (
-          <li key={url}>
-            <a href={url} rel="external me">
-              {label}
-            </a>
-          </li>
-        ))}
-      </ul>
-    </nav>
-  );
-}
-
-function Footer({ visit }: { visit: Visit }) {
-  const w = inLang(frameWords, visit.lang);
-  return (
-    <footer
-      class="site-footer"
-      data-example={visit.site.example && !visit.site.identity.palette ? '' : undefined}
-    >
-      <div class="site-footer-inner">
-        {visit.site.sections && (
-          <nav class="site-sections" aria-label={allSections[visit.lang]}>
-            <ul>
-              {visit.site.sections.map((link) => (
-                <li key={link.path}>
-                  <a href={visit.href(link.path)}>{link.label}</a>
-                </li>
-              ))}
-            </ul>
-          </nav>
-        )}
-        <SocialLinks visit={visit} />
-        <ul>
-          <li>{w.licence}</li>
-          <li>
-            <a href={visit.href('/donnees')}>{w.openData}</a>
-          </li>
-          <li>
-            <a href={visit.href('/sources')}>{w.sources}</a>
-          </li>
-          <li>
-            <a href={visit.href('/journal')}>{w.journal}</a>
-          </li>
-          {isOffered(visit.site, { path: '/attestations' }) && (
-            <li>
-              <a href={visit.href('/attestations')}>{w.credentials}</a>
-            </li>
-          )}
-          {visit.site.subscribePath && (
-            <li>
-              <a href={visit.href(visit.site.subscribePath)}>{w.joinCommunity}</a>
-            </li>
-          )}
-          <li>
-            <a href={visit.href('/contact')}>{w.contact}</a>
-          </li>
-          <li>
-            <a href={visit.href('/accessibilite')}>
-              {w.accessibilityIs} {accessibilityLevels[visit.site.accessibility ?? 'none'][visit.lang]}
-            </a>
-          </li>
-          <li>
-            <a href={visit.href('/mentions-legales')}>{w.legal}</a>
-          </li>
-          <li>
-            <a href={visit.href('/confidentialite')}>{w.privacy}</a>
-          </li>
-        </ul>
-      </div>
-    </footer>
-  );
-}
-
-function isUnder(path: string, link: NavLink): boolean {
-  return [splitScope(link.path).path, ...(link.also ?? [])].some(
-    (one) => path === one || path.startsWith(`${one}/`),
-  );
 }

@@ -2,7 +2,13 @@ import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
-import { type MenuEntry, type MenuLink, type WorkspaceMenu, waitingCountsPath } from '../http/workspace.ts';
+import {
+  type MenuEntry,
+  type MenuLink,
+  viewSitePath,
+  type WorkspaceMenu,
+  waitingCountsPath,
+} from '../http/workspace.ts';
 import { iconOf } from './frame/section-icons.ts';
 import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { Icon, type IconName } from './icons/icon.tsx';
@@ -40,10 +46,13 @@ export function ShellHeader({ visit, menu }: Props): VNode {
         <SiteSearch visit={visit} />
         <SideMenu visit={visit} entries={menu.entries} />
         <div class="shell-foot">
-          <a href={visit.href(visit.site.identity.home)}>
-            <Icon name="external" />
-            {frameWords.viewSite[visit.lang]}
-          </a>
+          {/* Not through Turbo, which would show its copies of the team's pages. */}
+          <form method="post" action={visit.href(viewSitePath)} data-turbo="false">
+            <button type="submit" name="vers" value={visit.site.identity.home}>
+              <Icon name="external" />
+              {frameWords.viewSite[visit.lang]}
+            </button>
+          </form>
           <LanguageSwitch visit={visit} />
           <AccountMenu visit={visit} />
         </div>

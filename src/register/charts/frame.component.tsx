@@ -9,6 +9,7 @@ import { codesOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { addressWith, type Drawn, framePath, type Picture, picturePaths } from '../model/pictures.rules.ts';
 import type { Drawing } from './drawing.component.tsx';
+import { type FilledViews, filledViews } from './empty-views.queries.ts';
 import { lookingWords } from './messages.ts';
 
 /** The drawing, its key, what must be known to read it: the same in a page and in a frame. */
@@ -119,7 +120,7 @@ export function creditLines(visit: Visit, at: Date | null, credits: readonly str
 }
 
 /** The other ways of looking at the same actors: each link keeps the filters. */
-function viewLinks(visit: Visit, filters: ActorFilters, current: Picture): VNode[] {
+function viewLinks(visit: Visit, filters: ActorFilters, current: Picture, filled: FilledViews = {}): VNode[] {
   const w = inLang(lookingWords, visit.lang);
   return [
     ...codesOf(picturePaths).map((picture) => (
@@ -134,7 +135,7 @@ function viewLinks(visit: Visit, filters: ActorFilters, current: Picture): VNode
     <a key="saved" href={visit.href('/vues')}>
       {w.savedViews}
     </a>,
-  ];
+  ].filter(({ key }) => key === current || filled[key as keyof FilledViews] !== false);
 }
 
 /** The workspace already draws a row of tabs above the page. */
@@ -142,7 +143,7 @@ function hasSectionTabs({ site: { menu } }: Visit): boolean {
   return !!menu && menu.tabs.length + menu.rareTabs.length > 1;
 }
 
-/** The views as one of the page's actions, where `ViewTabs` draws nothing. */
+/** The views as one of the page's actions, where `viewTabs` draws nothing. */
 export function viewMenu(visit: Visit, filters: ActorFilters, current: Picture): VNode | null {
   if (!hasSectionTabs(visit)) return null;
   return (
@@ -152,14 +153,16 @@ export function viewMenu(visit: Visit, filters: ActorFilters, current: Picture):
   );
 }
 
-type ViewProps = { visit: Visit; filters: ActorFilters; current: Picture };
-
-export function ViewTabs({ visit, filters, current }: ViewProps): VNode | null {
+/** The row of views, without those that have nothing to show. */
+export async function viewTabs(visit: Visit, filters: ActorFilters, current: Picture): Promise<VNode | null> {
   if (hasSectionTabs(visit)) return null;
+  const filled = visit.site.menu ? {} : await filledViews(visit.ctx);
+  const links = viewLinks(visit, filters, current, filled);
+  if (links.length < 2) return null;
   return (
     <nav aria-label={lookingWords.tabs[visit.lang]}>
       <ul class="view-tabs" data-one-line>
-        {viewLinks(visit, filters, current).map((link) => (
+        {links.map((link) => (
           <li key={link.key}>{link}</li>
         ))}
       </ul>

@@ -47,3 +47,6 @@ export const defaultCompanySettings: CompanySettings = {
   reminderDays: null,
   mailsMembers: true,
 };
+
+/** The page on which to subscribe, list a company or become a member. */
+export const joinPath = '/territoire/nous-rejoindre';

@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
-import { ViewTabs, viewMenu } from '../charts/frame.component.tsx';
+import { viewMenu, viewTabs } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { isJoiningPublic } from '../companies/settings.queries.ts';
 import { joiningPath } from '../companies/settings.rules.ts';
@@ -161,7 +161,7 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
         ],
     body: (
       <>
-        <ViewTabs visit={visit} filters={request.filters} current="list" />
+        {await viewTabs(visit, request.filters, 'list')}
         {await untranslatedNotice(visit)}
         {finder}
         <Landscape visit={visit} heading={heading} request={request} list={list} />

@@ -9,7 +9,7 @@ import { svgFile } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Drawing, Href } from '../charts/drawing.component.tsx';
-import { creditLines, PictureBody, PictureFoot, ViewTabs, viewMenu } from '../charts/frame.component.tsx';
+import { creditLines, PictureBody, PictureFoot, viewMenu, viewTabs } from '../charts/frame.component.tsx';
 import { drawGraph } from '../charts/graph.page.tsx';
 import { drawLandscape } from '../charts/landscape.page.tsx';
 import { drawMap } from '../charts/map.page.tsx';
@@ -59,7 +59,7 @@ export function showPicture(picture: Drawn): Screen {
       actions: [viewMenu(visit, filters, picture)],
       body: (
         <>
-          <ViewTabs visit={visit} filters={filters} current={picture} />
+          {await viewTabs(visit, filters, picture)}
           <ListNotices notices={notices} lang={lang} more={drawing.notices} />
           {counts.total > 0 && drawing.answer}
           <details class="filter-box">

@@ -1,4 +1,6 @@
 import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
+import { frameWords } from '#kit/http/messages.ts';
+import { joinPath } from '../companies/settings.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { readShortlist } from '../shortlist-links/queries.ts';
@@ -45,6 +47,15 @@ export const directoryPages: PublicPages = {
       path: '/acteurs/graphe',
       section: '/acteurs',
       title: { fr: 'Liens entre les organisations', en: 'Links between organisations' },
+    },
+    {
+      path: joinPath,
+      section: '/acteurs',
+      title: frameWords.join,
+      detail: {
+        fr: 'S’abonner aux nouvelles, inscrire son entreprise dans l’annuaire ou adhérer.',
+        en: 'Subscribe to the news, list your company or become a member.',
+      },
     },
     {
       path: '/territoire/guide',

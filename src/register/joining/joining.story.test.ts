@@ -16,6 +16,7 @@ import { announceMemberships } from '../memberships/announcements.actions.ts';
 import { mergedDuesWords } from '../memberships/merges.messages.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { historyWords } from '../panel/messages.ts';
+import { receiptWords } from '../submissions/messages.ts';
 import { joiningRefusals, joiningWords as w } from './messages.ts';
 
 const tab = '/mon-entreprise/adhesion';
@@ -35,10 +36,8 @@ onPeople(
     const refused = await visitor.send(form, { ...answers, siren: '123', email: 'ana' });
     assert.equal(refused.status, 422);
     await visitor.send(form, answers);
-    assert.deepEqual(
-      [await storedRows(world, 'register.membership'), await outbox(world, { to: email })],
-      [[], []],
-    );
+    assert.deepEqual(await storedRows(world, 'register.membership'), []);
+    assert.equal((await storedMail(world, { to: email })).subject, receiptWords.membership.subject.fr);
 
     const done = await decide(team, await openItem(team, 'ajouts'), 'accept', { invitesAuthor: false });
     assert.partialDeepStrictEqual(await storedRow(world, 'register.membership', { email }), {
@@ -47,7 +46,10 @@ onPeople(
       paid: false,
     });
     await announceMemberships(world.ctx, site);
-    assert.ok((await storedMail(world, { to: email })).body.includes(paymentUrl));
+    assert.equal(
+      (await outbox(world, { to: email })).filter(({ body }) => body.includes(paymentUrl)).length,
+      1,
+    );
     assert.deepEqual(await storedRows(world, 'people.person', { email }), []);
     await undo(team, done);
     assert.deepEqual(await storedRows(world, 'register.membership'), []);

@@ -10,6 +10,7 @@ export const joiningWords = {
     fr: 'Vous avez déjà accès à l’espace de votre entreprise ? Adhérez depuis « Mon entreprise ».',
     en: 'Do you already have access to your company’s pages? Join from “My company”.',
   },
+  wish: { fr: 'Que souhaitez-vous faire ?', en: 'What would you like to do?' },
   company: { fr: 'Nom de l’entreprise', en: 'Company name' },
   rate: { fr: 'Tarif', en: 'Rate' },
   author: { fr: 'Votre nom', en: 'Your name' },
@@ -46,6 +47,27 @@ export const joiningWords = {
   receiptLater: {
     fr: 'Le reçu sera disponible ici dès que l’équipe aura enregistré votre paiement.',
     en: 'The receipt will be here once the team has recorded your payment.',
+  },
+} as const;
+
+export const wishWords = {
+  membership: {
+    label: { fr: 'Devenir adhérent', en: 'Become a member' },
+    hint: {
+      fr: 'Votre entreprise adhère et figure dans l’annuaire. Vous paierez après notre réponse.',
+      en: 'Your company joins and is listed in the directory. You pay after we reply.',
+    },
+  },
+  listing: {
+    label: { fr: 'Ajouter mon entreprise', en: 'Add my company' },
+    hint: {
+      fr: 'Elle figure dans l’annuaire, sans adhérer.',
+      en: 'It is listed in the directory, without membership.',
+    },
+  },
+  news: {
+    label: { fr: 'Recevoir les nouvelles', en: 'Get the news' },
+    hint: { fr: 'Par courriel, en votre nom.', en: 'By email, in your own name.' },
   },
 } as const;
 

@@ -1,4 +1,5 @@
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -17,7 +18,7 @@ import { askedFields, cityValues } from '../fields/town-question.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { joiningYear } from '../memberships/offer.rules.ts';
 import { submitCompany } from '../submissions/actions.ts';
-import { sentText } from '../submissions/form.page.tsx';
+import { receiptAsked, receiptMail, sentText } from '../submissions/form.page.tsx';
 import { submissionRefusals } from '../submissions/messages.ts';
 import { submissionFields } from '../submissions/queries.ts';
 import { subscribeWords } from '../subscribers/messages.ts';
@@ -25,13 +26,15 @@ import type { Values } from '../survey/questions.rules.ts';
 import { joiningWords as w } from './messages.ts';
 import { rateField } from './rate.component.ts';
 
-interface Joining {
+export interface Joining {
+  /** Whether anybody may ask to be a member. */
+  readonly isOpen: boolean;
   readonly year: number;
   readonly rates: readonly Rate[];
   readonly fields: readonly Field[];
 }
 
-const askedKeys = ['name', 'kind', 'siren', 'commune', 'website'];
+export const askedKeys = ['name', 'kind', 'siren', 'commune', 'website'];
 
 /** Read as the directory reads this field. */
 function profileField({ ctx, lang }: Visit, field: Field): FormField<Values | null> {
@@ -59,20 +62,56 @@ function profileField({ ctx, lang }: Visit, field: Field): FormField<Values | nu
   return (required ? read : read.optional()).named(key);
 }
 
-/** /territoire/adherer. It waits in the inbox, and sends no mail until the team decides. */
+export async function loadJoining({ ctx }: Visit, keys: readonly string[] = askedKeys): Promise<Joining> {
+  const reader = { db: ctx.db, territory: found(ctx.territory) };
+  const settings = await readCompanySettings(reader);
+  return {
+    isOpen: settings.joining === 'everybody' && hasArea(ctx, 'members'),
+    year: joiningYear(settings, civilDay(ctx.now())),
+    rates: settings.rates,
+    fields: askedFields(await submissionFields(reader)).filter(({ key }) => keys.includes(key)),
+  };
+}
+
+export function profileFields(visit: Visit, { fields }: Joining): FormField<Values> {
+  return ask
+    .each(fields, (field) => profileField(visit, field))
+    .map((read) =>
+      Object.fromEntries(fields.flatMap(({ key }, rank) => Object.entries(read[rank] ?? { [key]: null }))),
+    );
+}
+
+export function chosenRate({ rates }: Joining): FormField<Rate | null> {
+  return rates.length > 0
+    ? rateField(rates).map<Rate | null>(
+        (rate) => rate,
+        (rate) => present(rate, 'a blank is not shown'),
+      )
+    : ask.fixed<Rate | null>(null);
+}
+
+/** A form that is sent twice leads to the same page both times. */
+export async function sendRequest(
+  { ctx, lang }: Visit,
+  request: Parameters<typeof submitCompany>[1],
+  key: string,
+): ReturnType<typeof submitCompany> {
+  const done = await submitCompany(ctx, { ...request, email: request.email.toLowerCase() }, lang, key);
+  return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
+}
+
+/** /territoire/adherer. It waits in the inbox. */
 export const joiningForm: ActScreens = fieldScreens({
-  load: async ({ ctx }: Visit): Promise<Joining> => {
-    const reader = { db: ctx.db, territory: found(ctx.territory) };
-    const settings = await readCompanySettings(reader);
-    const { rates } = found(settings.joining === 'everybody' ? settings : null);
-    const fields = askedFields(await submissionFields(reader)).filter(({ key }) => askedKeys.includes(key));
-    return { year: joiningYear(settings, civilDay(ctx.now())), rates, fields };
+  load: async (visit: Visit): Promise<Joining> => {
+    const joining = await loadJoining(visit);
+    return found(joining.isOpen ? joining : null);
   },
-  fields: (visit: Visit, { rates, fields }: Joining) => ({
-    profile: ask.each(fields, (field) => profileField(visit, field)),
-    rate: rates.length > 0 ? rateField(rates) : ask.fixed<Rate | null>(null),
+  fields: (visit: Visit, joining: Joining) => ({
+    profile: profileFields(visit, joining),
+    rate: chosenRate(joining),
     author: ask.text(w.author, { autocomplete: 'name' }),
     email: ask.email(w.email),
+    receipt: ask.hidden().askedIf(false),
     privacy: ask.note('', privacyNote(visit, w.privacy[visit.lang])),
   }),
   page: (visit, { year, rates }) => {
@@ -96,17 +135,15 @@ export const joiningForm: ActScreens = fieldScreens({
         </>
       ),
       values: { rate: rates.length === 1 ? rates[0] : null },
+      hidden: receiptAsked(visit),
       button: w.send[lang],
     };
   },
-  act: async ({ ctx, lang }, { year, fields }, { values: { profile, rate, author, email }, key }) => {
-    const values = Object.fromEntries(
-      fields.flatMap(({ key }, rank) => Object.entries(profile[rank] ?? { [key]: null })),
-    );
-    const request = { name: author, email: email.toLowerCase(), values, membership: { year, rate } };
-    const done = await submitCompany(ctx, request, lang, key);
-    return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
+  act: (visit, { year }, { values: { profile, rate, author, email, receipt }, key }) => {
+    const request = { name: author, email, values: profile, membership: { year, rate } };
+    return sendRequest(visit, { ...request, wantsReceipt: receipt === 'yes' }, key);
   },
+  mails: receiptMail,
   refusals: submissionRefusals,
   next: () => `${joiningPath}?envoi`,
 });

@@ -4,8 +4,9 @@ import { at, everybody, hidden } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { companyHomePath, companyPermissions } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
-import { joiningPath } from '../companies/settings.rules.ts';
+import { joiningPath, joinPath } from '../companies/settings.rules.ts';
 import { membershipTab } from '../memberships/offer.rules.ts';
+import { joinPage } from './join.page.tsx';
 import {
   cancelForm,
   drawMemberships,
@@ -28,6 +29,8 @@ export function joiningRoutes(frame: CompanyFrame): Route[] {
     receipt: receiptForm.postOn(draw),
   };
   return [
+    at('GET', joinPath, everybody(), joinPage.show),
+    at('POST', joinPath, everybody(), joinPage.post, { mailsStrangers: true }),
     at('GET', joiningPath, everybody(), joiningForm.show),
     at('POST', joiningPath, everybody(), joiningForm.post, { mailsStrangers: true }),
     at('GET', path, own, async (visit) => draw(visit, await loadMemberships(visit))),

@@ -83,11 +83,9 @@ onPeople('a company’s needs are public only if it chose so, and lapse without 
   const profile = await visitor.get(`/en/acteurs/${slug}`);
   profile.shows(needLabels.investors, '<b>2 M€', 'Germany, Japan');
   profile.lacks(needLabels.hiring, 'zqsecret');
-  const home = await visitor.get('/en');
-  const buttons = home.root
-    .querySelectorAll('.home-search [name=need]')
-    .map((one) => one.attributes['value']);
-  assert.deepEqual(buttons, ['investors', 'partners']);
+  const links = (await visitor.get('/en/acteurs')).root.querySelectorAll('.need-links a');
+  const offered = links.map((one) => /need=(\w+)/.exec(one.attributes['href'] ?? '')?.[1]);
+  assert.deepEqual(offered, ['investors', 'partners']);
   const raising = await visitor.follow(
     await visitor.get('/en/acteurs?q=brassik'),
     (lang) => `${needLabels.investors[lang]} 1`,

@@ -5,23 +5,46 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { contactRetentionYears, isDemoAddress, undoDays } from '#people/public.ts';
+import { addMessage, countMailboxRequest } from '#people/writes.ts';
 import { owned } from '../core/territory.queries.ts';
 import type { Typed } from '../survey/answer.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { type DailyLimit, dailyLimit } from './daily-limit.queries.ts';
+import { receiptWords } from './messages.ts';
 import type { AskedMembership } from './queries.ts';
+
+interface NewSubmission extends Pick<Typed, 'name' | 'email' | 'values'> {
+  readonly membership?: AskedMembership | undefined;
+  /** Only pages ask for it: a post written for release 0.9 sends no mail. */
+  readonly wantsReceipt: boolean;
+}
+
+const receiptsPerMailbox = { form: 'submission', max: 2 } as const;
+
+/** Anybody can type any address, so the mail holds nothing that they wrote, and a mailbox gets two a day at most. */
+async function mailReceipt(
+  tx: Tx,
+  ctx: Ctx,
+  recipient: string,
+  isMembership: boolean,
+  lang: Lang,
+): Promise<void> {
+  const at = ctx.now();
+  if (await countMailboxRequest(tx, recipient, at, receiptsPerMailbox)) return;
+  const { subject, text } = receiptWords[isMembership ? 'membership' : 'listing'];
+  const body = `${text[lang]}\n\n${receiptWords.notYou[lang]}`;
+  const from = { role: 'territory_lead', organisationId: found(ctx.territory).id } as const;
+  const envelope = { recipient, from, lang, confidential: !isDemoAddress(recipient) };
+  await addMessage(tx, { ...envelope, subject: subject[lang], body }, at);
+}
 
 export function submitCompany(
   ctx: Ctx,
-  {
-    name,
-    email,
-    values,
-    membership,
-  }: Pick<Typed, 'name' | 'email' | 'values'> & { readonly membership?: AskedMembership },
+  { name, email, values, membership, wantsReceipt }: NewSubmission,
   lang: Lang,
   key: string,
 ): Promise<Result<null, DailyLimit | Repeated>> {
@@ -38,6 +61,7 @@ export function submitCompany(
       await sql`insert into register.submission (id, territory_id, profile, name, email, lang, at, state, membership)
         values (${id}, ${territoryId}, ${JSON.stringify(values)}::jsonb, ${name}, ${email}, ${lang}, ${at}, 'waiting',
           ${membership ? JSON.stringify(membership) : null}::jsonb)`.execute(tx);
+      if (wantsReceipt) await mailReceipt(tx, ctx, email, membership !== undefined, lang);
       return ok(null);
     },
   });

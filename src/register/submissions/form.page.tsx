@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { privacyNote } from '#kit/fields/privacy-note.tsx';
 import { type Act, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type Mailed, toSelf } from '#kit/forms/mailed.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -39,7 +40,16 @@ export function sentText({ lang, site }: Visit): string {
   return submissionWords[site.mail === 'none' ? 'sentWithoutMail' : 'sent'][lang];
 }
 
-/** /territoire/ajouter-mon-entreprise. It sends no mail until the team decides, so nobody can use it to write to a stranger. */
+/** The hidden field with which a page asks for a receipt. */
+export function receiptAsked({ site }: Visit): Record<string, string> {
+  return site.mail === 'none' ? {} : { receipt: 'yes' };
+}
+
+export function receiptMail({ site }: Visit): Mailed | null {
+  return site.mail === 'none' ? null : toSelf;
+}
+
+/** /territoire/ajouter-mon-entreprise */
 export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typeof refusals, null>({
   load: ({ ctx }) => submissionFields({ db: ctx.db, territory: found(ctx.territory) }),
   page: (visit, fields) => {
@@ -64,6 +74,7 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
         authorSection(lang),
         { kind: 'note', name: 'privacy', label: '', content: privacyNote(visit, w.privacy) },
       ],
+      hidden: receiptAsked(visit),
       button: w.send,
     };
   },
@@ -71,9 +82,16 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
     const typed = await readSubmission(visit, fields, sent.form);
     if (!typed.ok) return typed;
     const values = withPitchInItsLanguage(typed.value.values, {});
-    const done = await submitCompany(visit.ctx, { ...typed.value, values }, visit.lang, keyWithContent(sent));
+    const wantsReceipt = sent.form.text('receipt') === 'yes';
+    const done = await submitCompany(
+      visit.ctx,
+      { ...typed.value, values, wantsReceipt },
+      visit.lang,
+      keyWithContent(sent),
+    );
     return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
   },
+  mails: receiptMail,
   refusals,
   next: () => `${publicPath}?envoi`,
 });

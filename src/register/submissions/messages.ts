@@ -91,6 +91,33 @@ export const submissionWords = {
   },
 } as const;
 
+export const receiptWords = {
+  listing: {
+    subject: {
+      fr: 'Nous avons reçu votre demande d’inscription',
+      en: 'We have received your request to be listed',
+    },
+    text: {
+      fr: 'Nous avons bien reçu votre demande d’inscription dans l’annuaire. L’équipe va l’examiner, puis vous répondra à cette adresse.',
+      en: 'We have received your request to be listed in the directory. The team will review it, then reply to this address.',
+    },
+  },
+  membership: {
+    subject: {
+      fr: 'Nous avons reçu votre demande d’adhésion',
+      en: 'We have received your membership request',
+    },
+    text: {
+      fr: 'Nous avons bien reçu votre demande d’adhésion. L’équipe va l’examiner, puis vous répondra à cette adresse. Vous n’avez rien à payer avant sa réponse.',
+      en: 'We have received your membership request. The team will review it, then reply to this address. You have nothing to pay until then.',
+    },
+  },
+  notYou: {
+    fr: 'Si vous n’avez pas fait cette demande, ignorez ce message.',
+    en: 'If you did not make this request, ignore this message.',
+  },
+} as const;
+
 export const replyWords = {
   subject: {
     fr: (name: string) => `Votre demande d’ajout : ${name}`,

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { agendaWords } from '#events/agenda/messages.ts';
-import { frameWords } from '#kit/http/messages.ts';
 import { mailingRefusals, templateWords } from '#people/outbox/mailing.messages.ts';
 import { mailStatusesOf } from '#people/public.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
@@ -15,6 +14,8 @@ import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { joinPath } from '../companies/settings.rules.ts';
+import { wishWords } from '../joining/messages.ts';
 import { subscribeRefusals, subscribeWords as w } from './messages.ts';
 import { subscribePath, subscriberLimits, subscribeSettingsPath } from './rules.ts';
 
@@ -32,7 +33,7 @@ onPeople('a student joins in her own name, corrects her details, moves and leave
     welcomeFr: 'Bienvenue à bord',
   });
   const person = world.visitor();
-  const form = await person.follow(await person.get('/'), frameWords.joinCommunity);
+  const form = await person.get(subscribePath);
   const typed = { email: ines, firstName: 'Inès', lastName: 'Tarvel', profile: 'Étudiant' };
   (await person.send(form.form(w.join), typed)).shows(w.checkMail);
   assert.deepEqual(await storedRows(world, table, { state: 'listed' }), []);
@@ -151,13 +152,13 @@ onPeople('the form is closed after an upgrade until the team opens it, and witho
   const visitor = world.visitor();
   const refusals = async (from: Visitor): Promise<unknown> =>
     (await from.post(subscribePath, { email: ines })).refusals(subscribeRefusals);
-  (await visitor.get('/')).lacks(frameWords.joinCommunity);
+  (await visitor.get(joinPath)).lacks(wishWords.news.label);
   assert.deepEqual(await refusals(visitor), { _form: 'FORM_CLOSED' });
   await saveForm(await world.enter('mandate/territory-lead'), subscribeSettingsPath, { isOpen: 'yes' });
-  (await visitor.get('/')).shows(frameWords.joinCommunity);
+  (await visitor.get(joinPath)).shows(wishWords.news.label);
 
   const withoutMail = new Visitor(createApp({ ...world.parts, demo: false }));
-  (await withoutMail.get('/')).lacks(frameWords.joinCommunity);
+  (await withoutMail.get(joinPath)).lacks(wishWords.news.label);
   assert.deepEqual(await refusals(withoutMail), { _form: 'NO_MAIL' });
 
   await withoutMail.post(

@@ -27,7 +27,7 @@ export function plainSaid(label: Said, options: SaidOptions = {}): FormField<Sai
 }
 
 /** « www.region.example » is in HTTPS, as in an import. Anything else is left as typed. */
-function withScheme(address: string): string {
+export function withScheme(address: string): string {
   return /^[\p{L}\d][^:]*$/u.test(address) && readWebsite(address) !== null ? `https://${address}` : address;
 }
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { contrast } from '#kit/base/colour.ts';
-import { logoFault, paletteOf } from './identity.rules.ts';
+import { logoFault } from './identity.rules.ts';
+import { paletteOf } from './palette.rules.ts';
 
 test('#767676 is the lightest grey that can be read on white', () => {
   assert.deepEqual(
@@ -18,6 +19,12 @@ test('any colour gives shades that can be read in both themes', () => {
       assert.ok(contrast(palette['--brand-ink-light'], surface) >= 4.5, colour);
     for (const surface of ['#14222a', '#12232b', palette['--brand-wash-dark']])
       assert.ok(contrast(palette['--brand-ink-dark'], surface) >= 4.5, colour);
+    for (const surface of ['#ffffff', '#e7eeee'])
+      assert.ok(contrast(palette['--brand-mark-light'], surface) >= 3, colour);
+    assert.ok(contrast(palette['--brand-mark-dark'], '#14222a') >= 3, colour);
+    for (const text of ['#cfe0e4', '#ffb79a', '#9be3bb', '#ffd166'])
+      for (const banner of [palette['--deep'], palette['--deep-light']])
+        assert.ok(contrast(text, banner) >= 4.5, colour);
   }
 });
 

@@ -1,20 +1,7 @@
-import { mix, readableShade } from '#kit/base/colour.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import { svgFault } from '#kit/files/svg-check.ts';
-
-/** The CSS variables of a site's colour. No colour can be read on both white and near black, so each theme gets a shade. */
-export function paletteOf(colour: string): Record<`--brand-${'ink' | 'wash'}-${'light' | 'dark'}`, string> {
-  const lightWash = mix(colour, '#ffffff', 0.91);
-  const darkWash = mix(colour, '#14222a', 0.82);
-  // The fixed backgrounds are `--stratum-1` of tokens.css, the least favourable surface under text in each theme.
-  return {
-    '--brand-ink-light': readableShade(colour, '#000000', [lightWash, '#dae5e7']),
-    '--brand-wash-light': lightWash,
-    '--brand-ink-dark': readableShade(colour, '#ffffff', [darkWash, '#1d3038']),
-    '--brand-wash-dark': darkWash,
-  };
-}
+import type { MenuChoices } from './menu-choices.rules.ts';
 
 export interface Logo {
   readonly sha256: string;
@@ -27,6 +14,11 @@ export interface Identity {
   readonly signature?: Said | undefined;
   readonly colour?: string | undefined;
   readonly logo?: Logo | undefined;
+  /** The logo holds the name, which the header then leaves out. */
+  readonly hidesName?: boolean | undefined;
+  /** The postal address in the footer. */
+  readonly address?: string | undefined;
+  readonly menus?: MenuChoices | undefined;
   /** What the menu calls the home page. */
   readonly homeLabel?: Said | undefined;
   /** The addresses of its pages on social networks. */

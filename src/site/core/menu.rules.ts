@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { InArea } from '#kit/context/areas.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import type { Activity } from './settings.rules.ts';
 
 export interface MenuEntry extends InArea {
@@ -16,6 +17,13 @@ export interface MenuEntry extends InArea {
 /** Where the site links to a page that the team added. The footer also lists those of the menu. */
 export const placements = ['menu', 'footer', 'none'] as const;
 export type Placement = (typeof placements)[number];
+
+/** Where the team arranges each menu, and the home page that these pages show. */
+export const menuPaths = {
+  header: '/territoire/menu',
+  footer: '/territoire/pied-de-page',
+  preview: '/territoire/menu/apercu',
+} as const;
 
 /** Nothing else is served under `/pages/`, so the team's addresses cannot collide with Totem's. */
 export function ownPagePath(address: string): string {
@@ -180,16 +188,22 @@ const leaveFirst = [
   '/actualites',
 ];
 
-/** The main menu: six sections at most. The footer lists them all. */
-export function menuOf(sections: readonly MenuEntry[]): MenuEntry[] {
-  const left = leaveFirst
-    .flatMap((path) => sections.filter((section) => section.path === path))
+/** The paths of the sections that the main menu leaves out by default, so that it has six at most. */
+export function leftOutOfMenu(sections: readonly MenuEntry[]): string[] {
+  return leaveFirst
+    .filter((path) => sections.some((section) => section.path === path))
     .slice(0, Math.max(0, sections.length - menuSize));
-  return sections
-    .filter((section) => !left.includes(section))
-    .map((section) => {
-      const children = left.filter((one) => one.parent === section.path);
-      const paths = children.flatMap((one) => [one.path, ...(one.also ?? [])]);
-      return { ...section, also: [...(section.also ?? []), ...paths] };
-    });
 }
+
+/** What the footer offers after the sections and the team's pages. */
+export const footerPages: readonly MenuEntry[] = [
+  { path: '/contact', label: frameWords.contact },
+  { path: '/donnees', label: frameWords.openData },
+  { path: '/sources', label: frameWords.sources },
+];
+
+/** The footer of a new site leaves these out. */
+export const proofPages: readonly MenuEntry[] = [
+  { path: '/journal', label: frameWords.journal },
+  { path: '/attestations', label: frameWords.credentials },
+];

@@ -5,19 +5,31 @@ import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import { type Area, isRoleOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { predates } from '#kit/context/releases.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { isTestCopy } from '#kit/context/site-mode.ts';
 import type { Mandate } from '#kit/context/viewer.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
 import { callsTopic, publicCallOwners } from '#outreach/public.ts';
 import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts';
-import { subscribePath, subscribeTopic, territoriesTakingSubscribers } from '#register/public.ts';
+import { joinPath, subscribePath, subscribeTopic, territoriesTakingSubscribers } from '#register/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
-import { type Identity, paletteOf, socialLinks } from './identity.rules.ts';
+import { type Identity, socialLinks } from './identity.rules.ts';
 import { accessibilityLevel, type LegalSettings } from './legal.rules.ts';
-import { type MenuEntry, menuOf, ownPagePath, type Placement, sectionsOf } from './menu.rules.ts';
+import {
+  footerPages,
+  leftOutOfMenu,
+  type MenuEntry,
+  ownPagePath,
+  type Placement,
+  proofPages,
+  sectionsOf,
+} from './menu.rules.ts';
+import { arranged, type MenuName, type OfferedEntry, shownEntries } from './menu-choices.rules.ts';
+import { paletteOf } from './palette.rules.ts';
 import { type Activity, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
 import { loadTimeZone, storedSettings } from './stored-settings.queries.ts';
 import type { SiteTables } from './tables.ts';
@@ -26,6 +38,7 @@ type ShownIdentity = Identity & { readonly palette?: Readonly<Record<string, str
 
 /** A published page of the team's that the menu or the footer links to. */
 interface LinkedPage {
+  readonly id: string;
   readonly territoryId: string | null;
   readonly address: string;
   readonly placement: Placement;
@@ -38,6 +51,8 @@ export interface SiteState extends SiteSettings {
   readonly configured: boolean;
   readonly isCopy: boolean;
   readonly legal: LegalSettings;
+  /** It ran release 0.9 or an earlier one. */
+  readonly isUpgraded: boolean;
   readonly areasOff: readonly Area[];
   readonly territories: readonly (Scope & { readonly name: string })[];
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
@@ -84,7 +99,7 @@ export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Pr
 
 async function readLinkedPages({ db }: Pick<Ctx, 'db'>): Promise<LinkedPage[]> {
   const { rows } = await sql<LinkedPage>`
-    select territory_id as "territoryId", address, placement,
+    select id, territory_id as "territoryId", address, placement,
       (select jsonb_build_object('fr', title_fr, 'en', title_en) from site.post_version
         where post_id = post.id order by number desc limit 1) as title
     from site.post
@@ -93,10 +108,12 @@ async function readLinkedPages({ db }: Pick<Ctx, 'db'>): Promise<LinkedPage[]> {
   return rows;
 }
 
-async function readLegalSettings({ db }: Pick<Ctx, 'db'>): Promise<LegalSettings> {
-  const { rows } = await sql<{ legal: LegalSettings | null }>`
-    select jsonb_object_agg(name, content) as legal from site.legal_setting`.execute(db);
-  return rows[0]?.legal ?? {};
+async function readLegalAndAge({ db }: Pick<Ctx, 'db'>): Promise<Pick<SiteState, 'legal' | 'isUpgraded'>> {
+  const { rows } = await sql<{ legal: LegalSettings | null; isUpgraded: boolean }>`
+    select jsonb_object_agg(name, content) as legal, ${predates('2300')} as "isUpgraded" from site.legal_setting`.execute(
+    db,
+  );
+  return { legal: rows[0]?.legal ?? {}, isUpgraded: rows[0]?.isUpgraded ?? false };
 }
 
 async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
@@ -121,7 +138,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
   return {
     ...settings,
     isCopy: await isTestCopy(ctx),
-    legal: await readLegalSettings(ctx),
+    ...(await readLegalAndAge(ctx)),
     areasOff,
     stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
@@ -190,7 +207,7 @@ export async function ownedBySite(ctx: Ctx): Promise<RawBuilder<boolean>> {
 
 /** The pages that the instance has for itself when it runs no territory. */
 const instancePaths =
-  /^\/($|actualites|appels|pages\/|recherche|apercu|territoire\/(identite|pages($|\/accueil)))/;
+  /^\/($|actualites|appels|pages\/|recherche|apercu|territoire\/(identite|menu|pied-de-page|pages($|\/accueil)))/;
 
 /** The territory whose site this request reads; undefined for the instance's own. */
 export function territoryRead(
@@ -200,28 +217,82 @@ export function territoryRead(
   return !ctx.territory || (!state.root && instancePaths.test(address)) ? state.root : ctx.territory;
 }
 
-export function siteSections(state: SiteState, territory: Scope | undefined): MenuEntry[] {
+/** `withFuture` adds those that come with their first event, report or call. */
+export function siteSections(
+  state: SiteState,
+  territory: Scope | undefined,
+  withFuture = false,
+): MenuEntry[] {
+  const id = territory?.id ?? '';
+  const mayCome = withFuture && territory !== undefined;
   const sections = sectionsOf(
     territory ? [...state.runs, 'territory'] : state.runs,
     state.territories.some((one) => one.id !== state.root?.id),
     identityOf(state, territory).homeLabel,
-    state.agendas.has(territory?.id ?? ''),
-    state.reports.has(territory?.id ?? ''),
-    state.calls.has(territory?.id ?? ''),
+    mayCome || state.agendas.has(id),
+    mayCome || state.reports.has(id),
+    mayCome || state.calls.has(id),
   );
   return offered(state, sections);
 }
 
-type SiteLinks = Pick<SiteFrame, 'areasOff' | 'identity' | 'nav' | 'sections' | 'searchPath' | 'previewPath'>;
+/** For a sub-menu: the sections that have something to show, under the names that the team gave them. */
+export async function filledSections({ ctx, site }: Visit): Promise<MenuEntry[]> {
+  const state = await siteState(ctx);
+  const { header = [], footer = [] } = identityOf(state, ctx.territory).menus ?? {};
+  const renamed = [...header, ...footer].filter((one) => one.label);
+  return siteSections(state, ctx.territory)
+    .filter(({ path }) => !site.emptyPaths?.includes(path))
+    .map((one) => ({ ...one, label: renamed.find(({ key }) => key === one.path)?.label ?? one.label }));
+}
 
-/** By territory and language. */
+/** All that a site's menu or footer can hold, as it stands until the team chooses. */
+export function offeredEntries(
+  state: SiteState,
+  territory: Scope | undefined,
+  menu: MenuName,
+  emptyPaths: readonly string[],
+): OfferedEntry[] {
+  const present = siteSections(state, territory);
+  const isFooter = menu === 'footer';
+  // Once the team has arranged the menu, a new section no longer pushes another out.
+  const leftOut = isFooter || identityOf(state, territory).menus?.header ? [] : leftOutOfMenu(present);
+  const entryOf = (entry: MenuEntry, isHidden = leftOut.includes(entry.path)): OfferedEntry => {
+    const filled = emptyPaths.includes(entry.path) ? 'empty' : 'shown';
+    return { ...entry, key: entry.path, state: isHidden ? 'hidden' : filled };
+  };
+  const sections = siteSections(state, territory, true).map((entry): OfferedEntry => {
+    const own = present.find((one) => one.path === entry.path);
+    return own ? entryOf(own) : { ...entry, key: entry.path, state: 'empty' };
+  });
+  const pages = state.linkedPages
+    .filter((one) =>
+      one.territoryId === null ? isRoot(state, territory) : one.territoryId === territory?.id,
+    )
+    .toSorted((a, b) => Number(a.placement === 'footer') - Number(b.placement === 'footer'))
+    .map(({ id, address, title, placement }) => ({
+      ...entryOf({ path: ownPagePath(address), label: title }, !isFooter && placement === 'footer'),
+      key: id,
+    }));
+  return offered(state, [
+    ...sections,
+    ...pages,
+    ...footerPages.map((entry) => entryOf(entry, !isFooter)),
+    ...(isFooter ? proofPages.map((entry) => entryOf(entry, !state.isUpgraded)) : []),
+    ...(territory ? [entryOf({ path: joinPath, label: frameWords.join })] : []),
+  ]);
+}
+
+type SiteLinks = Partial<SiteFrame>;
+
+/** By territory, language and empty pages. */
 const linksOfState = memoize((_state: SiteState) => new Map<string, SiteLinks>());
 
 /** The frame of this request's page, with its site's identity and menu. */
-export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
+export function siteFrame(state: SiteState, visit: Visit, emptyPaths: readonly string[]): SiteFrame {
   const territory = territoryRead(state, visit);
-  const key = `${territory?.id} ${visit.lang}`;
-  const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang);
+  const key = `${territory?.id} ${visit.lang} ${emptyPaths}`;
+  const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang, emptyPaths);
   linksOfState(state).set(key, links);
   const accessibility = accessibilityLevel(state.legal, visit.ctx.now());
   const isJoinable = visit.site.mail !== 'none' && state.takingSubscribers.has(territory?.id ?? '');
@@ -229,24 +300,25 @@ export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
   return { ...visit.site, ...links, ...joining, isCopy: state.isCopy, accessibility };
 }
 
-function pageEntries(state: SiteState, territory: Scope | undefined, placement: Placement): MenuEntry[] {
-  return state.linkedPages
-    .filter((one) => one.placement === placement)
-    .filter((one) =>
-      one.territoryId === null ? isRoot(state, territory) : one.territoryId === territory?.id,
-    )
-    .map(({ address, title }) => ({ path: ownPagePath(address), label: title }));
-}
-
-function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): SiteLinks {
-  const { name, signature, logo, colour, palette, links } = identityOf(state, territory);
-  const sections = siteSections(state, territory);
-  const menuPages = pageEntries(state, territory, 'menu');
-  const linkTo = (entry: MenuEntry): NavLink => ({
-    ...entry,
-    path: sitePath(state, territory, entry.path),
-    label: entry.label[lang],
+function siteLinks(
+  state: SiteState,
+  territory: Scope | undefined,
+  lang: Lang,
+  emptyPaths: readonly string[],
+): SiteLinks {
+  const { name, signature, logo, colour, palette, links, hidesName, address, menus } = identityOf(
+    state,
+    territory,
+  );
+  const linkTo = ({ path, label, also }: MenuEntry): NavLink => ({
+    path: sitePath(state, territory, path),
+    label: label[lang],
+    also,
   });
+  const linksOf = (menu: MenuName): NavLink[] => {
+    const entries = arranged(offeredEntries(state, territory, menu, emptyPaths), menus?.[menu]);
+    return offered(state, shownEntries(entries)).map(linkTo);
+  };
   return {
     areasOff: state.areasOff,
     identity: {
@@ -254,13 +326,18 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
       name,
       colour,
       palette,
+      hidesName,
+      address: address ?? (isRoot(state, territory) ? state.legal.contacts?.address : undefined),
       links: socialLinks(links),
       home: sitePath(state, territory, '/'),
       signature: signature?.[lang],
       logo: logo && `/logos/${logo.sha256}`,
     },
-    nav: [...menuOf(sections), ...menuPages].map(linkTo),
-    sections: [...sections, ...menuPages, ...pageEntries(state, territory, 'footer')].map(linkTo),
+    nav: linksOf('header'),
+    footer: linksOf('footer'),
+    sections: siteSections(state, territory).map(linkTo),
+    emptyPaths,
+    joinPath: territory && sitePath(state, territory, joinPath),
     searchPath: sitePath(state, territory, '/recherche'),
     previewPath: sitePath(state, territory, '/apercu.png'),
   };

@@ -99,11 +99,12 @@ const partners: Draw = async (visit, { images = [] }) => {
 
 const join: Draw = async (visit, { text }) => {
   const w = inLang(highlightWords, visit.lang);
-  if (!visit.ctx.territory) return null;
+  const { joinPath } = visit.site;
+  if (!joinPath) return null;
   const body = (
     <>
       {!text && <p>{w.joinText}</p>}
-      <a class="button" href={visit.href('/territoire/ajouter-mon-entreprise')}>
+      <a class="button" href={visit.href(`${joinPath}?souhait=listing`)}>
         {w.addMine}
       </a>
     </>

@@ -13,11 +13,10 @@ import { entryIds, readTerritories } from '#label/public.ts';
 import { applicationCards, labelLine } from '#network/parts.tsx';
 import { callListings, nationalListing, readNetwork } from '#network/public.ts';
 import { hasAdministrator } from '#people/public.ts';
-import { homeSearch } from '#register/parts.tsx';
 import { type PageContent, type PageHeading, type PageName, pages } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
-import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
+import { filledSections, identityOf, sitePath, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
 import { privacyNotice } from '../legal/processing.component.tsx';
 import { announcedLinks } from './announced.component.tsx';
@@ -35,24 +34,31 @@ interface Props {
   readonly editor: string | null;
 }
 
-/** The opening of a home page. `signature` is the site's. */
-export function Hero(
-  props: Props & { readonly signature: Said | undefined; readonly search?: VNode | null },
-): VNode {
+const heroButtonsMax = 2;
+
+/** The opening of a home page. `signature` is the site's. Links that do not fit in the banner follow it. */
+export function Hero(props: Props & { readonly signature: Said | undefined }): VNode {
   const { visit, heading, signature } = props;
   const photo = heading.images?.[0];
   const illustration = photo ? 'photo' : (heading.illustration ?? 'waves');
+  const { story, joinPath } = visit.site;
+  const links = offeredLinks(props);
+  const room = heroButtonsMax - (story ? 1 : 0);
+  const join = joinPath && !links.some(({ address }) => joinPath.endsWith(address));
+  const buttons = [...links, ...(join ? [{ label: frameWords.join, address: joinPath }] : [])].slice(0, room);
   return (
-    <section class="hero" data-illustration={illustration}>
-      {photo && <PageImg visit={visit} image={photo} eager />}
-      {illustration === 'mountains' && <Mountains />}
-      <div class="hero-inner">
-        <Titles {...props} heading={{ ...heading, kicker: heading.kicker ?? signature }} within="hero" />
-        {props.search}
-        <Buttons {...props} joinPath={visit.site.subscribePath} hasStory={Boolean(visit.site.story)} />
-      </div>
-      {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
-    </section>
+    <>
+      <section class="hero" data-illustration={illustration}>
+        {photo && <PageImg visit={visit} image={photo} eager />}
+        {illustration === 'mountains' && <Mountains />}
+        <div class="hero-inner">
+          <Titles {...props} heading={{ ...heading, kicker: heading.kicker ?? signature }} within="hero" />
+          <Buttons visit={visit} links={buttons} first={story && <StoryLink visit={visit} />} />
+        </div>
+        {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
+      </section>
+      <Buttons visit={visit} links={links.slice(room)} editor={props.editor} isAfterHero />
+    </>
   );
 }
 
@@ -61,7 +67,7 @@ export function PageHead(props: Props): VNode {
   return (
     <header class="page-head">
       <Titles {...props} within="page" />
-      <Buttons {...props} />
+      <Buttons visit={props.visit} links={offeredLinks(props)} editor={props.editor} />
     </header>
   );
 }
@@ -86,37 +92,40 @@ function Titles({ visit, heading: { kicker, title, lead }, within }: Placed): VN
   );
 }
 
-function Buttons({
-  visit,
-  heading: { links },
-  editor,
-  joinPath,
-  hasStory,
-}: Props & { readonly joinPath?: string | undefined; readonly hasStory?: boolean }): VNode | null {
-  if (!links && !editor && !joinPath && !hasStory) return null;
+type Links = NonNullable<PageHeading['links']>;
+
+function offeredLinks({ visit, heading: { links = [] } }: Props): Links {
+  return links.filter(({ address }) => isOffered(visit.ctx, { path: address }));
+}
+
+interface ButtonsProps {
+  readonly visit: Visit;
+  readonly links: Links;
+  readonly editor?: string | null;
+  /** The main button, in place of the first link. */
+  readonly first?: VNode | undefined;
+  readonly isAfterHero?: boolean;
+}
+
+function Buttons({ visit, links, editor, first, isAfterHero }: ButtonsProps): VNode | null {
+  if (links.length === 0 && !editor && !first) return null;
+  const lesser = isAfterHero ? 'quiet' : 'secondary';
   return (
     <div class="page-actions">
-      {hasStory && <StoryLink visit={visit} />}
-      {links
-        ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))
-        .map(({ label, address }, at) => (
-          <a
-            key={address}
-            class="button"
-            data-kind={at > 0 || hasStory ? 'secondary' : undefined}
-            href={hrefOf(visit, address)}
-            lang={langOf(label, visit)}
-          >
-            {label[visit.lang]}
-          </a>
-        ))}
-      {joinPath && !links?.some(({ address }) => joinPath.endsWith(address)) && (
-        <a class="button" data-kind={links?.length ? 'secondary' : undefined} href={visit.href(joinPath)}>
-          {frameWords.joinCommunity[visit.lang]}
+      {first}
+      {links.map(({ label, address }, at) => (
+        <a
+          key={address}
+          class="button"
+          data-kind={at > 0 || first || isAfterHero ? lesser : undefined}
+          href={hrefOf(visit, address)}
+          lang={langOf(label, visit)}
+        >
+          {label[visit.lang]}
         </a>
-      )}
+      ))}
       {editor && (
-        <a class="button" data-kind="secondary" href={visit.href(editor)}>
+        <a class="button" data-kind={lesser} href={visit.href(editor)}>
           {pageWords.edit[visit.lang]}
         </a>
       )}
@@ -194,7 +203,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
       body: (
         <>
           {notice}
-          <Hero {...top} signature={signature} search={await homeSearch(visit)} />
+          <Hero {...top} signature={signature} />
           <div class="page">
             {await labelLine(visit)}
             {await announcedLinks(visit)}
@@ -211,8 +220,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
 
 /** Links to the sections that belong under this page. */
 async function subsections(visit: Visit, path: string): Promise<VNode | null> {
-  const sections = siteSections(await siteState(visit.ctx), visit.ctx.territory);
-  const children = sections.filter((section) => section.parent === path);
+  const children = (await filledSections(visit)).filter((section) => section.parent === path);
   if (children.length === 0) return null;
   return (
     <nav aria-label={pageWords.inSection[visit.lang]}>

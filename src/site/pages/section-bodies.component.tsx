@@ -13,7 +13,7 @@ import { functionNames, listFunctions, listOrganisations, listPublicRoles } from
 import { abroadWords, listedTerms, territoryAbroad, territoryPerimeter } from '#register/public.ts';
 import { type HighlightKind, pages, type Section, type SectionKind } from '../core/page.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
-import { siteSections, siteState } from '../core/site.queries.ts';
+import { filledSections } from '../core/site.queries.ts';
 import { TextLink } from '../core/text.component.tsx';
 import { itemList, LinkCards } from './items.component.tsx';
 import { MandateEntry, MandateList } from './mandate.component.tsx';
@@ -150,8 +150,8 @@ const roles: Body = async (visit) => {
 };
 
 const contents: Body = async (visit) => {
-  const cards = siteSections(await siteState(visit.ctx), visit.ctx.territory).flatMap(
-    ({ path, label, about }) => (about ? [{ path, title: label[visit.lang], text: about[visit.lang] }] : []),
+  const cards = (await filledSections(visit)).flatMap(({ path, label, about }) =>
+    about ? [{ path, title: label[visit.lang], text: about[visit.lang] }] : [],
   );
   return <LinkCards visit={visit} cards={cards} />;
 };

@@ -32,9 +32,11 @@ export const signatureField: FormField<Said | undefined> = plainSaid(w.signature
 
 export const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel, { max: 30 }).or(undefined);
 
+type TypedIdentity = Omit<Identity, 'logo' | 'menus'>;
+
 /** A post without the links keeps `heldLinks`. */
-export function identityFields(lang: Lang, heldLinks: Identity['links']): FormField<Omit<Identity, 'logo'>> {
-  return ask.group<Omit<Identity, 'logo'>>({
+export function identityFields(lang: Lang, heldLinks: Identity['links']): FormField<TypedIdentity> {
+  return ask.group<TypedIdentity>({
     name: siteNameField,
     ...ask.section(
       w.otherTexts,
@@ -42,7 +44,17 @@ export function identityFields(lang: Lang, heldLinks: Identity['links']): FormFi
       { folded: 'always' },
     ),
     colour: colourField(lang),
-    links: urlLinesField(frameWords.socialLinks, w.linksHint, 10).or(undefined).ifAbsent(heldLinks),
+    ...ask.section(
+      w.inFooter,
+      {
+        address: ask.long(w.address, { hint: w.addressHint, max: 300 }).or(undefined),
+        links: urlLinesField(frameWords.socialLinks, w.linksHint, 10).or(undefined).ifAbsent(heldLinks),
+      },
+      { folded: true },
+    ),
+    hidesName: ask
+      .tick(w.hidesName, { hint: w.hidesNameHint })
+      .map<boolean | undefined>((isTicked) => isTicked || undefined, Boolean),
   });
 }
 

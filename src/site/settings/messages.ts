@@ -66,6 +66,14 @@ export const settingsWords = {
     en: 'An event at 18:00 stays at 18:00. Otherwise its time is converted.',
   },
   name: { fr: 'Nom du site', en: 'Name of the site' },
+  hidesName: { fr: 'Masquer le nom à côté du logo', en: 'Hide the name beside the logo' },
+  hidesNameHint: { fr: 'Si le logo contient déjà le nom.', en: 'If the logo already has the name in it.' },
+  inFooter: { fr: 'Adresse et réseaux sociaux', en: 'Address and social networks' },
+  address: { fr: 'Adresse postale', en: 'Postal address' },
+  addressHint: {
+    fr: 'Elle figure au bas de chaque page. À défaut, le site principal affiche celle de ses coordonnées.',
+    en: 'It appears at the bottom of every page. Without it, the main site shows the one in its contact details.',
+  },
   signature: { fr: 'Slogan', en: 'Tagline' },
   signatureHint: {
     fr: 'Une devise ou un hashtag, affiché sous le nom du site.',
@@ -86,11 +94,7 @@ export const settingsWords = {
   },
   removeLogo: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
   homeLabel: { fr: 'Libellé de l’accueil dans le menu', en: 'Home page label in the menu' },
-  identity: { fr: 'Nom, logo et couleur du site', en: 'Name, logo and colour of the site' },
-  identityLead: {
-    fr: 'Le nom, le logo et la couleur apparaissent en haut des pages. Le logo ne change que si vous choisissez un nouveau fichier.',
-    en: 'The name, logo and colour appear at the top of every page. The logo stays the same unless you upload a new file.',
-  },
+  identity: { fr: 'Couleur et logo', en: 'Colour and logo' },
   settings: { fr: 'Activités et fuseau horaire', en: 'Activities and time zone' },
   settingsLead: {
     fr: 'Ce que vous décochez disparaît des menus et du site public. Aucune donnée n’est effacée : tout revient quand vous recochez la case. Les fichiers déjà publiés restent accessibles à leur adresse.',

@@ -110,9 +110,9 @@ onEmpty(
   'a council alone has a short menu, posts, and keeps its site when it adds a territory',
   async (world) => {
     const anna = await setUpWith(world, { 'Un conseil': true });
-    await anna.follow('Voir le site');
-    assert.deepEqual(menuOf(anna), ['Accueil', 'Le conseil', 'Actualités']);
-    await anna.follow('Actualités', 'Écrire une actualité');
+    await anna.submit('Voir le site');
+    assert.deepEqual(menuOf(anna), ['Accueil', 'Le conseil']);
+    await anna.follow('Revenir à mon espace', 'Actualités', 'Écrire une actualité');
     await anna.submit('Publier', {
       'Titre en français': 'Nouvelle',
       'Texte en français': 'Le conseil siège.',
@@ -120,15 +120,8 @@ onEmpty(
     anna.sees('Le conseil siège.');
     await anna.open('/site/reglages');
     await anna.submit('Enregistrer', { 'Un territoire': true, 'Un conseil': false });
-    await anna.follow('Voir le site');
-    assert.deepEqual(menuOf(anna), [
-      'Accueil',
-      'Les champions',
-      'Le territoire',
-      'Annuaire',
-      'Les chiffres',
-      'Actualités',
-    ]);
+    await anna.submit('Voir le site');
+    assert.deepEqual(menuOf(anna), ['Accueil', 'Le territoire', 'Actualités', 'Nous rejoindre']);
     await anna.open('/territoire/identite');
     await anna.submit('Enregistrer', { 'Nom du site': 'Trégor', Logo: logo });
     anna.sees('Trégor', 'Le conseil siège.');

@@ -173,16 +173,16 @@ export async function storeIdentity(
   identity: Identity,
 ): Promise<JournalEvent> {
   const content = JSON.stringify(identity);
-  await tx
-    .withTables<SiteTables>()
-    .insertInto('site.identity')
-    .values({ territory_id: territoryId, content })
-    .onConflict((conflict) => conflict.constraint('identity_once').doUpdateSet({ content }))
-    .execute();
+  // The menus have their own page, and may have changed since this identity was read.
+  await sql`insert into site.identity as stored (territory_id, content) values (${territoryId}, ${content}::jsonb)
+    on conflict on constraint identity_once do update
+    set content = (excluded.content - 'menus') || jsonb_strip_nulls(jsonb_build_object('menus', stored.content -> 'menus'))`.execute(
+    tx,
+  );
   return {
     event: 'identity.saved',
     subject: `site/identity/${territoryId ?? 'instance'}`,
-    data: JSON.parse(content),
+    data: JSON.parse(JSON.stringify({ ...identity, menus: undefined })),
     topic: settingsTopic,
   };
 }

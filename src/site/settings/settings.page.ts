@@ -1,3 +1,4 @@
+import { h } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -9,6 +10,8 @@ import type { Screen } from '#kit/http/visit.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { logoLimits } from '../core/identity.rules.ts';
+import { menuPaths } from '../core/menu.rules.ts';
+import { SitePreview } from '../core/preview.component.tsx';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { activities, neededOrganisations } from '../core/settings.rules.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
@@ -74,19 +77,22 @@ export const identityScreens: ActScreens = fieldScreens({
     removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
     file: logoField,
   }),
-  page: ({ lang }, identity) => {
+  page: (visit, identity) => {
+    const { lang } = visit;
     const w = inLang(settingsWords, lang);
     return {
       title: w.identity,
-      lead: w.identityLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
+      side: h(SitePreview, { visit, href: visit.href(menuPaths.preview) }),
       saved: { identity },
+      newerFields: [['hidesName'], ['address']],
     };
   },
   act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file } }) => {
     const kept = removeLogo ? undefined : before.logo;
-    return saveIdentity(ctx, viewer, { ...identity, logo: file ? await storeLogo(ctx, file) : kept });
+    const logo = file ? await storeLogo(ctx, file) : kept;
+    return saveIdentity(ctx, viewer, { ...identity, logo, menus: before.menus });
   },
   refusals: siteRefusals,
   files: logoLimits,

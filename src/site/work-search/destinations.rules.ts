@@ -58,6 +58,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/evenements': 'inscrit',
   '/territoire/evenements/nouveau': 'publier',
   '/territoire/frequentation': 'site statistique vue livret booklet',
+  '/territoire/menu': 'navigation liens entrées ordre renommer masquer bas de page links',
   '/territoire/identite': 'modifier logo couleur nom site titre renommer favicon name rename',
   '/territoire/logos/import': 'organisation',
   '/territoire/mises-en-relation': 'rendez rdv investisseur investor intro',

@@ -25,6 +25,7 @@ import { holdersOf } from '#people/public.ts';
 import { directorySize, territoryAbroad, territoryPerimeter, viewsByMonth } from '#register/public.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { auditExpiry } from '../core/legal.rules.ts';
+import { menuPaths } from '../core/menu.rules.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
 import { type SiteState, sitePath, siteState } from '../core/site.queries.ts';
@@ -34,6 +35,7 @@ import { auditWords, statementWords } from '../legal/accessibility.messages.ts';
 import { contactWords } from '../legal/messages.ts';
 import { processingWords } from '../legal/processing.messages.ts';
 import { legalPaths } from '../legal/rules.ts';
+import { menuWords } from '../menu/messages.ts';
 import { ownPageWords } from '../own-pages/messages.ts';
 import { pageListPath } from '../own-pages/paths.rules.ts';
 import { viewsPath } from '../page-views/counter.rules.ts';
@@ -49,10 +51,6 @@ const words = {
   published: { fr: '· actualité publiée', en: '· news item published' },
   views: { fr: 'Pages vues', en: 'Page views' },
   news: { fr: 'Actualités', en: 'News' },
-  identity: {
-    fr: 'Ce que les visiteurs voient en haut de chaque page.',
-    en: 'What visitors see at the top of every page.',
-  },
   legal: {
     fr: 'L’éditeur et l’hébergeur du site, exigés par la loi.',
     en: 'The site’s publisher and host, as the law requires.',
@@ -105,12 +103,9 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...(territory ? editor('territory', territory) : []),
     ...editor('programme'),
     ...offer(territory, 'post.write', tab('site', pageListPath, ownPageWords.title)),
+    ...offer(territory, 'page.edit', tab('site', menuPaths.header, menuWords.title, [menuPaths.footer])),
+    ...offer(territory, 'identity.edit', tab('site', '/territoire/identite', settingsWords.identity)),
     ...offer(territory, 'views.keep', tab('site', viewsPath, audienceWords.title)),
-    ...offer(
-      territory,
-      'identity.edit',
-      setting('/territoire/identite', settingsWords.identity, words.identity),
-    ),
     ...offer(undefined, 'settings.edit', setting('/site/reglages', settingsWords.settings, words.settings)),
     ...legal('legal'),
     ...legal('privacy'),

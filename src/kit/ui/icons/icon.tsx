@@ -16,6 +16,8 @@ import columns from '@lucide/icons/icons/columns-3';
 import download from '@lucide/icons/icons/download';
 import more from '@lucide/icons/icons/ellipsis';
 import external from '@lucide/icons/icons/external-link';
+import eye from '@lucide/icons/icons/eye';
+import eyeOff from '@lucide/icons/icons/eye-off';
 import file from '@lucide/icons/icons/file-text';
 import globe from '@lucide/icons/icons/globe';
 import handshake from '@lucide/icons/icons/handshake';
@@ -59,6 +61,8 @@ const icons = {
   download,
   euro,
   external,
+  eye,
+  eyeOff,
   globe,
   group,
   handshake,
