@@ -22,6 +22,7 @@ import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
 import { demandNames } from '../calls/messages.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { setApart, withCellsMarked, withPastedTables } from '../core/pasted-tables.rules.ts';
 import { repaymentFacts, repaymentNames } from '../core/repayment.messages.ts';
 import { conditionSaid } from '../core/tranche.messages.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
@@ -80,6 +81,8 @@ export interface AmendmentText {
   readonly parties?: Parties | null;
   /** Its draft may have been given out for signature by release 0.8, and keeps that wording. */
   readonly isBefore09?: boolean;
+  /** The same for release 0.9, which printed pasted cells as text. */
+  readonly isBefore010?: boolean;
   /** Worded in the document's language. */
   readonly changes: readonly { readonly label: string; readonly before: string; readonly after: string }[];
 }
@@ -328,7 +331,7 @@ function amountClauses(
     say(isImported(award) ? 'amountWithoutCost' : 'amount', { amount: cents, limit: award.costCents, text }),
     share !== null && say('costShare', { share }),
     rate?.own !== undefined && say('ownRate', { ...rate.own, share: rate.share }),
-    inKind !== null && say('inKind', { text: inKind }),
+    inKind !== null && say('inKind', { text: setApart(inKind) }),
     rows.length > 0 && { kind: 'facts', rows },
   ];
 }
@@ -355,7 +358,7 @@ function repaymentSection({ instrument, proposal: { repayment } }: Award, lang: 
 function passingOnClause({ instrument }: Award, text: string | null, lang: Lang): PdfBlock | Absent {
   const say = clausesIn(lang);
   if (text === null) return instrument === 'grant' && say('noPassingOn');
-  return say(instrument === 'grant' ? 'passingOn' : 'passingOnFunds', { text });
+  return say(instrument === 'grant' ? 'passingOn' : 'passingOnFunds', { text: setApart(text) });
 }
 
 function letterValues(application: Decided, options: DocumentOptions): LetterValues & { signatory: string } {
@@ -396,12 +399,21 @@ export function letterContent(application: Decided, options: DocumentOptions): D
   const values = letterValues(application, options);
   // The signatory is named once: in the signature block, unless the text names them before its last line.
   const text = withoutSignatureLine(template);
-  const body = mergedLetter(text, values, (name) => quotedAnswer(name, application, lang));
+  const body = mergedLetter(text, { ...values, reasons: setApart(decision.reasons) }, (name) => {
+    const answer = quotedAnswer(name, application, lang);
+    return answer && setApart(answer);
+  });
   const signer = { capacity: w.forFunder, name: usesField(text, 'signatory') ? '' : values.signatory };
   const notices: (Section | Absent)[] = [
     !usesField(template, 'reasons') && [applicationWords.reasons[lang], paragraph(decision.reasons)],
     ...(award ? awardSections(award, options) : []),
     [w.appeal, clausesIn(lang)('appeal')],
+  ];
+  const blocks: PdfBlock[] = [
+    ...amendedNotice(application, lang),
+    paragraph(body),
+    { kind: 'signatures', text: '', signers: [signer] },
+    ...sections(notices, false),
   ];
   return {
     ...frame(application, lang, documentNames[award ? 'award_letter' : 'refusal_letter'][lang]),
@@ -410,12 +422,7 @@ export function letterContent(application: Decided, options: DocumentOptions): D
       ...references(application, lang),
       ...amendmentReferences(application, lang),
     ],
-    blocks: [
-      ...amendedNotice(application, lang),
-      paragraph(body),
-      { kind: 'signatures', text: '', signers: [signer] },
-      ...sections(notices, false),
-    ],
+    blocks: withPastedTables(blocks, lang),
     ...(award && { clauses: { inKind, passingOn, keptShare } }),
   };
 }
@@ -467,7 +474,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
   const body = {
     ...frame(award, lang, agreementTitles[award.instrument][lang]),
     meta: [...references(award, lang), ...amendmentReferences(award, lang)],
-    blocks: [...amendedNotice(award, lang), ...sections(articles, true)],
+    blocks: [...amendedNotice(award, lang), ...withPastedTables(sections(articles, true), lang)],
   };
   return betweenParties(
     body,
@@ -481,14 +488,16 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
 /** `award` has the terms as amended. */
 export function amendmentContent(award: Award, amendment: AmendmentText, lang: Lang): DocumentContent {
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
-  const { number, act, reasons, day, changes, isBefore09 = false } = amendment;
+  const { number, act, reasons, day, changes, isBefore09 = false, isBefore010 = false } = amendment;
   const title = worded(documentNames.amendment, { text: `${number}` }, lang);
-  const rows = changes.map(({ label, before, after }) => [label, before, after]);
+  const rows = changes.map(({ label, before, after }) =>
+    [label, before, after].map((cell) => (isBefore010 ? cell : withCellsMarked(cell))),
+  );
   const articles: (Section | Absent)[] = [
     [
       w.purpose,
       say('amends', { text: award.decision.act, day: award.decision.day }),
-      say('amendmentReasons', { text: reasons }),
+      say('amendmentReasons', { text: isBefore010 ? reasons : setApart(reasons) }),
     ],
     rows.length > 0 && [
       w.changes,
@@ -504,11 +513,12 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
     deMinimisSection(award, lang, day),
     [w.otherClauses, beforeSignatures(clauses.unchanged[lang])],
   ];
+  const blocks = sections(articles, true);
   const approved = { ...award, decision: { ...award.decision, act, day, vote: null } };
   const body = {
     ...frame(award, lang, title),
     meta: references(approved, lang),
-    blocks: sections(articles, true),
+    blocks: isBefore010 ? blocks : withPastedTables(blocks, lang),
   };
   return betweenParties(
     body,

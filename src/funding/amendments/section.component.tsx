@@ -11,6 +11,8 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
 import { fundingWords } from '../core/messages.ts';
+import { withCellsMarked } from '../core/pasted-tables.rules.ts';
+import { PastedText } from '../core/pasted-text.component.tsx';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, isImported } from '../model/application.rules.ts';
@@ -68,7 +70,7 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
         {decision && <Fact term={said.act}>{decision.act && actSaid(decision.act, lang)}</Fact>}
         <Fact term={fundingWords.day[lang]}>{formatPartialDate((decision ?? amendment).day, lang)}</Fact>
         <Fact term={said.reasons}>
-          <TypedText text={amendment.reasons} />
+          <PastedText lang={lang} text={amendment.reasons} name={`${said.reasons} (${title})`} />
         </Fact>
         {decision?.vote && (
           <Fact term={said.vote}>
@@ -84,7 +86,7 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
         rows={[...changesOf(amendment, lang), ...privateChanges]}
         columns={[w.item, w.before, w.after].map((head, column) => ({
           head,
-          cell: (row: readonly string[]) => row[column],
+          cell: (row: readonly string[]) => <TypedText text={withCellsMarked(row[column] ?? '')} />,
         }))}
       />
       {contract && <ContractLink {...reading} contract={contract} />}

@@ -7,6 +7,7 @@ import { frame, identities, references } from '../agreements/content.actions.ts'
 import { clauses, documentNames, documentWords } from '../agreements/documents.messages.ts';
 import { withAddresses } from '../agreements/parties.messages.ts';
 import { costTable, costWords, rejectionReasons } from '../applications/costs.messages.ts';
+import { setApart, withPastedTables } from '../core/pasted-tables.rules.ts';
 import type { Award, Report } from '../model/application.rules.ts';
 import type { Costs } from '../model/costs.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
@@ -33,9 +34,10 @@ export function costStatement(
     ...frame(award, lang, documentNames.cost_statement[lang]),
     meta: [...withAddresses(identities(award, lang, w.recipient), parties, lang), ...references(award, lang)],
     blocks: [
-      ...paragraphs(
-        worded(opening, { day: report.day }, lang),
-        worded(clauses.amendmentReasons, { text: reasons }, lang),
+      ...paragraphs(worded(opening, { day: report.day }, lang)),
+      ...withPastedTables(
+        paragraphs(worded(clauses.amendmentReasons, { text: setApart(reasons) }, lang)),
+        lang,
       ),
       { kind: 'table', caption: costWords.table[lang], ...costTable(costs, lang) },
       ...(rejections.length > 0

@@ -7,6 +7,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { instrumentNames } from '../core/messages.ts';
+import { withCellsMarked } from '../core/pasted-tables.rules.ts';
 import { repaymentFacts } from '../core/repayment.messages.ts';
 import { conditionSaid } from '../core/tranche.messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
@@ -39,7 +40,9 @@ function termsLines({ instrument, proposal: terms }: CommitteeFile): string[] {
       `Aux conditions des investisseurs privés : ${terms.pariPassu === 'yes' ? 'oui' : 'non'}.`,
     ...terms.partners.map((one) => `Co-investisseur : ${one.name}, ${euros(one.cents)}.`),
     ...terms.tranches.filter((one) => one.cents > 0n).map(trancheLine),
-    ...repaymentFacts(instrument, terms.repayment, 'fr').map(({ label, value }) => `${label} : ${value}`),
+    ...repaymentFacts(instrument, terms.repayment, 'fr').map(
+      ({ label, value }) => `${label} : ${withCellsMarked(value)}`,
+    ),
     isRepayable(instrument) && !terms.repayment && 'La proposition ne fixe pas le remboursement.',
     terms.yearlyReportOn && `Premier rapport annuel attendu le ${day(terms.yearlyReportOn)}.`,
     `Rapport final attendu le ${day(terms.finalReportOn)}.`,

@@ -50,8 +50,8 @@ export const repaymentNames: Readonly<
   loan: {
     ...repaid,
     hint: {
-      fr: 'Nombre et rythme des échéances, date de la première, différé, garanties.',
-      en: 'Number and frequency of repayments, date of the first one, grace period, security.',
+      fr: 'Nombre et rythme des échéances, date de la première, différé, garanties. Un échéancier collé depuis un tableur devient un tableau.',
+      en: 'Number and frequency of repayments, date of the first one, grace period, security. A schedule pasted from a spreadsheet becomes a table.',
     },
   },
   recoverable_advance: {

@@ -1,9 +1,11 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
+import { ranReleaseAt } from '#kit/context/releases.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import { managerLetterhead } from '../applications/issued.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
+import { withPastedTables } from '../core/pasted-tables.rules.ts';
 import { termsAsOf } from '../model/amendment.rules.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { markedFileName } from '../model/document.rules.ts';
@@ -66,7 +68,11 @@ export const recoveryLetter: IssuedKind = {
     const [application] = await applicationsById(ctx, record.split('/', 1));
     const letter = application && recoveryLetters(application).find((one) => one.record === record);
     if (!application || !letter) return null;
-    const document = letter.write(await agreementLang(ctx, application.id));
+    const typed = letter.write(await agreementLang(ctx, application.id));
+    // A letter is written again when it is withdrawn, and release 0.9 printed pasted cells as text.
+    const document = (await ranReleaseAt(ctx, 'c2007be21', typed.at))
+      ? typed
+      : { ...typed, blocks: withPastedTables(typed.blocks, typed.lang) };
     return { document, head: await managerLetterhead(ctx, application, document.at) };
   },
 };

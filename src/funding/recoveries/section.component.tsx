@@ -9,6 +9,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
+import { PastedText } from '../core/pasted-text.component.tsx';
 import type { Claim } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import {
@@ -125,8 +126,10 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
         <Fact term={w.notice}>
           {worded(recoveryWords.amountOn, { amount: recovery.cents, day: recovery.day }, lang)}
         </Fact>
-        <TextFact term={w.grounds} text={recovery.grounds} />
-        {recovery.calculation && !claim && <TextFact term={w.calculation} text={recovery.calculation} />}
+        <TextFact lang={lang} term={w.grounds} text={recovery.grounds} />
+        {recovery.calculation && !claim && (
+          <TextFact lang={lang} term={w.calculation} text={recovery.calculation} />
+        )}
         <Fact term={w.replyUntil}>{formatPartialDate(recovery.replyUntil, lang)}</Fact>
         {recovery.replies.map(({ id, said, day, isCopied }) => (
           <Fact key={id} term={worded(recoveryWords[isCopied ? 'copiedOn' : 'repliedOn'], { day }, lang)}>
@@ -140,6 +143,7 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
         )}
         {abandonment && (
           <TextFact
+            lang={lang}
             term={worded(recoveryWords.abandonedOn, { day: abandonment.day }, lang)}
             text={abandonment.reasons}
           />
@@ -161,10 +165,18 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
   );
 }
 
-function TextFact({ term, text }: { readonly term: string; readonly text: string }): VNode {
+function TextFact({
+  lang,
+  term,
+  text,
+}: {
+  readonly lang: Lang;
+  readonly term: string;
+  readonly text: string;
+}): VNode {
   return (
     <Fact term={term}>
-      <TypedText text={text} />
+      <PastedText lang={lang} text={text} name={term} />
     </Fact>
   );
 }
@@ -182,9 +194,9 @@ function ClaimFacts({ lang, recovery, claim }: ClaimProps): VNode {
       <Fact term={`${w.claim} ${claim.reference}`}>
         {worded(recoveryWords.amountOn, { amount: claim.cents, day: claim.day }, lang)}
       </Fact>
-      <TextFact term={w.decisionGrounds} text={claim.grounds} />
-      <TextFact term={w.calculation} text={claim.calculation} />
-      <TextFact term={w.appeal} text={claim.appeal} />
+      <TextFact lang={lang} term={w.decisionGrounds} text={claim.grounds} />
+      <TextFact lang={lang} term={w.calculation} text={claim.calculation} />
+      <TextFact lang={lang} term={w.appeal} text={claim.appeal} />
       <Fact term={w.dueOn}>{formatPartialDate(claim.dueOn, lang)}</Fact>
       <Fact term={w.received}>{formatAmount(recovery.received, lang)}</Fact>
       {recovery.writtenOff > 0n && <Fact term={w.writtenOff}>{formatAmount(recovery.writtenOff, lang)}</Fact>}

@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from './ctx.ts';
 
 /** The number of each release's last migration. */
-const lastMigration = { '27228120': 730, b8768ae6: 980, dca61ab00: 1935 } as const;
+const lastMigration = { '27228120': 730, b8768ae6: 980, dca61ab00: 1935, c2007be21: 2299 } as const;
 
 /** Whether this instance ran that release, or an earlier one, at that moment. Never true on an instance that began later. */
 export async function ranReleaseAt(
@@ -24,7 +24,7 @@ export async function ranReleaseAt(
 
 /**
  * Whether a document of that date was issued before release 0.9, which began to store them. It must then keep the wording and the
- * layout of 0.8. Later documents are stored when they are issued, so no other release needs such a test.
+ * layout of 0.8. Later documents are stored when they are issued.
  */
 export function issuedBefore09(ctx: Pick<Ctx, 'db'>, at: Date): Promise<boolean> {
   return ranReleaseAt(ctx, 'dca61ab00', at);

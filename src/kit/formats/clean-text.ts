@@ -9,7 +9,7 @@ import type { Syntax } from './rich-text.ts';
 const pastedItem =
   /^([ \t]*)(?:([•◦▪■□●○◆‣·➢➤►✓\uf020-\uf0ff])[ \t\u00a0]|([-–*o§Øü→]|\d{1,3}[.)])\t)\s*(\S.*)$/;
 /** « a) », « IV. » or « 2.1. » before a tab numbers a paragraph, and is no cell. */
-const numberedLine = /^[ \t]*(?:[a-z]|[ivx]{1,5}|\d[\d.]{0,9})[.)]\t[^\t]*$/i;
+export const numberedLine = /^[ \t]*(?:[a-z]|[ivx]{1,5}|\d[\d.]{0,9})[.)]\t[^\t]*$/i;
 const typedItem = /^ *(?:[-+*]|\d{1,9}[.)]) /;
 const signedFigure = /^ *[-+][ \t]+\d/;
 const embedLine = /^!\[.*\]\((?:image|block):[\w-]*\) *$/;
@@ -29,8 +29,8 @@ export function startsWithBullet(line: string): boolean {
   return pastedItem.test(line);
 }
 
-/** A spreadsheet puts a cell of several lines between quotes. */
-function joinQuotedCells(text: string): string {
+/** A spreadsheet puts a cell of several lines between quotes. Its line ends become vertical tabs. */
+export function joinQuotedCells(text: string): string {
   return text.replace(/(?<=^|\t)"((?:[^"\t]|""){1,2000})"(?=\t|$)/gm, (whole, cell: string, at: number) => {
     const isInRow = text[at - 1] === '\t' || text[at + whole.length] === '\t';
     return isInRow && cell.includes('\n') ? cell.replaceAll('""', '"').replaceAll('\n', '\v') : whole;
