@@ -109,7 +109,7 @@ async function orderIsApproved(): Promise<void> {
 
 test('an envelope is opened, a call published, an application examined, voted on and awarded', async () => {
   const envelope = '/financements/enveloppes/fonds-2027';
-  await begins(operator, '/financements', 'Créer une enveloppe');
+  await begins(operator, '/financements', 'Créer un fonds');
   await answers(operator, {
     'Nom, en français': 'Fonds 2027',
     'Nom, en anglais': 'Fund 2027',
@@ -121,7 +121,7 @@ test('an envelope is opened, a call published, an application examined, voted on
     SIRET: rehearsalSirets[0],
     IBAN: 'FR76 1234',
   });
-  await operator.presses('Créer une enveloppe');
+  await operator.presses('Créer un fonds');
   await operator.reads('Les autres devises ne sont pas converties', 'Cet IBAN n’est pas valide');
   await look(operator, 'enveloppe-refusee');
   await answers(operator, { Montant: '2 000 000', IBAN: rehearsalIbans[0] });

@@ -79,8 +79,8 @@ async function openEnvelope(): Promise<void> {
     });
   }
   const operator = await signIn(overHttp('Operator'), 'operateur@exemple.invalid');
-  await operator.follow('Mon espace', 'Créer une enveloppe');
-  await operator.submit('Créer une enveloppe', {
+  await operator.follow('Mon espace', 'Créer un fonds');
+  await operator.submit('Créer un fonds', {
     Nom: 'Fonds d’amorçage',
     Axe: 'Communautés',
     Montant: '150 000',

@@ -74,8 +74,8 @@ async function publishCall(instance: Instance): Promise<void> {
     });
   }
   const operator = await signIn(instance, instance.withoutBrowser('Operator'), emails.Opérateur);
-  await operator.follow('Mon espace', bold('Créer une enveloppe'));
-  await operator.submit('Créer une enveloppe', {
+  await operator.follow('Mon espace', bold('Créer un fonds'));
+  await operator.submit('Créer un fonds', {
     Nom: 'Fonds d’amorçage',
     Axe: 'Communautés',
     Montant: '500 000',

@@ -73,8 +73,8 @@ export async function payAward(journey: Journey): Promise<void> {
 }
 
 async function openCall(journey: Journey, operator: User, manager: User): Promise<void> {
-  await fromWorkspace(operator, 'Créer une enveloppe');
-  await operator.submit('Créer une enveloppe', {
+  await fromWorkspace(operator, 'Créer un fonds');
+  await operator.submit('Créer un fonds', {
     Nom: 'Fonds des territoires',
     Axe: 'Communautés',
     Montant: '100 000',

@@ -11,7 +11,11 @@ import { ways } from './ways.ts';
 
 /** Thirty random postings, which the database must take or refuse as the model does. Answers each one's kind or refusal.
  * After the first 24 seeds, amendments and a recovery come between them. */
-export async function playHistory(ctx: Ctx, seed: number): Promise<string[]> {
+export async function playHistory(
+  ctx: Ctx,
+  seed: number,
+  lastCheck?: (ctx: Ctx, model: Model, seed: number) => Promise<string[]>,
+): Promise<string[]> {
   const [chance, model] = [new Chance(seed), new Model(await someBooks(ctx))];
   const envelopes = [model.ids.envelopeId, model.ids.otherId];
   const outcomes: string[] = [];
@@ -41,5 +45,5 @@ export async function playHistory(ctx: Ctx, seed: number): Promise<string[]> {
     assert.ok(await closeThrough(ctx, ...closing), where);
     model.closed.set(...closing);
   }
-  return outcomes;
+  return [...outcomes, ...((await lastCheck?.(ctx, model, seed)) ?? [])];
 }

@@ -186,7 +186,7 @@ async function openRound(world: World) {
   const manager = await programme.person('Bruno', ['fund_manager', 'fund']);
   const approver = await programme.person('Dalia', ['fund_manager', 'fund']);
   const auditor = await programme.person('Erwan', ['auditor', 'audit']);
-  const envelope = await fills(operator, linkTo(await operator.get('/financements'), 'Créer une enveloppe'), {
+  const envelope = await fills(operator, linkTo(await operator.get('/financements'), 'Créer un fonds'), {
     ...{ nameFr: 'Fonds d’amorçage', axis: 'other', act: 'Délibération n° 12', funder: 'Cap Innovation' },
     ...{ amount: decimalEuros(envelopeCents), credits: decimalEuros(envelopeCents) },
     ...{ manager: programme.ids.get('fund') ?? '', siret: fictitiousSiret(100), iban: fictitiousIban(1000) },

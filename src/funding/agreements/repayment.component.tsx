@@ -1,11 +1,13 @@
 // The repayment terms in the forms that set them, and on an application's page.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
+import { PastedText } from '../core/pasted-text.component.tsx';
 import { repaymentFacts, repaymentNames, repaymentWords } from '../core/repayment.messages.ts';
 import type { Instrument } from '../model/call.rules.ts';
 import { type Contract, contractSlot, isRepayable, type Repayment } from '../model/repayment.rules.ts';
@@ -81,22 +83,36 @@ export function ContractLink({ contract, ...reading }: Reading & { readonly cont
   return piece ? <Pieces {...reading} pieces={[piece]} slot={contractSlot} /> : <p>{contract.name}</p>;
 }
 
-/** Rows of a list of facts. */
-export function RepaymentFacts(reading: Reading): VNode | null {
+/** The free text takes the card's whole width, since it often holds the schedule. */
+export function RepaymentCard(reading: Reading): VNode | null {
   const { visit, application, reader } = reading;
-  const repayment = application.proposal?.repayment;
-  if (!repayment || reader === 'public') return null;
+  const { lang } = visit;
+  const { instrument, proposal } = application;
+  const repayment = proposal?.repayment;
+  if (!repayment || instrument === 'grant' || reader === 'public') return null;
+  const names = inLang(repaymentNames[instrument], lang);
+  const facts = repaymentFacts(instrument, repayment, lang).filter((one) => one.name !== 'conditions');
   return (
-    <>
-      {repaymentFacts(application.instrument, repayment, visit.lang).map(({ name, label, value }) => (
-        <Fact key={name} term={label}>
-          {name === 'contract' && repayment.contract ? (
-            <ContractLink {...reading} contract={repayment.contract} />
-          ) : (
-            <TypedText text={value} />
-          )}
-        </Fact>
-      ))}
-    </>
+    <Card id="remboursement" title={names.title}>
+      {facts.length > 0 && (
+        <dl class="facts">
+          {facts.map(({ name, label, value }) => (
+            <Fact key={name} term={label}>
+              {name === 'contract' && repayment.contract ? (
+                <ContractLink {...reading} contract={repayment.contract} />
+              ) : (
+                value
+              )}
+            </Fact>
+          ))}
+        </dl>
+      )}
+      {repayment.conditions && (
+        <>
+          <h3>{names.conditions}</h3>
+          <PastedText lang={lang} text={repayment.conditions} name={names.conditions} />
+        </>
+      )}
+    </Card>
   );
 }

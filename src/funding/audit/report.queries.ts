@@ -8,7 +8,7 @@ import { balancesOn, selectEntries } from '../ledger/entries.queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type Account, balancesOf, totalsOf } from '../model/accounts.rules.ts';
 import { booksShown } from '../model/envelope.rules.ts';
-import { awardAsOf, type Position } from '../model/position.rules.ts';
+import { awardsAsOf, type Position } from '../model/position.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 export async function readPosition(
@@ -20,9 +20,7 @@ export async function readPosition(
   const shown = all.filter((one) => one.standing === standing);
   const ids = shown.map((one) => one.id);
   const balances = await balancesOn(ctx, ids, day);
-  const awards = (await readAwards(ctx, (call) => ids.includes(call.envelope.id)))
-    .map((one) => awardAsOf(one, day))
-    .filter((one) => one.entries.length > 0);
+  const awards = awardsAsOf(await readAwards(ctx, (call) => ids.includes(call.envelope.id)), day);
   const lines = ids.flatMap((id) => Object.entries(balances(id)) as [Account, Cents][]);
   return {
     day,

@@ -48,6 +48,9 @@ const sectionSteps: readonly Step[] = [
   'waiveReport',
 ];
 
+/** They give up an award, or what is left of it. */
+const endingSteps: readonly Step[] = ['decline', 'recordDecline', 'decommit'];
+
 /** The steps that the application waits for, the most pressing first. */
 function awaitedSteps(application: Application, today: string): Step[] {
   const debt = debtOf(application, today)?.stage;
@@ -149,7 +152,7 @@ export async function applicationActions(
   reading: Reading,
   isAwardable: boolean,
   orders: readonly Order[],
-): Promise<(Crumb & { main?: boolean })[]> {
+): Promise<(Crumb & { main?: boolean; destroys?: boolean })[]> {
   const { visit, application, reader } = reading;
   const { today } = actionContextOf(visit);
   const w = inLang(applicationWords, visit.lang);
@@ -195,8 +198,9 @@ export async function applicationActions(
     ...next.map((one, rank) => ({ ...one, main: rank === 0 })),
     ...(awaitsApproval ? payments : []),
     ...(reader === 'overseer' && hasCommittee && !awaitsVote ? [committee] : []),
-    ...links(rest),
+    ...links(rest.filter((step) => !endingSteps.includes(step))),
     ...invitation.other,
     ...others,
+    ...links(rest.filter((step) => endingSteps.includes(step))).map((one) => ({ ...one, destroys: true })),
   ];
 }

@@ -38,8 +38,8 @@ import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
-import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
+import { PastedText } from '../core/pasted-text.component.tsx';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
 import { signatureWords } from '../core/signature.messages.ts';
@@ -48,6 +48,7 @@ import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { scopeNotice } from '../de-minimis/scope.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { TotalFigures } from '../ledger/position.component.tsx';
+import { lookWords } from '../ledger/position.messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import {
   type Application,
@@ -57,7 +58,6 @@ import {
   presentName,
 } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
-import { sirenOf } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { closureToReview } from '../model/closure.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
@@ -78,18 +78,17 @@ import {
   withAnyMandate,
 } from '../model/rights.rules.ts';
 import { copySlot } from '../model/signed-copy.rules.ts';
-import { acceptedStartups } from '../model/startups.rules.ts';
 import { AccountNotice } from '../payments/account.component.tsx';
 import type { Accounts } from '../payments/account.queries.ts';
 import { recoveryLetter, recoveryLetters } from '../recoveries/documents.component.ts';
 import { Recoveries, RecoveryNotice } from '../recoveries/section.component.tsx';
 import { WithdrawnRefusals } from '../refusal-withdrawals/section.component.tsx';
-import { startupWords } from '../startups/messages.ts';
 import { AccountFacts, accountsFor } from './account.component.tsx';
 import { applicationActions } from './buttons.component.ts';
 import { missionsSection } from './missions.component.tsx';
 import { nextStep } from './next-step.component.tsx';
 import { awardObstacle } from './obstacles.queries.ts';
+import { AwardOverview } from './overview.component.tsx';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
 import { AwardPanels, awardTabs, tabPath } from './tabs.component.tsx';
 
@@ -101,7 +100,7 @@ export function AwardThread({ visit, award }: { readonly visit: Visit; readonly 
   const { vote, act } = award.decision;
   const [reports, { paid }] = [acceptedReports(award).length, awardTotals(award)];
   const steps = [
-    ['figure', fundingWords.envelope[lang], envelope.name[lang], visit.href(envelopePath(envelope))],
+    ['figure', lookWords.fund[lang], envelope.name[lang], visit.href(envelopePath(envelope))],
     ['vote', w.vote, vote?.committee ?? w.noVote, vote && '#decision'],
     ['figure', w.act, act, '#decision'],
     [
@@ -158,7 +157,7 @@ export function DecisionFacts({
           </Fact>
         )}
         <Fact term={imported ? w.source : w.reasons}>
-          <TypedText text={decision.reasons} />
+          <PastedText lang={lang} text={decision.reasons} name={w.reasons} />
         </Fact>
         {vote && (
           <Fact term={w.vote}>
@@ -232,6 +231,13 @@ function AwardLedger({ visit, reader, award }: Reading & { readonly award: Award
   const w = inLang(applicationWords, lang);
   return (
     <>
+      <TotalFigures
+        visit={visit}
+        totals={awardTotals(award)}
+        of="award"
+        award={award}
+        day={actionContextOf(visit).today}
+      />
       <div id="ecritures">
         <EntryTable visit={visit} entries={award.entries} />
       </div>
@@ -246,32 +252,6 @@ function AwardLedger({ visit, reader, award }: Reading & { readonly award: Award
           ]}
         />
       )}
-    </>
-  );
-}
-
-function AwardOverview({ award, ...reading }: Reading & { readonly award: Award }): VNode {
-  const { visit } = reading;
-  const siren = acceptedStartups(award).length > 0 && sirenOf(award);
-  return (
-    <>
-      <TotalFigures
-        visit={visit}
-        totals={awardTotals(award)}
-        of="award"
-        award={award}
-        day={actionContextOf(visit).today}
-      />
-      {siren && (
-        <p>
-          <a class="button" data-kind="secondary" href={visit.href(`/reseau?accelerateur=${siren}`)}>
-            {startupWords.results[visit.lang]}
-          </a>
-        </p>
-      )}
-      {pendingAmendment(award) && <Amendments {...reading} />}
-      {award.recoveries.length > 0 && <Recoveries {...reading} />}
-      <Terms {...reading} />
     </>
   );
 }
@@ -313,11 +293,9 @@ async function sectionsOf(
     );
   const panels = {
     apercu: (
-      <>
-        <AwardOverview {...reading} award={application} />
+      <AwardOverview {...reading} award={application} notes={notes}>
         {await missionsSection(visit, application)}
-        {notes}
-      </>
+      </AwardOverview>
     ),
     rapports: (
       <Reports
@@ -362,10 +340,9 @@ export const showApplication: Screen = async (visit) => {
     title: application.title,
     heading: {
       kicker: `${instrumentNames[application.instrument][lang]}, ${presentName(application)}`,
-      details: await nextStep(reading, orders),
+      ...(await nextStep(reading, orders)),
     },
     crumbs: callCrumbs(lang, application.call),
-    notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
     actions: await applicationActions(reading, obstacle === null, orders),
     tabs: awardTabs(visit, application),
     body: (

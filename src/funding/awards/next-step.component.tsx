@@ -1,10 +1,11 @@
-import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
+import type { Heading } from '#kit/ui/page-head.tsx';
 import { expectedNow, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { waitlistedAmong } from '../applications/waiting.queries.ts';
+import { RehearsalBadge } from '../core/layout.component.tsx';
 import { isAward, isImported } from '../model/application.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { awaitedApprover } from '../payments/lists.component.tsx';
@@ -14,7 +15,7 @@ import { reportingWords } from './reporting.messages.ts';
 export async function nextStep(
   { visit, application, reader }: Reading,
   orders: readonly Order[],
-): Promise<VNode> {
+): Promise<Pick<Heading, 'state' | 'details'>> {
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
   const context = actionContextOf(visit);
@@ -39,16 +40,20 @@ export async function nextStep(
       remindedOn &&
       worded(reportingWords.reminded, { day: remindedOn }, lang),
   ]);
-  return (
-    <p class="row">
-      <StateBadge lang={lang} application={application} />
-      {isImported(application) && <span class="badge">{w.imported}</span>}
-      {turn === 'late' && (
-        <span class="badge" data-tone="warning">
-          {w.late}
-        </span>
-      )}
-      <span>{[...sentences].filter(Boolean).join(' ')}</span>
-    </p>
-  );
+  const text = [...sentences].filter(Boolean).join(' ');
+  return {
+    state: (
+      <>
+        <StateBadge lang={lang} application={application} />{' '}
+        {isImported(application) && <span class="badge">{w.imported}</span>}{' '}
+        {turn === 'late' && (
+          <span class="badge" data-tone="warning">
+            {w.late}
+          </span>
+        )}{' '}
+        <RehearsalBadge visit={visit} standing={application.call.envelope.standing} />
+      </>
+    ),
+    details: text && <p>{text}</p>,
+  };
 }

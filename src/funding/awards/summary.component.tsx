@@ -9,7 +9,7 @@ import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { RepaymentFacts } from '../agreements/repayment.component.tsx';
+import { RepaymentCard } from '../agreements/repayment.component.tsx';
 import { ForeignReceipts } from '../applications/abroad.component.tsx';
 import { costNames } from '../applications/costs.messages.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
@@ -18,6 +18,7 @@ import { StepLinks } from '../applications/section.component.tsx';
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { PastedText } from '../core/pasted-text.component.tsx';
 import { signatureMark } from '../core/signature.messages.ts';
 import { conditionSaid } from '../core/tranche.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
@@ -108,19 +109,18 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
   const state = report.review?.outcome ?? 'waiting';
   const rank = proposal?.tranches.find((one) => one.id === report.trancheId)?.rank;
   const kind = isYearlyReport(application, report) ? 'yearly' : report.kind;
+  const title = `${worded(reportNames[kind], { text: `${rank}` }, lang)}, ${formatPartialDate(report.day, lang)}`;
   const spentBefore = !report.review && earlierTotalText(application, 'spent', lang);
   const showsCosts = reader !== 'public' || !withholdsCosts(application);
   return (
     <article class="panel stack" data-gap="small">
       <div class="row" data-align="apart">
-        <h3>
-          {worded(reportNames[kind], { text: `${rank}` }, lang)}, {formatPartialDate(report.day, lang)}
-        </h3>
+        <h3>{title}</h3>
         <span class="badge" data-tone={reportTones[state]}>
           {w[state]}
         </span>
       </div>
-      {reader !== 'public' && <TypedText text={report.said} />}
+      {reader !== 'public' && <PastedText lang={lang} text={report.said} name={title} />}
       {reader !== 'public' && report.replies && (
         <AnswersView
           lang={lang}
@@ -172,7 +172,7 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
   return (
     <section id="demande">
       <h2>{applicationWords.request[lang]}</h2>
-      <TypedText text={one.description} />
+      <PastedText lang={lang} text={one.description} name={fundingWords.project[lang]} />
       <dl class="facts">
         <Fact term={fundingWords.beneficiary[lang]}>
           {presentName(one)}, {formatIdentity(one, lang)}
@@ -193,7 +193,7 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
         {reader !== 'public' &&
           checklist.map((check, rank) => (
             <Fact key={check.fr} term={check[lang]}>
-              <TypedText text={one.answers[rank] ?? ''} />
+              <PastedText lang={lang} text={one.answers[rank] ?? ''} name={check[lang]} />
             </Fact>
           ))}
         {isImported(one) && (
@@ -224,14 +224,28 @@ const trancheTones = {
   cancelled: 'blank',
 };
 
-/** The terms, and each tranche as it was planned beside what became of it. */
-export function Terms(reading: Reading) {
+/** For the pages on which terms are decided. */
+export function Terms(reading: Reading): VNode | null {
+  if (reading.application.proposal === null) return null;
+  return (
+    <>
+      <section>
+        <h2>{applicationWords.terms[reading.visit.lang]}</h2>
+        <TrancheTable {...reading} />
+        <dl class="facts">
+          <TermFacts {...reading} />
+        </dl>
+      </section>
+      <RepaymentCard {...reading} />
+    </>
+  );
+}
+
+/** Each tranche as it was planned, beside what became of it. */
+export function TrancheTable(reading: Reading): VNode {
   const { application } = reading;
   const { lang } = reading.visit;
-  const { proposal } = application;
-  if (proposal === null) return null;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
-  const leverage = leverageOf(proposal.cents, proposal.partners);
   const unsigned = reading.reader === 'public' ? null : signatureMark(application);
   const fate = ({ state, paidOn: day, balances, repaid }: TrancheNow) => (
     <>
@@ -247,47 +261,53 @@ export function Terms(reading: Reading) {
     </>
   );
   return (
-    <section>
-      <h2>{w.terms}</h2>
-      <DataTable
-        caption={w.tranches}
-        rows={tranchesNow(application)}
-        columns={[
-          { head: names.tranche, cell: (one) => `${names.tranche} ${one.rank}` },
-          { head: w.condition, cell: (one) => conditionSaid(one, lang) },
-          { head: names.amount, num: true, cell: (one) => formatAmount(one.cents, lang) },
-          { head: w.dueOn, cell: (one) => formatPartialDate(one.dueOn, lang) },
-          { head: names.state, cell: fate },
-        ]}
-      />
-      <dl class="facts">
-        <Fact term={names.total}>{formatAmount(proposal.cents, lang)}</Fact>
-        {proposal.stake && <Fact term={w.stake}>{formatShare(proposal.stake, lang)}</Fact>}
-        {proposal.seat && <Fact term={demandNames.seat[lang]}>{proposal.seat}</Fact>}
-        {proposal.partners.map((one) => (
-          <Fact key={one.name} term={w.partner}>
-            {one.name} ({formatAmount(one.cents, lang)})
-          </Fact>
-        ))}
-        {(proposal.partners.length > 0 || proposal.pariPassu) && (
-          <Fact term={demandNames.pari_passu[lang]}>
-            {proposal.pariPassu ? w[proposal.pariPassu] : names.unknown}
-          </Fact>
-        )}
-        {leverage && (
-          <Fact term={w.leverage}>
-            {worded(applicationWords.perEuro, { amount: BigInt(leverage.hundredths) }, lang)}{' '}
-            {leverage.partial && `(${w.partial})`}
-          </Fact>
-        )}
-        <RepaymentFacts {...reading} />
-        {firstYearlyDay(application) && (
-          <Fact term={w.yearlyReportOn}>{formatPartialDate(proposal.yearlyReportOn, lang)}</Fact>
-        )}
-        {!isImported(application) && (
-          <Fact term={w.finalReportOn}>{formatPartialDate(proposal.finalReportOn, lang)}</Fact>
-        )}
-      </dl>
-    </section>
+    <DataTable
+      caption={w.tranches}
+      rows={tranchesNow(application)}
+      columns={[
+        { head: names.tranche, cell: (one) => <span class="nowrap">{`${names.tranche} ${one.rank}`}</span> },
+        { head: w.condition, cell: (one) => conditionSaid(one, lang) },
+        { head: names.amount, num: true, cell: (one) => formatAmount(one.cents, lang) },
+        { head: w.dueOn, cell: (one) => formatPartialDate(one.dueOn, lang) },
+        { head: names.state, cell: fate },
+      ]}
+    />
+  );
+}
+
+/** Rows of a list of facts. */
+export function TermFacts({ visit: { lang }, application }: Reading): VNode | null {
+  const { proposal } = application;
+  if (proposal === null) return null;
+  const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
+  const leverage = leverageOf(proposal.cents, proposal.partners);
+  return (
+    <>
+      <Fact term={names.total}>{formatAmount(proposal.cents, lang)}</Fact>
+      {proposal.stake && <Fact term={w.stake}>{formatShare(proposal.stake, lang)}</Fact>}
+      {proposal.seat && <Fact term={demandNames.seat[lang]}>{proposal.seat}</Fact>}
+      {proposal.partners.map((one) => (
+        <Fact key={one.name} term={w.partner}>
+          {one.name} ({formatAmount(one.cents, lang)})
+        </Fact>
+      ))}
+      {(proposal.partners.length > 0 || proposal.pariPassu) && (
+        <Fact term={demandNames.pari_passu[lang]}>
+          {proposal.pariPassu ? w[proposal.pariPassu] : names.unknown}
+        </Fact>
+      )}
+      {leverage && (
+        <Fact term={w.leverage}>
+          {worded(applicationWords.perEuro, { amount: BigInt(leverage.hundredths) }, lang)}{' '}
+          {leverage.partial && `(${w.partial})`}
+        </Fact>
+      )}
+      {firstYearlyDay(application) && (
+        <Fact term={w.yearlyReportOn}>{formatPartialDate(proposal.yearlyReportOn, lang)}</Fact>
+      )}
+      {!isImported(application) && (
+        <Fact term={w.finalReportOn}>{formatPartialDate(proposal.finalReportOn, lang)}</Fact>
+      )}
+    </>
   );
 }

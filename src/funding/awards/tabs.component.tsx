@@ -1,8 +1,10 @@
-// The tabs of an award's page. Every panel is in the markup, so that printing gives the whole file and links to its anchors work.
+// The tabs of an award's page.
+
 import type { ComponentChildren, VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Tab } from '#kit/ui/page-head.tsx';
+import { TabPanels } from '../core/tab-panels.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 
@@ -50,13 +52,5 @@ interface Props {
 }
 
 export function AwardPanels({ visit, panels }: Props): VNode {
-  return (
-    <div>
-      {tabs.map((tab) => (
-        <div key={tab} class="tab-panel" data-current={tab === currentTab(visit) ? '' : undefined}>
-          <div class="stack">{panels[tab]}</div>
-        </div>
-      ))}
-    </div>
-  );
+  return <TabPanels current={currentTab(visit)} panels={panels} />;
 }

@@ -38,6 +38,18 @@ export function rehearsalNotice(standing: Standing | undefined, lang: Lang): Not
   return standing === 'rehearsal' ? { kind: 'warning', text: fundingWords.rehearsal[lang] } : null;
 }
 
+/** Beside a title, unless the frame already marks the example there. */
+export function RehearsalBadge({
+  visit: { lang, site },
+  standing,
+}: {
+  readonly visit: Visit;
+  readonly standing: Standing;
+}): VNode | null {
+  if (standing === 'real' || (site.menu && site.example && !site.isCopy)) return null;
+  return <span class="badge">{fundingWords.rehearsalMark[lang]}</span>;
+}
+
 export function RehearsalNotice({ lang }: { readonly lang: Lang }): VNode {
   return <Notice kind="warning" text={fundingWords.rehearsal[lang]} />;
 }

@@ -7,6 +7,7 @@ export const fundingWords = {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
     en: 'Rehearsal: these accounts, their beneficiaries and their amounts are fictitious.',
   },
+  rehearsalMark: { fr: 'Répétition : comptes fictifs', en: 'Rehearsal: fictitious accounts' },
   /** Issued documents print this, so it must not change. */
   rehearsalInDocument: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',

@@ -119,6 +119,7 @@ export function AnnouncedCards({ visit, sheets }: { visit: Visit; sheets: readon
     ));
   return (
     <section class="stack">
+      <h2>{w.announced}</h2>
       <p>
         {w.lead} <a href={path}>{w.more}</a>
       </p>

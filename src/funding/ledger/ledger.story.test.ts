@@ -5,6 +5,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { playClosing, signedCrowd } from '../../../test/ledger/closings.ts';
+import { assertDrawnParts } from '../../../test/ledger/drawn-parts.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { paidBooks } from '../../../test/ledger/paid-books.ts';
 import { playHistory } from '../../../test/ledger/play-history.ts';
@@ -161,7 +162,7 @@ onPeople(
 
 onPeople('FND-09: 24 random histories go as an independent model says', async ({ ctx }) => {
   const seen: string[] = [];
-  for (let seed = 1; seed <= 24; seed++) seen.push(...(await playHistory(ctx, seed)));
+  for (let seed = 1; seed <= 24; seed++) seen.push(...(await playHistory(ctx, seed, assertDrawnParts)));
   // Only an import posts a past payment: see past.story.test.ts.
   const kinds = Object.keys(moves).filter((one) => one !== 'past_payment');
   for (const one of [...kinds, 'OVERDRAWN_THAT_DAY', 'PERIOD_CLOSED', 'ORDER_SETTLED'])
@@ -171,7 +172,7 @@ onPeople('FND-09: 24 random histories go as an independent model says', async ({
 
 onPeople('random histories with amendments and recoveries go as the model says', async ({ ctx }) => {
   const seen: string[] = [];
-  for (let seed = 25; seed <= 40; seed++) seen.push(...(await playHistory(ctx, seed)));
+  for (let seed = 25; seed <= 40; seed++) seen.push(...(await playHistory(ctx, seed, assertDrawnParts)));
   const refusals = [
     'AMENDMENT_NOT_BOOKED',
     'AMENDMENT_OUT_OF_ORDER',
@@ -180,7 +181,7 @@ onPeople('random histories with amendments and recoveries go as the model says',
     'OVER_CLAIM',
   ];
   assert.deepEqual(
-    ['amendment', 'receipt', ...refusals].filter((one) => !seen.includes(one)),
+    ['amendment', 'receipt', 'cancelled', ...refusals].filter((one) => !seen.includes(one)),
     [],
   );
   await assertIntact(ctx);

@@ -41,10 +41,10 @@ export const entryWords = {
 } as const;
 
 export const envelopeFormWords = {
-  open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
+  open: { fr: 'Créer un fonds', en: 'Create a fund' },
   openLead: {
-    fr: 'Une enveloppe est un montant réservé à un axe et confié à un gestionnaire. Les engagements ne peuvent pas dépasser ce montant.',
-    en: 'A budget is an amount set aside for a priority area and assigned to a manager. Commitments cannot exceed this amount.',
+    fr: 'Un fonds est un montant réservé à un axe et confié à un gestionnaire. Les engagements ne peuvent pas dépasser ce montant.',
+    en: 'A fund is an amount set aside for a priority area and assigned to a manager. Commitments cannot exceed this amount.',
   },
   noManager: {
     fr: 'Aucune organisation ne peut encore gérer un fonds. L’administrateur peut en ajouter une depuis la page des utilisateurs et des rôles.',
@@ -52,8 +52,8 @@ export const envelopeFormWords = {
   },
   name: { fr: 'Nom', en: 'Name' },
   yearHint: {
-    fr: 'Laissez vide pour une enveloppe pluriannuelle.',
-    en: 'Leave blank for a multi-year budget.',
+    fr: 'Laissez vide pour un fonds pluriannuel.',
+    en: 'Leave blank for a multi-year fund.',
   },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Réels', en: 'Real' },

@@ -199,7 +199,7 @@ export function PromiseTable({ visit: { lang, href }, look, position }: Position
       rows={rows}
       columns={[
         {
-          head: fundingWords.envelope[lang],
+          head: w.fund,
           cell: (row) => <a href={href(look.to(envelopePath(row)))}>{row.name[lang]}</a>,
         },
         amountColumn(lang, w.promised, (row) => row.promised.cents),

@@ -1,17 +1,17 @@
 export const lookWords = {
   method: { fr: 'Définitions et source', en: 'Definitions and source' },
   left: { fr: 'Reste à attribuer', en: 'Left to award' },
-  byEnvelope: { fr: 'Par enveloppe', en: 'By budget' },
-  details: { fr: 'Répartition des aides et calendrier', en: 'Breakdown of awards and schedule' },
+  fund: { fr: 'Fonds', en: 'Fund' },
+  byEnvelope: { fr: 'Par fonds', en: 'By fund' },
   lead: {
     fr: 'Les montants engagés et payés, leurs bénéficiaires et les décisions correspondantes.',
     en: 'Amounts committed and paid, with their beneficiaries and decisions.',
   },
-  open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
-  emptyTitle: { fr: 'Aucune enveloppe à afficher', en: 'No budgets to show' },
+  open: { fr: 'Créer un fonds', en: 'Create a fund' },
+  emptyTitle: { fr: 'Aucun fonds à afficher', en: 'No funds to show' },
   emptyHint: {
-    fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur la crée et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
-    en: 'The operator creates a budget and assigns it to a manager, who publishes a call. Awards and payments then appear here.',
+    fr: 'Un fonds est un budget autorisé par un acte. L’opérateur le crée et le confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
+    en: 'The operator creates a fund and assigns it to a manager, who publishes a call. Awards and payments then appear here.',
   },
   asOf: { fr: 'Situation au', en: 'As of' },
   show: { fr: 'Afficher', en: 'Show' },
@@ -30,17 +30,10 @@ export const lookWords = {
     en: (day: string) =>
       `Source: Totem’s ledger. Totals up to and including ${day}, based on each entry’s effective date.`,
   },
-  flow: { fr: 'De l’enveloppe au paiement', en: 'From budget to payment' },
-  flowNote: {
-    fr: 'L’épaisseur de chaque bande est proportionnelle au montant. Chaque enveloppe a sa propre échelle.',
-    en: 'The width of each band is proportional to the amount. Each budget has its own scale.',
-  },
-  authorised: { fr: (sum: string) => `${sum} autorisés`, en: (sum: string) => `${sum} authorised` },
   ofWhich: {
     fr: (committed: string, paid: string) => `${committed} engagés, ${paid} payés`,
     en: (committed: string, paid: string) => `${committed} committed, ${paid} paid`,
   },
-  others: { fr: (count: number) => `${count} autres aides`, en: (count: number) => `${count} other awards` },
   unpaid: { fr: 'Reste à payer', en: 'Left to pay' },
   where: { fr: 'Répartition des aides', en: 'Breakdown of awards' },
   groupBy: { fr: 'Regrouper par', en: 'Group by' },
@@ -83,13 +76,13 @@ export const groupingNames = {
 export const envelopePageWords = {
   dotation: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   cloture: { fr: 'Clore une période', en: 'Close a period' },
-  correction: { fr: 'Modifier l’enveloppe', en: 'Edit the budget' },
+  correction: { fr: 'Modifier le fonds', en: 'Edit the fund' },
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   paiement: { fr: 'Changer le mode de paiement', en: 'Change the payment method' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },
   imports: { fr: 'Importer des aides antérieures', en: 'Import earlier awards' },
   comite: { fr: 'Comité d’engagement', en: 'Investment committee' },
-  years: { fr: 'pluriannuelle', en: 'multi-year' },
+  years: { fr: 'pluriannuel', en: 'multi-year' },
   funder: { fr: 'Financeur', en: 'Funder' },
   managerSince: {
     fr: (day: string) => `Gestionnaire à partir du ${day}`,

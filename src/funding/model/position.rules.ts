@@ -41,6 +41,11 @@ export const awardAsOf = memoize((award: Award, day: string): Award => {
   };
 });
 
+/** Those that had been made by that day, as they stood. */
+export function awardsAsOf(awards: readonly Award[], day: string): Award[] {
+  return awards.map((one) => awardAsOf(one, day)).filter((one) => one.entries.length > 0);
+}
+
 /** Adds the amounts of several awards, name by name; `none` is their sum when there is no award. */
 function sumOf<Name extends string>(
   none: Record<Name, Cents>,

@@ -3,7 +3,6 @@ import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
-import { readAwards } from '../applications/queries.ts';
 import { recordReturn } from '../awards/investment.actions.ts';
 import { reverseEntry } from '../envelopes/entries.actions.ts';
 import { closePeriod } from '../envelopes/envelope.actions.ts';
@@ -12,8 +11,6 @@ import { groupings } from '../ledger/breakdown.rules.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { entryPath } from '../model/paths.rules.ts';
-import { totalsOfAwards } from '../model/position.rules.ts';
-import { flowOf } from './flow.rules.ts';
 
 const envelopeAt = '/financements/enveloppes/acceleration-repetition';
 
@@ -51,7 +48,7 @@ story(
     );
     assert.match(
       (await reader.get('/financements?livres=reels')).text,
-      /Voir les comptes d’essai Aucune enveloppe/,
+      /Voir les comptes d’essai Aucun fonds/,
     );
   },
 );
@@ -142,16 +139,3 @@ onEmpty(
       }
   },
 );
-
-story('a crowded flow gathers its smallest awards, loses no cent and stays in its box', async (world) => {
-  const awards = (await readAwards(world.ctx)).flatMap((one) => [one, one, one]);
-  const spent = totalsOfAwards(awards);
-  const totals = { ...spent, authorised: spent.committed, available: 0n };
-  const { branches, fanning, gathering } = flowOf({ ...found(awards[0]).call.envelope, awards, totals });
-  assert.equal(branches.length, 6);
-  assert.equal(
-    branches.reduce((sum, one) => sum + one.committed, 0n),
-    spent.committed,
-  );
-  for (const { path } of [...fanning, ...gathering]) assert.doesNotMatch(path, /-|NaN|\d{3}\./);
-});

@@ -1,21 +1,23 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { type Cents, decimalEuros, formatAmount } from '#kit/base/money.ts';
+import { decimalEuros, formatShortAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card, CardRows } from '#kit/ui/record/card.tsx';
+import { PartsBar } from '#kit/ui/record/parts-bar.tsx';
 import { readPosition } from '../audit/report.queries.ts';
-import { fundingTabs, RehearsalNotice } from '../core/layout.component.tsx';
+import { fundingTabs, RehearsalBadge } from '../core/layout.component.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
-import { factWords } from '../facts/messages.ts';
 import { listFactSheets } from '../facts/queries.ts';
 import { AnnouncedCards } from '../facts/sheets.component.tsx';
 import { breakdownOf, type Look, readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
+import { MoneyCard, moneyParts } from '../ledger/money.component.tsx';
+import { paymentSchedule } from '../ledger/money.rules.ts';
 import {
   amountColumn,
   BreakdownTable,
@@ -26,158 +28,137 @@ import {
   TotalFigures,
 } from '../ledger/position.component.tsx';
 import { lookWords } from '../ledger/position.messages.ts';
-import { presentName } from '../model/application.rules.ts';
 import { repaidOfAll } from '../model/final-aid.rules.ts';
-import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
+import { envelopePath, fundingPath } from '../model/paths.rules.ts';
 import type { EnvelopePosition, Position } from '../model/position.rules.ts';
 import { keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
-import { flowOf, type Ribbon } from './flow.rules.ts';
-
-/** Envelope, commitments, payments. Without its ribbons it reads as lists of links. */
-export function FlowPicture({
-  visit: { lang, href },
-  look,
-  envelope,
-}: {
-  visit: Visit;
-  look: Look;
-  envelope: EnvelopePosition;
-}) {
-  const w = inLang(lookWords, lang);
-  const { totals } = envelope;
-  const { branches, unpaid, fanning, gathering } = flowOf(envelope);
-  const euros = (cents: Cents) => formatAmount(cents, lang);
-  const node = (kind: Ribbon['kind'], name: string, sum: string, path = look.to(envelopePath(envelope))) => (
-    <li>
-      <a data-kind={kind} href={href(path)}>
-        <strong>{name}</strong> {sum}
-      </a>
-    </li>
-  );
-  const table = `${look.to(fundingPath, { par: 'beneficiaire' })}#tableau`;
-  return (
-    <figure class="flow panel" aria-label={envelope.name[lang]}>
-      <ul>{node('committed', envelope.name[lang], w.authorised(euros(totals.authorised)))}</ul>
-      <Ribbons ribbons={fanning} />
-      <ul class="flow-awards">
-        {branches.map(({ awards, committed, paid }) => {
-          const sum = w.ofWhich(euros(committed), euros(paid));
-          const only = awards.length === 1 && awards[0];
-          return only
-            ? node('committed', presentName(only), sum, applicationPath(only.id))
-            : node('committed', w.others(awards.length), sum, table);
-        })}
-        {node('available', totalNames.available[lang], euros(totals.available))}
-      </ul>
-      <Ribbons ribbons={gathering} />
-      <ul>
-        {node('paid', totalNames.paid[lang], euros(totals.paid))}
-        {node('unpaid', w.unpaid, euros(unpaid))}
-      </ul>
-    </figure>
-  );
-}
-
-function Ribbons({ ribbons }: { ribbons: readonly Ribbon[] }) {
-  return (
-    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-      {ribbons.map(({ kind, path }) => (
-        <path key={path} data-kind={kind} d={path} />
-      ))}
-    </svg>
-  );
-}
+import { ResultsCard } from './fund/awards.component.tsx';
+import { DayMenu } from './fund/day-menu.component.tsx';
+import { fundWords } from './fund/messages.ts';
+import { PaymentsChart, PaymentsTable } from './fund/payments.component.tsx';
+import { waitingCard } from './fund/waiting.component.tsx';
 
 async function labelsFor({ ctx, site }: Visit, { by }: Look): Promise<AwardLabels | undefined> {
   return by === 'label' ? site.network?.awardLabels(ctx) : undefined;
 }
 
-function EnvelopeTable({
-  visit: { lang, href },
-  look,
-  position,
-}: {
-  visit: Visit;
-  look: Look;
-  position: Position;
-}): VNode {
+interface Shown {
+  readonly visit: Visit;
+  readonly look: Look;
+  readonly position: Position;
+}
+
+function FundsCard({ visit: { lang, href }, look, position }: Shown): VNode {
+  const rows = position.envelopes.map(({ totals, ...fund }) => ({
+    text: fund.name[lang],
+    href: href(look.to(envelopePath(fund))),
+    detail: `${axisNames[fund.axis][lang]} · ${formatShortAmount(totals.authorised, lang)}`,
+    end: <PartsBar parts={moneyParts({ lang, totals, of: 'fund' })} />,
+  }));
+  return (
+    <Card title={fundWords.funds[lang]}>
+      <div class="fund-rows">
+        <CardRows rows={rows} />
+      </div>
+    </Card>
+  );
+}
+
+function EnvelopeTable({ visit: { lang, href }, look, position }: Shown): VNode {
   return (
     <DataTable<EnvelopePosition>
       caption={lookWords.byEnvelope[lang]}
       rows={position.envelopes}
       columns={[
         {
-          head: fundingWords.envelope[lang],
+          head: lookWords.fund[lang],
           cell: (one) => <a href={href(look.to(envelopePath(one)))}>{one.name[lang]}</a>,
         },
         amountColumn(lang, lookWords.left[lang], (one) => one.totals.available),
         amountColumn(lang, totalNames.committed[lang], (one) => one.totals.committed),
         amountColumn(lang, totalNames.paid[lang], (one) => one.totals.paid),
+        amountColumn(lang, lookWords.unpaid[lang], (one) => one.totals.committed - one.totals.paid),
       ]}
     />
   );
 }
 
-/** GET /financements: what is left to award. The breakdown and the programme's announcements are folded. */
+/** The funds drawn, then the tables that the drawings link to. */
+async function allFunds(shown: Shown): Promise<VNode> {
+  const { visit, look, position } = shown;
+  const { lang } = visit;
+  const { awards, totals, day } = position;
+  const schedule = paymentSchedule(awards, day);
+  const repaid = repaidOfAll(awards);
+  const sourcesHref = visit.href(look.to(`${fundingPath}/rapport`));
+  return (
+    <>
+      <div class="page-columns">
+        <div class="page-main">
+          <MoneyCard lang={lang} of="fund" totals={totals} repaid={repaid} accountsHref="#comptes" />
+          <PaymentsChart lang={lang} schedule={schedule} tableHref="#paiements" />
+          <FundsCard {...shown} />
+        </div>
+        <div class="page-side">
+          {await waitingCard(visit, position.envelopes, day)}
+          <ResultsCard
+            lang={lang}
+            title={fundWords.allMadePossible[lang]}
+            awards={awards}
+            sourcesHref={sourcesHref}
+          />
+        </div>
+      </div>
+      <BreakdownTable {...shown} labels={await labelsFor(visit, look)} />
+      <section id="comptes" class="stack">
+        <h2>{fundWords.accounts[lang]}</h2>
+        <TotalFigures visit={visit} totals={totals} repaid={repaid} of="envelopes" day={day} />
+        <EnvelopeTable {...shown} />
+        <PaymentsTable lang={lang} schedule={schedule} day={day} />
+        <PromiseTable {...shown} />
+      </section>
+    </>
+  );
+}
+
+/** GET /financements: all the funds together, then what the programme announced. */
 export const showOverview: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(lookWords, lang);
   const look = readLook(visit);
   const position = await readPosition(ctx, look);
+  const { standing, envelopes, hasOtherBooks } = position;
   const announced = AnnouncedCards({ visit, sheets: await listFactSheets(ctx) });
-  const isFormFirst = visit.url.searchParams.has('au') || position.envelopes.length === 0;
+  const isFormOpen = look.status !== 200 || envelopes.length === 0;
+  const [otherBooks, livres] = standing === 'real' ? [w.rehearsal, 'repetition'] : [w.real, 'reels'];
   const shown = { visit, look, position };
   return page(visit, {
     title: fundingWords.funding[lang],
-    heading: { lead: w.lead },
+    heading: { state: envelopes.length > 0 && <RehearsalBadge visit={visit} standing={standing} /> },
+    description: w.lead,
     tabs: fundingTabs(visit),
     status: look.status,
-    actions: withAnyMandate(actionContextOf(visit), keepsBooks)
-      ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open, main: true }]
-      : [],
+    actions: [
+      !isFormOpen && <DayMenu visit={visit} look={look} />,
+      withAnyMandate(actionContextOf(visit), keepsBooks) && {
+        path: `${fundingPath}/enveloppes/nouvelle`,
+        label: w.open,
+        main: true,
+      },
+      !isFormOpen && hasOtherBooks && { path: look.to(fundingPath, { livres }), label: otherBooks },
+    ],
     body: (
       <>
-        {/* Not the page's notice: the announced amounts are no rehearsal. */}
-        {position.standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-        {isFormFirst && <LookForm {...shown} />}
-        {position.envelopes.length === 0 ? (
+        {isFormOpen && <LookForm {...shown} />}
+        {envelopes.length === 0 ? (
           <div class="empty">
             <h2>{w.emptyTitle}</h2>
             <p>{w.emptyHint}</p>
           </div>
         ) : (
-          <>
-            <TotalFigures
-              visit={visit}
-              totals={position.totals}
-              repaid={repaidOfAll(position.awards)}
-              of="envelopes"
-              day={look.day}
-            />
-            <EnvelopeTable {...shown} />
-            <Fold
-              compact
-              title={w.details}
-              open={[...visit.url.searchParams.keys()].some((key) => /^(par$|groupe)/.test(key))}
-            >
-              <section class="stack">
-                <h2>{w.flow}</h2>
-                <p class="muted">{w.flowNote}</p>
-                {position.envelopes.map((one) => (
-                  <FlowPicture key={one.id} visit={visit} look={look} envelope={one} />
-                ))}
-              </section>
-              <BreakdownTable {...shown} labels={await labelsFor(visit, look)} />
-              <PromiseTable {...shown} />
-            </Fold>
-          </>
+          await allFunds(shown)
         )}
-        {announced && (
-          <Fold compact title={factWords.announced[lang]} open={position.envelopes.length === 0}>
-            {announced}
-          </Fold>
-        )}
-        {!isFormFirst && <LookForm {...shown} />}
+        {announced}
       </>
     ),
   });

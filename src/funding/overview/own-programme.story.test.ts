@@ -75,7 +75,7 @@ async function filed(world: World, changes: Fields = {}) {
     ['operator', 'operator'],
   );
   const chloe = await programme.person('Chloé', ['operator', 'operator']);
-  const opened = await sends(anna, linkTo(await anna.get('/financements'), 'Créer une enveloppe'), {
+  const opened = await sends(anna, linkTo(await anna.get('/financements'), 'Créer un fonds'), {
     ...opening,
     ...changes,
   });

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
-import { showEntry, showEnvelope } from './envelope.page.tsx';
+import { showEntry } from './entry.page.tsx';
+import { showEnvelope } from './fund/page.tsx';
 import { downloadBreakdown, showOverview } from './overview.page.tsx';
 import { showPortfolio } from './portfolio.page.tsx';
 

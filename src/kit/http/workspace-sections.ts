@@ -44,7 +44,7 @@ export const sections = {
   candidatures: { group: programme, label: { fr: 'Candidatures', en: 'Applications' } },
   labels: { group: programme, label: { fr: 'Labels', en: 'Labels' } },
   funding: { group: programme, label: { fr: 'Financements', en: 'Funding' } },
-  envelopes: { group: funding, label: { fr: 'Enveloppes', en: 'Budgets' } },
+  envelopes: { group: funding, label: { fr: 'Fonds', en: 'Funds' } },
   applications: { group: funding, label: { fr: 'Demandes de financement', en: 'Funding applications' } },
   payments: { group: funding, label: { fr: 'Paiements', en: 'Payments' } },
   reports: { group: funding, label: { fr: 'Rapports', en: 'Reports' } },

@@ -1,0 +1,52 @@
+export const timelineWords = {
+  title: { fr: 'Calendrier', en: 'Timeline' },
+  awarded: { fr: 'Attribution', en: 'Awarded' },
+  accepted: { fr: 'Acceptation', en: 'Accepted' },
+  awaitsHolder: { fr: 'Attendue du bénéficiaire', en: 'Awaited from the beneficiary' },
+  finalReport: { fr: 'Rapport final', en: 'Final report' },
+  waived: { fr: 'Dispensé', en: 'Waived' },
+  plannedFor: { fr: (day: string) => `Prévue le ${day}`, en: (day: string) => `Planned for ${day}` },
+  paidOn: { fr: (day: string) => `Payée le ${day}`, en: (day: string) => `Paid on ${day}` },
+  dueBy: { fr: (day: string) => `Attendu le ${day}`, en: (day: string) => `Due by ${day}` },
+  next: {
+    fr: (rank: number, sum: string) => `Prochain versement : ${sum} (tranche ${rank})`,
+    en: (rank: number, sum: string) => `Next payment: ${sum} (instalment ${rank})`,
+  },
+  releasedBy: { fr: 'Pour le débloquer', en: 'To release it' },
+} as const;
+
+/** What releases a tranche. */
+export const releaseWords = {
+  acceptance: {
+    fr: 'Le bénéficiaire accepte d’abord l’aide.',
+    en: 'The beneficiary first accepts the award.',
+  },
+  signature: {
+    fr: 'Le gestionnaire accepte la convention signée.',
+    en: 'The manager accepts the signed agreement.',
+  },
+  report: {
+    fr: 'Le bénéficiaire remet un rapport qui établit la condition, puis le gestionnaire l’accepte.',
+    en: 'The beneficiary submits a report showing that the condition is met, and the manager accepts it.',
+  },
+  final: {
+    fr: 'Le bénéficiaire remet le rapport final, puis le gestionnaire l’accepte.',
+    en: 'The beneficiary submits the final report, and the manager accepts it.',
+  },
+  guarantee: {
+    fr: 'Rien n’est versé tant que la garantie n’est pas mise en jeu.',
+    en: 'Nothing is paid unless the guarantee is called.',
+  },
+  reported: {
+    fr: 'Le rapport est remis : le gestionnaire doit l’accepter.',
+    en: 'The report has been submitted, and the manager must accept it.',
+  },
+  payable: {
+    fr: 'La condition est remplie : le gestionnaire prépare le paiement.',
+    en: 'The condition is met, and the manager prepares the payment.',
+  },
+  ordered: {
+    fr: 'L’ordre de paiement est préparé : il doit être approuvé et exécuté.',
+    en: 'The payment order has been prepared. It must be approved and carried out.',
+  },
+} as const;
