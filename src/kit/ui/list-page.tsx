@@ -77,9 +77,11 @@ export function ListPageHead(props: Props): VNode {
   const hasAll = tabs.length === 0 && (head.addView !== null || head.views.length > 0);
   const all = [...(hasAll ? [head.all] : own), ...head.views];
   const shown = shownActions(visit, actions);
-  // Rows need the room: everything but the dark button then goes in the menu.
+  // Rows need the room: everything but the dark button and an action with an icon then goes in the menu.
   const isCrowded = head.search !== null && shown.length > 1;
-  const folded = isCrowded ? shown.filter((one) => one !== mainLink(shown)) : secondaryLinks(shown);
+  const folded = isCrowded
+    ? shown.filter((one) => one !== mainLink(shown) && !('icon' in one))
+    : secondaryLinks(shown);
   // A page below the menu's is a record's, and its tabs are the record's own.
   const isRecord = visit.site.menu ? !visit.site.menu.isListed : Boolean(heading.details);
   const hasTabRow = tabs.length > 0 && (isRecord || (!visit.site.menu && tabs.length > tabsBesideTitle));

@@ -46,6 +46,8 @@ export interface PageOptions {
   readonly body: ComponentChildren;
   /** The cards of the side column, which follows the body on a narrow screen. */
   readonly side?: ComponentChildren;
+  /** Under both columns: what few readers come for. */
+  readonly below?: ComponentChildren;
   readonly description?: string;
   /** For link previews, in place of the site's. */
   readonly image?: SharedImage | null;
@@ -323,6 +325,7 @@ function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): V
         ) : (
           body
         )}
+        {options.below}
       </PageForms>
     </>
   );

@@ -29,6 +29,7 @@ import group from '@lucide/icons/icons/list-tree';
 import mail from '@lucide/icons/icons/mail';
 import megaphone from '@lucide/icons/icons/megaphone';
 import panel from '@lucide/icons/icons/panel-right';
+import edit from '@lucide/icons/icons/pencil';
 import phone from '@lucide/icons/icons/phone';
 import plane from '@lucide/icons/icons/plane';
 import plus from '@lucide/icons/icons/plus';
@@ -59,6 +60,7 @@ const icons = {
   document: file,
   down,
   download,
+  edit,
   euro,
   external,
   eye,

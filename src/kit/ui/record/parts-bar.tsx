@@ -55,6 +55,15 @@ export function ProgressBar({ done, total, text }: ProgressProps): VNode {
   );
 }
 
+/** The bar alone, in a table's row that has its figures. */
+export function RowBar({ parts }: { readonly parts: readonly Pick<Part, 'value' | 'tone'>[] }): VNode {
+  return (
+    <div class="parts" data-kind="progress">
+      <Bar parts={parts} />
+    </div>
+  );
+}
+
 function Bar({ parts }: { readonly parts: readonly Pick<Part, 'value' | 'tone'>[] }): VNode {
   const places = partWidths(parts.map(({ value }) => value));
   return (
