@@ -15,7 +15,7 @@ import { memberImportRoutes } from './member-import/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
 import { nameRoutes } from './names/routes.ts';
-import type { MayOpenSubject } from './overview/deliberations.page.tsx';
+import type { MayOpenSubject } from './overview/deliberation.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { agendaProposals, type PapersSource } from './papers/page.tsx';
 import { papersRoutes } from './papers/routes.ts';

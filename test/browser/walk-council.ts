@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { overviewWords } from '#council/overview/messages.ts';
 import { actionText } from '#journal/sentences/messages.ts';
 import { type Street, type Walker, wordsOf } from './walk.ts';
 
@@ -124,8 +123,6 @@ export async function deliberationIsRead(street: Street): Promise<void> {
   await citizen.follows(title);
   await citizen.heading('Le résultat');
   await citizen.reads('Unanimité moins deux abstentions', 'Rapporteur 1 (fictif)');
-  await citizen.unfolds(overviewWords.procedure);
-  await citizen.unfolds(overviewWords.sources);
   const seats = await wordsOf(citizen.part('Chiffres de la séance'));
   assert.match(seats, /Membres en exercice\s?124.*Quorum requis\s?63.*Présents\s?63/);
   const extract = await citizen.fetches('Extrait (PDF)');

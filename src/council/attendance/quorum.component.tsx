@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { capitalised, citation } from '../core/wording.rules.ts';
@@ -60,12 +61,22 @@ export function QuorumMeter({ lang, sitting }: { lang: Lang; sitting: SittingNow
       <p class="quorum-text">
         <strong>{w.presentOf(present)}</strong> {w.outOf(inOffice)} {quorumSaid(w, { required, reached })}
       </p>
-      <svg class="quorum-bar" viewBox={`0 0 ${inOffice} 10`} preserveAspectRatio="none" aria-hidden="true">
-        <rect class="quorum-all" width={inOffice} height="10" />
-        <rect class="quorum-present" width={present} height="10" />
-        {required > 0 && <rect class="quorum-need" x={required - 0.5} width="1" height="10" />}
-      </svg>
+      <QuorumBar inOffice={inOffice} present={present} required={required} />
     </div>
+  );
+}
+
+export function QuorumBar({
+  inOffice,
+  present,
+  required,
+}: Record<'inOffice' | 'present' | 'required', number>): VNode {
+  return (
+    <svg class="quorum-bar" viewBox={`0 0 ${inOffice} 10`} preserveAspectRatio="none" aria-hidden="true">
+      <rect class="quorum-all" width={inOffice} height="10" />
+      <rect class="quorum-present" width={present} height="10" />
+      {required > 0 && <rect class="quorum-need" x={required - 0.5} width="1" height="10" />}
+    </svg>
   );
 }
 

@@ -212,7 +212,7 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
     <Panel id="convened" title={w.convenedTitle}>
       <p>{w.convened(w[convocation.notice], formatInstant(convocation.sentAt, lang))}.</p>
       {convocation.notice === 'second' && <Notice kind="info" text={w.notNeeded} />}
-      <dl class="facts">
+      <dl class="facts" data-kind="properties">
         <WhenAndWhere lang={lang} convocation={convocation} />
         <Fact term={w.clearDays}>
           {w.daysOf(convocation.clearDays, convocation.requiredDays)} ({citation(convocation.article, lang)})

@@ -141,7 +141,7 @@ story(
     const page = await world.visitor().get(base);
     assert.match(page.text, /Première convocation, envoyée le 23 novembre 2026 à 10:00/);
     assert.match(page.text, /Jours francs 5 \(minimum exigé : 5 jours\)/);
-    assert.match(page.text, /Séance, membres fictifs/);
+    assert.match(page.root.querySelector('.page-title')?.text ?? '', /membres fictifs/);
     assert.match(page.text, /Note sur : Soutien/);
     const frozen = await world.visitor().get(`${base}/ordre-du-jour.json`);
     const print = createHash('sha256').update(frozen.body).digest('hex');

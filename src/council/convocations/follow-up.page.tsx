@@ -13,6 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailFailureReason, MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo } from '#people/public.ts';
 import { draftOf } from '../agenda/request.page.ts';
+import { QuorumBar } from '../attendance/quorum.component.tsx';
 import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import { titleSaid } from '../core/wording.rules.ts';
@@ -63,6 +64,7 @@ export function ExpectedPresence({
         <strong>{w.expected(found.expected, found.inOffice)}.</strong> {w.expectedQuorum(found.required)}{' '}
         {found.silent < found.inOffice && (found.quorum === 'expected' ? w.expectedYes : w.expectedNo)}
       </p>
+      <QuorumBar inOffice={found.inOffice} present={found.expected} required={found.required} />
       <ul class="row">
         {(['present', 'late', 'absent', 'represented'] as const).map((answer) => (
           <li key={answer}>
@@ -77,7 +79,7 @@ export function ExpectedPresence({
           {found.silent}
         </li>
       </ul>
-      <Notice kind="warning" text={w.onTheSpot} />
+      <p class="muted">{w.onTheSpot}</p>
     </Panel>
   );
 }

@@ -17,13 +17,15 @@ interface Props {
   readonly counts: CitedDeliberation['counts'];
 }
 
-/** For, against and abstentions. A count that no source gives is said to be unknown. */
+/** For, against and abstentions. A count that no source gives comes last, and is said to be unknown. */
 export function VoteCounts({ visit, counts }: Props): VNode {
   const w = inLang(deliberationWords, visit.lang);
   const labels = { for: w.countFor, against: w.countAgainst, abstain: w.countAbstain };
+  const isUnknown = (name: keyof typeof labels): number => Number(counts[name].value === null);
+  const knownFirst = senses.toSorted(([a], [b]) => isUnknown(a) - isUnknown(b));
   return (
     <ul class="counts">
-      {senses.map(([name, sense, letter]) => (
+      {knownFirst.map(([name, sense, letter]) => (
         <li key={name} class="count" data-sense={sense}>
           <span class="count-number">{counts[name].value ?? <span class="unknown">{w.unknown}</span>}</span>{' '}
           <span class="sense-letter" aria-hidden="true">

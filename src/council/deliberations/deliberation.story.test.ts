@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
+import { deliberationWords } from './messages.ts';
 
 const slug = 'soutien-digital-grenoble-2014';
 const address = `/conseil/deliberations/${slug}`;
@@ -39,11 +40,17 @@ story(
     assert.match(text, /jour non connu, entre le 25 avril 2014 et le 12 novembre 2014/);
     const counts = root.querySelectorAll('.count').map((one) => one.text.replace(/\s+/g, ' ').trim());
     assert.deepEqual(counts, [
-      'non connu P Pour chiffre non établi',
       '0 C Contre chiffre déduit',
       '2 A Abstentions chiffre sourcé',
+      'non connu P Pour chiffre non établi',
     ]);
     assert.match(text, /Fabrice Hugelé, troisième vice-président/);
+    const debate = root.querySelector('[aria-labelledby=debate]')?.text ?? '';
+    assert.ok(
+      debate.includes(`${deliberationWords.spoke.fr.for}Ecologie, UMP, Parti Socialiste, Parti Communiste`),
+    );
+    assert.ok(debate.includes(`${deliberationWords.spoke.fr.reservations}FN`));
+    assert.equal(root.querySelector('main .fold'), null);
     // GRE-12: durations are « environ ».
     assert.match(text, /Présentation environ 20 minutes/);
     assert.match(text, /Durée totale environ 40 minutes/);
@@ -110,7 +117,7 @@ story('the same in English', async (world) => {
   const visitor = world.visitor();
   const page = await visitor.get(`/en${address}`);
   assert.match(page.text, /Unanimous, with 2 abstentions/);
-  assert.ok(page.root.querySelector('[data-names=unknown] a[href="#unknown"]'));
+  page.shows(deliberationWords.noNames);
   assert.match(page.text, /between 25 April 2014 and 12 November 2014/);
   assert.match(page.text, /about 20 minutes/);
   assert.match(page.text, /not in the SCDL délibérations 2.1.5 file/);

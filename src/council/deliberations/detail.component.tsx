@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import type { Commitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -9,6 +9,9 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
+import { RowBar } from '#kit/ui/record/parts-bar.tsx';
+import { PropertyList } from '#kit/ui/record/properties.tsx';
 import { capitalised } from '../core/wording.rules.ts';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { amendmentStates } from '../model/amendment-state.rules.ts';
@@ -55,9 +58,8 @@ export function DeliberationAct({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const { number, matter, mode, sitting } = deliberation;
   return (
-    <section aria-labelledby="act">
-      <h2 id="act">{w.act}</h2>
-      <dl class="facts">
+    <Card id="act" title={w.act}>
+      <dl class="facts" data-kind="properties">
         <Fact term={w.assembly}>
           <a href={visit.href('/conseil')}>{deliberation.assembly.name}</a>
         </Fact>
@@ -99,68 +101,66 @@ export function DeliberationAct({ visit, deliberation }: Props) {
           )}
         </Fact>
       </dl>
-    </section>
+    </Card>
   );
 }
 
-/** Who presented and how long it took: « environ » when the source says so (GRE-12). */
+/** Who presented, which groups spoke and how long it took: « environ » when the source says so (GRE-12). */
 export function DeliberationDebate({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
-  const { rapporteur, minutes } = deliberation;
-  // A past resolution says what its sources leave out. For a sitting held here, what was not timed has no line.
-  const isPast = deliberation.standing === 'historical';
+  const { rapporteur, minutes, positions } = deliberation;
   const durations = [
     { term: w.presentation, value: minutes.presentation },
     { term: w.total, value: minutes.total },
-  ].filter(({ value }) => isPast || (value ?? 0) > 0);
-  if (rapporteur === null && durations.length === 0) return null;
+  ].flatMap(({ term, value }) => (value ? { term, value } : []));
+  const stances = (['for', 'reservations', 'against'] as const).map((stance) => {
+    const groups = positions.filter(({ position }) => position === stance).map(({ group }) => group);
+    return groups.length > 0 && { term: w.spoke[stance], value: groups.join(', ') };
+  });
+  if (rapporteur === null && durations.length === 0 && !stances.some(Boolean)) return null;
+  const properties = [
+    rapporteur && {
+      term: w.rapporteur,
+      value: (
+        <>
+          <b>{rapporteur.name}</b>
+          {rapporteur.capacity && `, ${rapporteur.capacity[visit.lang]}`}
+        </>
+      ),
+    },
+    ...durations.map(({ term, value }) => ({
+      term,
+      value: (
+        <>
+          {minutes.precision === 'about' ? w.about(value) : w.exactly(value)} <Mark visit={visit} mark="S" />
+        </>
+      ),
+    })),
+    ...stances,
+  ];
   return (
-    <section aria-labelledby="debate">
-      <h2 id="debate">{w.debate}</h2>
-      <dl class="facts">
-        {(isPast || rapporteur !== null) && (
-          <Fact term={w.rapporteur}>
-            {rapporteur === null ? <span class="unknown">{w.unknown}</span> : rapporteur.name}
-            {rapporteur?.capacity && `, ${rapporteur.capacity[visit.lang]}`}
-          </Fact>
-        )}
-        {durations.map(({ term, value }) => (
-          <Fact key={term} term={term}>
-            {value === null ? (
-              <span class="unknown">{w.unknown}</span>
-            ) : (
-              <>
-                {minutes.precision === 'about' ? w.about(value) : w.exactly(value)}{' '}
-                <Mark visit={visit} mark="S" />
-              </>
-            )}
-          </Fact>
-        ))}
-      </dl>
-    </section>
+    <Card id="debate" title={w.debate}>
+      <PropertyList properties={properties} />
+    </Card>
   );
 }
 
 /** The result in words, then the voices that are known; never a count that the source does not give (GRE-02). */
-export function DeliberationResult({ visit, deliberation }: Props) {
+export function DeliberationResult({
+  visit,
+  deliberation,
+  children,
+}: Props & { children?: ComponentChildren }) {
   const w = inLang(deliberationWords, visit.lang);
   const { counts, outcome } = deliberation;
-  const unguessed = counts.for.value === null && counts.present.value === null;
-  const sided = hasSides(deliberation);
   return (
-    <section
-      class="result"
-      data-state={outcome === 'adopted' || !sided ? 'adopted' : 'rejected'}
-      aria-labelledby="result"
-    >
-      <h2 id="result">{w.result}</h2>
+    <Card id="result" title={w.result}>
       <p class="result-verdict">{capitalised(deliberation.wording[visit.lang])}.</p>
       {outcome === 'noted' && <p>{resultWords.noVote[visit.lang]}</p>}
-      {outcome === 'appointed' && !isWithoutVote(deliberation) && <p>{w.noSides}</p>}
-      {outcome === 'appointed' && isWithoutVote(deliberation) && <p>{w.noBallot}</p>}
-      {sided && <VoteCounts visit={visit} counts={counts} />}
-      {unguessed && <p class="unknown-reason">{w.noGuess}</p>}
-    </section>
+      {outcome === 'appointed' && <p>{isWithoutVote(deliberation) ? w.noBallot : w.noSides}</p>}
+      {hasSides(deliberation) && <VoteCounts visit={visit} counts={counts} />}
+      {children}
+    </Card>
   );
 }
 
@@ -182,9 +182,8 @@ export function DeliberationAttendance({ visit, deliberation }: Props) {
   const block = headerBlock(deliberation);
   const borne = blockLinesOf(deliberation);
   return (
-    <section aria-labelledby="attendance">
-      <h2 id="attendance">{w.attendance}</h2>
-      <dl class="facts">
+    <Card id="attendance" title={w.attendance}>
+      <dl class="facts" data-kind="properties">
         {printedLines(deliberation.mode, attendance)
           .filter((line) => borne.includes(line))
           .map((line) => (
@@ -196,7 +195,7 @@ export function DeliberationAttendance({ visit, deliberation }: Props) {
       <p class="muted">
         {w.quorumArticle} {borne.includes('cast') && w.castArticle}
       </p>
-    </section>
+    </Card>
   );
 }
 
@@ -214,8 +213,7 @@ export function DeliberationThread({ visit, deliberation, promises }: Deliberati
   const cents = cash?.now.amountCents ?? null;
   if (subject === null && cash === null && deliberation.standing !== 'historical') return null;
   return (
-    <section aria-labelledby="thread">
-      <h2 id="thread">{w.thread}</h2>
+    <Card id="thread" title={w.thread}>
       <ol class="thread">
         {subject !== null && (
           <li class="thread-step" data-kind="figure">
@@ -248,7 +246,7 @@ export function DeliberationThread({ visit, deliberation, promises }: Deliberati
           </li>
         )}
       </ol>
-    </section>
+    </Card>
   );
 }
 
@@ -261,8 +259,7 @@ export function DeliberationVersions({ visit, deliberation }: InLang & { deliber
   if (versions.length < 2) return null;
   const steps = versions.slice(1).map((after, index) => ({ before: versions[index] ?? after, after }));
   return (
-    <section aria-labelledby="versions">
-      <h2 id="versions">{w.versions}</h2>
+    <Card id="versions" title={w.versions}>
       <ol class="timeline">
         {steps.toReversed().map(({ before, after }) => (
           <li key={after.version} class="moment" data-certainty="exact">
@@ -289,7 +286,7 @@ export function DeliberationVersions({ visit, deliberation }: InLang & { deliber
           </li>
         ))}
       </ol>
-    </section>
+    </Card>
   );
 }
 
@@ -316,6 +313,8 @@ const tones = {
   not_mentioned: 'blank',
 } as const;
 
+const barTones = { for: 'for', against: 'against', reservations: 'signal', not_mentioned: 'light' } as const;
+
 /** What each group said, apart from the vote; seats bear their date (GRE-08) and are never added up (GRE-11). */
 export function GroupPositions({
   visit,
@@ -326,60 +325,67 @@ export function GroupPositions({
   const { positions } = deliberation;
   const isPast = deliberation.standing === 'historical';
   const asOf = positions.find((one) => one.described?.asOf)?.described?.asOf ?? null;
+  const largest = Math.max(0, ...positions.map((one) => one.described?.seats ?? 0));
   const seats = asOf === null ? w.seats : w.seatsAsOf(formatPartialDate(asOf, visit.lang));
   return (
-    <section aria-labelledby="positions">
-      <h2 id="positions">{w.positions}</h2>
-      {positions.length === 0 ? (
-        <p class="muted">{w.positionsNone}</p>
-      ) : (
-        <>
-          <p>{w.positionsLead}</p>
-          <DataTable
-            id="positions-caption"
-            caption={w.positionsCaption}
-            hideCaption
-            rows={positions}
-            columns={[
-              { head: isPast ? w.group : w.ownGroup, cell: (one) => one.group },
-              {
-                head: w.position,
-                cell: (one) => (
+    <Card id="positions" title={w.positions}>
+      <p class="muted">{w.positionsLead}</p>
+      <DataTable
+        id="positions-caption"
+        caption={w.positionsCaption}
+        hideCaption
+        dense
+        rows={positions}
+        columns={[
+          { head: isPast ? w.group : w.ownGroup, cell: (one) => one.group },
+          {
+            head: w.position,
+            cell: (one) => (
+              <>
+                <span class="badge" data-tone={tones[one.position]}>
+                  {positionWords[one.position][visit.lang]}
+                </span>{' '}
+                <Mark visit={visit} mark={one.mark} />
+                {one.objection === 'public_money' && (
                   <>
-                    <span class="badge" data-tone={tones[one.position]}>
-                      {positionWords[one.position][visit.lang]}
-                    </span>{' '}
-                    <Mark visit={visit} mark={one.mark} />
-                    {one.objection === 'public_money' && (
-                      <>
-                        <br />
-                        {w.publicMoney}.{' '}
-                        {hasPledges && <a href={visit.href('/engagements')}>{w.followMoney}</a>}
-                      </>
-                    )}
+                    <br />
+                    {w.publicMoney}. {hasPledges && <a href={visit.href('/engagements')}>{w.followMoney}</a>}
                   </>
-                ),
-              },
-              isPast && {
-                head: w.takenToBe,
-                cell: (one) =>
-                  one.described === null ? (
-                    <span class="unknown">{w.unknown}</span>
-                  ) : (
-                    <>
-                      {one.described.name} <Mark visit={visit} mark="I" />
-                    </>
-                  ),
-              },
-              isPast && {
-                head: seats,
-                cell: (one) => one.described?.seats ?? <span class="unknown">{w.unknown}</span>,
-              },
-            ]}
-          />
-        </>
-      )}
-    </section>
+                )}
+              </>
+            ),
+          },
+          isPast && {
+            head: w.takenToBe,
+            cell: (one) =>
+              one.described === null ? (
+                <span class="unknown">{w.unknown}</span>
+              ) : (
+                <>
+                  {one.described.name} <Mark visit={visit} mark="I" />
+                </>
+              ),
+          },
+          isPast && {
+            head: seats,
+            cell: ({ described, position }) =>
+              described?.seats ? (
+                <>
+                  {described.seats}
+                  <RowBar
+                    parts={[
+                      { value: described.seats, tone: barTones[position] },
+                      { value: largest - described.seats, tone: 'rest' },
+                    ]}
+                  />
+                </>
+              ) : (
+                (described?.seats ?? <span class="unknown">{w.unknown}</span>)
+              ),
+          },
+        ]}
+      />
+    </Card>
   );
 }
 
@@ -425,8 +431,7 @@ export function DeliberationAmendments({
   const w = inLang(debateWords, lang);
   if (amendments.length === 0) return null;
   return (
-    <section class="stack" data-gap="small" aria-labelledby="amendments">
-      <h2 id="amendments">{w.amendments}</h2>
+    <Card id="amendments" title={w.amendments}>
       <p>{w.amendmentsLead}</p>
       <ol class="amendments">
         {amendments.map((one) => (
@@ -444,6 +449,6 @@ export function DeliberationAmendments({
           </li>
         ))}
       </ol>
-    </section>
+    </Card>
   );
 }

@@ -51,7 +51,6 @@ export const deliberationWords = {
     fr: 'Le vote de chaque membre n’est pas enregistré ici.',
     en: 'How each member voted, or who abstained, is not recorded here.',
   },
-  seeNote: { fr: 'Lire la note sur ce vote', en: 'Read the note on this vote' },
   noSides: {
     fr: 'Pour une nomination, les voix sont comptées par candidat, à chaque tour.',
     en: 'For an appointment, votes are counted by candidate in each round.',
@@ -89,6 +88,14 @@ export const deliberationWords = {
   rapporteur: { fr: 'Rapporteur', en: 'Rapporteur' },
   presentation: { fr: 'Présentation', en: 'Presentation' },
   total: { fr: 'Durée totale', en: 'Total duration' },
+  spoke: {
+    fr: { for: 'Ont parlé pour', reservations: 'Ont émis des réserves', against: 'Ont parlé contre' },
+    en: { for: 'Spoke in favour', reservations: 'Had reservations', against: 'Spoke against' },
+  },
+  stages: {
+    fr: { decided: 'Décision', numbered: 'Numéro', published: 'Publication', sent: 'Préfecture' },
+    en: { decided: 'Decision', numbered: 'Number', published: 'Publication', sent: 'Préfecture' },
+  },
   positions: { fr: 'Positions des groupes', en: 'Group positions' },
   positionsLead: {
     fr: 'Ces positions sont celles exprimées pendant le débat. Elles n’indiquent pas le vote des membres.',
@@ -115,6 +122,10 @@ export const deliberationWords = {
   },
   commitments: { fr: 'Engagements de l’assemblée', en: 'The assembly’s commitments' },
   unknownTitle: { fr: 'Informations manquantes', en: 'Missing information' },
+  notKnown: {
+    fr: (things: readonly string[]) => `Ne sont pas connus : ${things.join(', ')}.`,
+    en: (things: readonly string[]) => `Not known: ${things.join(', ')}.`,
+  },
   notes: { fr: 'Remarques', en: 'Remarks' },
   sources: { fr: 'Sources', en: 'Sources' },
   thread: { fr: 'Du dossier au financement', en: 'From application to funding' },

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Tab } from '#kit/ui/page-head.tsx';
 import { QuorumMeter } from '../attendance/quorum.component.tsx';
 import { CancelledNotice } from '../convocations/cancellation.component.tsx';
 import { councilPermissions } from '../core/permissions.ts';
@@ -17,7 +18,7 @@ import { isActingChair } from '../sittings/conduct.rules.ts';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 
-/** The head of every page of a sitting: what it is, where it stands, and its quorum. */
+/** The head of each desk of a sitting: what it is, where it stands, and its quorum. */
 export function SittingHead({ visit, sitting, title }: { visit: Visit; sitting: SittingNow; title: string }) {
   const { lang } = visit;
   const w = inLang(councilWords, lang);
@@ -70,15 +71,12 @@ export const sittingTones = {
   cancelled: 'error',
 } as const;
 
-function noDate(sitting: SittingNow, w: { noDate: string; unknownDate: string }): string {
+export function noDate(sitting: SittingNow, w: { noDate: string; unknownDate: string }): string {
   return sitting.standing === 'rehearsal' ? w.noDate : w.unknownDate;
 }
 
-/**
- * The pages of a sitting that this person may open, and the two that everybody may: one quiet line, the same on each of
- * them, so that what is to be done now is what stands out.
- */
-export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
+/** The pages of a sitting that this person may open, and the two that everybody may. */
+export function deskTabs(visit: Visit, sitting: SittingNow): Tab[] {
   const w = inLang(councilWords, visit.lang);
   const base = `/conseil/seances/${sitting.slug}`;
   const mine = (verb: keyof typeof councilPermissions) =>
@@ -131,18 +129,21 @@ export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNo
     },
     { path: `${base}/ma-place`, label: w.ownSeat, shown: mine('seat.take') },
   ];
+  return links.filter((link) => link.shown);
+}
+
+/** One quiet line, the same on each desk, so that what is to be done now is what stands out. */
+export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
   return (
-    <nav aria-label={w.desks} class="desk-nav">
+    <nav aria-label={councilWords.desks[visit.lang]} class="desk-nav">
       <ul>
-        {links
-          .filter((link) => link.shown)
-          .map((link) => (
-            <li key={link.path}>
-              <a href={visit.href(link.path)} aria-current={link.path === visit.path ? 'page' : undefined}>
-                {link.label}
-              </a>
-            </li>
-          ))}
+        {deskTabs(visit, sitting).map((link) => (
+          <li key={link.path}>
+            <a href={visit.href(link.path)} aria-current={link.path === visit.path ? 'page' : undefined}>
+              {link.label}
+            </a>
+          </li>
+        ))}
       </ul>
     </nav>
   );

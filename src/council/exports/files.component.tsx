@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Card } from '#kit/ui/record/card.tsx';
 import { deliberationWords } from '../deliberations/messages.ts';
 import { type DeliberationScdl, extractPath } from '../deliberations/scdl/mapping.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
@@ -46,8 +47,7 @@ export function DeliberationData({ visit, deliberation, scdl }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const exports = inLang(exportWords, visit.lang);
   return (
-    <section aria-labelledby="data">
-      <h2 id="data">{w.data}</h2>
+    <Card id="data" title={w.data}>
       {scdl.row === null ? <ScdlRefusals visit={visit} scdl={scdl} /> : <p>{w.rowExported}</p>}
       {scdl.notes.length > 0 && (
         <ul>
@@ -73,7 +73,7 @@ export function DeliberationData({ visit, deliberation, scdl }: Props) {
       <h3>{exports.standards}</h3>
       <p>{exports.standardsLead}</p>
       <ExportList visit={visit} lines={deliberationExports(deliberation)} />
-    </section>
+    </Card>
   );
 }
 

@@ -1,12 +1,14 @@
+import type { VNode } from 'preact';
 import { TotemCommand } from '#kit/api/totem-command.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
-import { AnotherDate } from '../convocations/cancellation.component.tsx';
+import { AnotherDate, CancelledNotice } from '../convocations/cancellation.component.tsx';
 import { ConvenedItemMore, ConvocationFacts } from '../convocations/convocation.component.tsx';
 import { findConvocation, findReplacement } from '../convocations/queries.ts';
 import { recordPermissions } from '../core/permissions.ts';
@@ -15,13 +17,14 @@ import { GroupsTime } from '../debate/group-times.component.tsx';
 import { CurrentSpeaker } from '../debate/speakers.component.tsx';
 import { Agenda, ItemEnded, isShown } from '../desks/agenda.component.tsx';
 import { Amendments, AmendmentText } from '../desks/amendments.component.tsx';
-import { DeskLinks, SittingHead } from '../desks/head.component.tsx';
+import { DeskLinks } from '../desks/head.component.tsx';
 import { SecrecyDecision } from '../desks/nomination.component.tsx';
 import { showSittingCalendar } from '../exports/calendar.page.ts';
 import { ExportList } from '../exports/files.component.tsx';
 import { sittingExports } from '../exports/files.rules.ts';
 import { exportWords } from '../exports/messages.ts';
 import { openBallotModes } from '../law/ballot-mode.rules.ts';
+import { profileWords } from '../law/profile.messages.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
 import { minutesStates, recordWords } from '../minutes/messages.ts';
@@ -38,6 +41,7 @@ import {
   seatOf,
   type VoteNow,
 } from '../model/sitting.rules.ts';
+import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { speechStateOf } from '../model/speech-state.rules.ts';
 import { expectedBallots, votedSeatIds } from '../model/vote-count.rules.ts';
 import { NominationCandidates } from '../nominations/candidates.component.tsx';
@@ -45,7 +49,6 @@ import { DeadlineTable } from '../publication/deadlines.component.tsx';
 import { deadlineWords } from '../publication/messages.ts';
 import { type SittingDeadlines, sittingDeadlines } from '../publication/queries.ts';
 import { preparingWords } from '../publication/register.messages.ts';
-import { replayWords } from '../replay/messages.ts';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { withPublicNames } from '../sittings/names.page.ts';
@@ -55,6 +58,7 @@ import { Broadcast } from '../video/broadcast.component.tsx';
 import { Derived } from '../votes/ordinary-count.component.tsx';
 import { VoteResult } from '../votes/result.component.tsx';
 import { EarlierRounds } from '../votes/round-result.component.tsx';
+import { ItemCount, quorumCard, sittingFrame } from './sitting-summary.page.tsx';
 
 /**
  * The secretaries of a sitting, then what remains of it once closed: list, minutes, deadlines.
@@ -81,9 +85,9 @@ export function AfterSitting({
   const writesTexts = assembly.openTo === 'everybody' && mine('minutes.read');
   if (state === 'convened' && writesTexts)
     return (
-      <p>
+      <Card>
         <a href={visit.href(`${base}/extraits`)}>{preparingWords.extracts[lang]}</a>
-      </p>
+      </Card>
     );
   if (state === 'drafted' || state === 'convened' || state === 'cancelled') return null;
   const named = secretaries.map((seat) => ({
@@ -112,29 +116,19 @@ export function AfterSitting({
     { path: '/conseil/echeances', label: deadlineWords.title[lang], shown: mine('deadlines.read') },
   ].filter((link) => link.shown);
   return (
-    <section class="stack" aria-labelledby="after">
-      <h2 id="after">{after === null ? w.secretaries : w.after}</h2>
+    <Card id="after" title={after === null ? w.secretaries : w.after}>
       <p>{named.length === 0 ? w.noSecretary : w.secretariesAre(memberList(named, lang))}</p>
       {after !== null && <p>{minutesStates[after.minutes][lang]}</p>}
       {links.length > 0 && (
-        <ul class="row">
+        <ul class="side-links">
           {links.map((link) => (
             <li key={link.path}>
-              <a class="button" data-kind="secondary" href={visit.href(link.path)}>
-                {link.label}
-              </a>
+              <a href={visit.href(link.path)}>{link.label}</a>
             </li>
           ))}
         </ul>
       )}
-      {after !== null && mine('deadlines.read') && (
-        <DeadlineTable
-          visit={visit}
-          caption={deadlineWords.ofSitting[lang](sitting.title[lang])}
-          deadlines={after.deadlines}
-        />
-      )}
-    </section>
+    </Card>
   );
 }
 
@@ -214,25 +208,16 @@ function BallotUnderWay({ visit, sitting, item, vote }: ItemProps & { vote: Vote
   );
 }
 
-/** What a sitting leaves behind: its replay once closed, its files once opened. */
+/** The files of a sitting, once opened. */
 export function SittingFiles({ visit, sitting }: SittingProps) {
   const w = inLang(exportWords, visit.lang);
   if (sitting.transitions.every((one) => one.event !== 'open')) return null;
-  const base = `/conseil/seances/${sitting.slug}`;
   return (
-    <section class="stack" aria-labelledby="files">
-      <h2 id="files">{w.sittingFiles}</h2>
-      {sitting.state === 'closed' && (
-        <p>
-          <a class="button" href={visit.href(`${base}/rejeu`)}>
-            {replayWords.replay[visit.lang]}
-          </a>
-        </p>
-      )}
+    <Card id="files" title={w.sittingFiles}>
       <ExportList visit={visit} lines={sittingExports(sitting)} />
       <p>{w.recount}</p>
       <TotemCommand lang={visit.lang} command={`verify --sitting ${sitting.slug}.votes.json`} />
-    </section>
+    </Card>
   );
 }
 
@@ -248,50 +233,92 @@ export const showSitting: Screen = async (visit: Visit) => {
   const others = sitting.items.filter((item) => item.id !== current?.id && isShown(item)).toReversed();
   const secretaries = await findSecretaries(visit.ctx, sitting);
   const after = sitting.state === 'closed' ? await sittingDeadlines(visit.ctx, sitting) : null;
+  const summary = { visit, sitting, convocation, after };
+  // On a phone the side column comes last, too far down for a quorum that changes.
+  const isLive = sitting.state === 'opened' || sitting.state === 'suspended';
+  const quorum = await quorumCard(summary);
   return page(visit, {
     title: sitting.title[visit.lang],
+    ...sittingFrame(summary),
     description: w.sittingsLead,
     live: liveOf(sitting),
     crumbs: [{ path: '/conseil/seances', label: w.sittings }],
     body: (
       <>
-        <SittingHead visit={visit} sitting={sitting} title={sitting.title[visit.lang]} />
-        {sitting.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsalNote} />}
+        <CancelledNotice visit={visit} sitting={sitting} />
         {sitting.assembly.openTo === 'members' && <Notice kind="info" text={w.behindDoors} />}
-        <DeskLinks visit={visit} sitting={sitting} />
         <CorrectionsNotice visit={visit} sittingSlug={sitting.slug} corrections={sitting.corrections} />
         <Broadcast visit={visit} sitting={sitting} />
         {sitting.state === 'cancelled' && (
           <AnotherDate visit={visit} sitting={sitting} other={await findReplacement(visit.ctx, sitting)} />
         )}
+        {isLive && quorum}
         {current && <ItemFollowed visit={visit} sitting={sitting} item={current} />}
-        <section class="stack" aria-labelledby="agenda">
-          <h2 id="agenda">{w.agenda}</h2>
+        <Card id="agenda" title={w.agenda}>
           <Agenda
             visit={visit}
             items={sitting.items}
-            more={(item) =>
-              convocation &&
-              !isKeptFrom(sitting, item, own) && (
-                <ConvenedItemMore visit={visit} slug={sitting.slug} convocation={convocation} item={item} />
-              )
-            }
+            more={(item) => (
+              <>
+                <ItemCount visit={visit} item={item} />
+                {convocation && !isKeptFrom(sitting, item, own) && (
+                  <ConvenedItemMore visit={visit} slug={sitting.slug} convocation={convocation} item={item} />
+                )}
+              </>
+            )}
           />
-        </section>
+        </Card>
         <ClosedSessionHistory visit={visit} sitting={sitting} />
-        {convocation && <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />}
         {others.map((item) => (
           <ItemFollowed key={item.id} visit={visit} sitting={sitting} item={item} />
         ))}
+      </>
+    ),
+    side: (
+      <>
+        {!isLive && quorum}
         <AfterSitting visit={visit} sitting={sitting} secretaries={secretaries} after={after} />
+        {convocation && <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />}
+        <AboutPage visit={visit} sitting={sitting} />
+      </>
+    ),
+    below: (
+      <>
+        <Deadlines visit={visit} sitting={sitting} after={after} />
         {sitting.assembly.openTo === 'everybody' && <SittingFiles visit={visit} sitting={sitting} />}
-        <p class="muted">
-          <small>{w.noJs}</small>
-        </p>
       </>
     ),
   });
 };
+
+function Deadlines({
+  visit,
+  sitting,
+  after,
+}: SittingProps & { after: SittingDeadlines | null }): VNode | null {
+  const { organisationId } = sitting.assembly;
+  if (!after || !mayWithAny(visit.viewer, recordPermissions, 'deadlines.read', organisationId)) return null;
+  const caption = deadlineWords.ofSitting[visit.lang](sitting.title[visit.lang]);
+  return <DeadlineTable visit={visit} caption={caption} deadlines={after.deadlines} />;
+}
+
+function AboutPage({ visit, sitting }: SittingProps): VNode {
+  const w = inLang(councilWords, visit.lang);
+  return (
+    <Card>
+      <p>
+        {w.inOffice(sitting.seats.length)}.{' '}
+        <a href={visit.href(`/conseil/regles?assemblee=${sitting.assembly.slug}`)}>
+          {profileWords.title[visit.lang]}
+        </a>
+      </p>
+      <p class="field-hint no-print">
+        {!sittingIsOver(sitting.state) && `${w.readAt(visit.ctx.now())}. ${w.noJs} `}
+        <a href={visit.href(visit.path + visit.url.search)}>{w.refresh}</a>
+      </p>
+    </Card>
+  );
+}
 
 /** Nothing of a closed session is on this page, whoever asks: members follow from their own. */
 function drawClosed(visit: Visit, sitting: SittingNow): Response {

@@ -4,6 +4,8 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
+import { RowBar } from '#kit/ui/record/parts-bar.tsx';
 import { deliberationPermissions } from '../core/permissions.ts';
 import { memberBy, speechesOf } from '../minutes/build.rules.ts';
 import type { MinutesSpeech } from '../minutes/minutes.rules.ts';
@@ -36,22 +38,36 @@ export async function timedSpeeches(
   const speeches = speechesOf(sitting, item, memberBy({ sitting, names, presences }));
   if (speeches.length === 0) return null;
   const w = inLang(debateRecordWords, lang);
+  const longest = Math.max(...speeches.map(({ seconds }) => seconds));
   return (
-    <section aria-labelledby="speeches">
-      <h2 id="speeches">{w.speeches}</h2>
+    <Card id="speeches" title={w.speeches}>
       <DataTable
         id="speeches-caption"
         caption={w.speechesCaption}
         hideCaption
+        dense
         rows={speeches}
         columns={[
           { head: w.speaker, cell: (one) => one.speaker },
           { head: w.capacity, cell: (one) => capacityOf(one, lang) },
           { head: w.start, cell: (one) => formatHour(one.at, lang) },
-          { head: w.duration, cell: durationOf },
+          {
+            head: w.duration,
+            cell: (one) => (
+              <>
+                {durationOf(one)}
+                <RowBar
+                  parts={[
+                    { value: one.seconds, tone: 'medium' },
+                    { value: longest - one.seconds, tone: 'rest' },
+                  ]}
+                />
+              </>
+            ),
+          },
         ]}
       />
-    </section>
+    </Card>
   );
 }
 

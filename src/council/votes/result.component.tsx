@@ -1,6 +1,8 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { RowBar } from '#kit/ui/record/parts-bar.tsx';
 import { type Outcome, outcomeOf } from '../law/outcome.rules.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import { councilWords } from '../model/messages.ts';
@@ -70,6 +72,16 @@ export function GroupVotesTable({
             <tr key={group.groupId}>
               <th scope="row" class="nowrap">
                 {group.name}
+                {on === 'page' && (
+                  <RowBar
+                    parts={[
+                      { value: group.for, tone: 'for' },
+                      { value: group.against, tone: 'against' },
+                      { value: group.abstain, tone: 'abstention' },
+                      { value: group.silent + group.absent, tone: 'rest' },
+                    ]}
+                  />
+                )}
               </th>
               {columns.map(([sense]) => (
                 <td key={sense} class="num">
@@ -184,26 +196,38 @@ export function VoteResult(props: CountedVote) {
         </p>
       )}
       {vote.mode === 'public' && (
-        <div class="columns">
-          <div class="stack" data-gap="small">
-            <Hemicycle
-              lang={lang}
-              sitting={sitting}
-              votes={votes}
-              mine={seatOf(sitting, visit.viewer.personId)?.id ?? null}
-            />
-            <SeatKey lang={lang} />
-          </div>
-          <GroupVotesTable
-            lang={lang}
-            sitting={sitting}
-            votes={votes}
-            id={`groups-${item.rank}-${vote.number}`}
-          />
-        </div>
+        <PublicBallot
+          visit={visit}
+          sitting={sitting}
+          votes={votes}
+          id={`groups-${item.rank}-${vote.number}`}
+        />
       )}
-      {vote.mode === 'public' && <Names sitting={sitting} visit={visit} votes={votes} />}
     </section>
+  );
+}
+
+interface BallotProps extends SittingProps {
+  readonly votes: readonly SeatVote[];
+  /** Of the table by group. */
+  readonly id: string;
+}
+
+/** A public ballot in the hall, by group and by name. */
+export function PublicBallot({ visit, sitting, votes, id }: BallotProps): VNode {
+  const { lang } = visit;
+  const mine = seatOf(sitting, visit.viewer.personId)?.id ?? null;
+  return (
+    <>
+      <div class="columns">
+        <div class="stack" data-gap="small">
+          <Hemicycle lang={lang} sitting={sitting} votes={votes} mine={mine} />
+          <SeatKey lang={lang} />
+        </div>
+        <GroupVotesTable lang={lang} sitting={sitting} votes={votes} id={id} />
+      </div>
+      <Names sitting={sitting} visit={visit} votes={votes} />
+    </>
   );
 }
 
@@ -275,15 +299,7 @@ function RepresentedSeats({ visit, sitting, count }: SittingProps & { count: Vot
 }
 
 /** The public ballot seat by seat: L2121-21 CGCT wants the names and how each voted. */
-export function Names({
-  visit,
-  sitting,
-  votes,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  votes: readonly SeatVote[];
-}) {
+function Names({ visit, sitting, votes }: { visit: Visit; sitting: SittingNow; votes: readonly SeatVote[] }) {
   const w = inLang(resultWords, visit.lang);
   const lines: readonly (readonly [SeatSense, string])[] = [
     ['for', w.for],
