@@ -273,7 +273,8 @@ onPeople('each tab of an event has its title, its state, one dark button and a m
     assert.equal(head.querySelector('h1').text, 'Café des start-up');
     assert.equal(head.querySelector('.choice-tag').getAttribute('data-colour'), 'green');
     assert.equal(paths('.page-actions a.button:not([data-kind])').length, 1);
-    for (const step of ['modifier', 'annulation', 'suppression'])
+    assert.ok(paths('.page-actions > a').includes(`${event}/modifier`));
+    for (const step of ['annulation', 'suppression'])
       assert.ok(paths('#page-menu a').includes(`${event}/${step}`), step);
     assert.deepEqual(paths('.list-about a'), []);
     assert.deepEqual(paths('.view-tabs a').slice(0, 2), [`${event}/inscrits`, `${event}/invites`]);

@@ -1,7 +1,8 @@
 // The next event, for the home page.
+
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDayIn, formatMonthOfDay } from '#kit/dates/instant.ts';
+import { formatMonthOfDay } from '#kit/dates/instant.ts';
 import type { HomeCard } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type CardRow, CardRows } from '#kit/ui/record/card.tsx';
@@ -15,7 +16,8 @@ import {
   type TerritoryEvent,
 } from '../core/rules.ts';
 import { firstDayOf, whenText } from '../core/schedule.rules.ts';
-import { inviteesPath, takesInvitations } from '../invitations/rules.ts';
+import { inviteesPath } from '../invitations/rules.ts';
+import { nextStepOf } from './next-step.rules.ts';
 
 export const nextEventWords = {
   title: { fr: 'Prochain événement', en: 'Next event' },
@@ -45,7 +47,7 @@ function eventRow({ ctx, lang, href }: Visit, event: TerritoryEvent): CardRow {
     waiting > 0 && w.waiting(waiting),
   ];
   const text = counts.filter(Boolean).join(' · ');
-  const invites = day > civilDayIn(ctx.now(), event.timeZone) && takesInvitations(event, ctx.now());
+  const invites = nextStepOf(event, ctx.now()) === 'invite';
   return {
     picture: (
       <p class="home-day" aria-hidden="true">

@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 export const editWords = {
   add: { fr: 'Créer un événement', en: 'Create an event' },
   edit: { fr: 'Modifier', en: 'Edit' },
@@ -6,6 +8,25 @@ export const editWords = {
   publicPage: { fr: 'Voir la page', en: 'View the page' },
   agenda: { fr: 'Voir l’agenda public', en: 'View the public calendar' },
   checkIn: { fr: 'Pointer les présences', en: 'Check people in' },
+  thank: { fr: 'Remercier les participants', en: 'Thank the attendees' },
+  stages: {
+    fr: ['Publication', 'Invitations', 'Accueil', 'Remerciements'],
+    en: ['Publication', 'Invitations', 'Check-in', 'Thanks'],
+  },
+  inDays: {
+    fr: (days: number) => (days === 1 ? 'demain' : `dans ${days} jours`),
+    en: (days: number) => (days === 1 ? 'tomorrow' : `in ${days} days`),
+  },
+  today: { fr: 'aujourd’hui', en: 'today' },
+  seatsLeft: {
+    fr: (count: number) => (count > 0 ? counted(count, 'fr', 'place libre', 'places libres') : 'complet'),
+    en: (count: number) => (count > 0 ? `${counted(count, 'en', 'seat')} left` : 'full'),
+  },
+  unanswered: {
+    fr: (count: number) => `dont ${count} sans réponse`,
+    en: (count: number) => `${count} without an answer`,
+  },
+  notCounted: { fr: 'non pointés', en: 'not recorded' },
   empty: { fr: 'Aucun événement', en: 'No events' },
   addFirst: { fr: 'Préparer le premier événement', en: 'Prepare the first event' },
   emptyHint: {
