@@ -1,4 +1,5 @@
 // Merges, new addresses, erasures and mail that does not arrive.
+
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { sha256 } from '#kit/base/ids.ts';
@@ -21,6 +22,7 @@ import { listFixture } from '../harness/import-file.ts';
 import { decideAll } from '../harness/inbox-steps.ts';
 import { separateProfile } from '../harness/merge-steps.ts';
 import { sqlOn } from '../harness/other-file.ts';
+import { assertInHistory } from '../harness/person-history.ts';
 import {
   editContact,
   erasurePath,
@@ -128,8 +130,8 @@ onPeople('a new address keeps its card, its registrations and its refusal', asyn
   const list = await team.get(personsPath);
   assert.equal(list.rows(personWords.title).length, 1);
   const card = await team.follow(list, 'Tom Jay');
-  card.row(personWords.events, 'Atelier');
-  card.row(personWords.mail, 'Lettre');
+  assertInHistory(card, 'event', 'Atelier');
+  assertInHistory(card, 'mail', 'Lettre');
   await editContact(world, team, email, { email: tom });
   assert.deepEqual(await refusing(), [tom]);
   await editContact(world, team, tom, { email });

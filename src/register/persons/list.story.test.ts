@@ -6,6 +6,7 @@ import { apiAs } from '../../../test/harness/api-client.ts';
 import { eraseAddress, publishEvent } from '../../../test/harness/community-steps.ts';
 import { rowNames } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { assertInHistory, historyOf } from '../../../test/harness/person-history.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { join, mailEverybody } from '../../../test/harness/subscriber-steps.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -14,7 +15,7 @@ import { onPeople } from '../../../test/harness/world.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { personsPath } from '../contacts/paths.rules.ts';
 import { editRefusals, editWords as w } from './edit.messages.ts';
-import { leftOutWords, personWords } from './messages.ts';
+import { leftOutWords } from './messages.ts';
 import { personPaths } from './rules.ts';
 
 const table = 'register.subscriber';
@@ -105,7 +106,7 @@ onPeople('a card changes an address everywhere, and joins the two halves of a pe
   });
   const asked = await team.send(form, { email, tags: 'Jury' });
   const saved = await team.send(asked.form(contactWords.save), { merges: true });
-  assert.equal(saved.rows(personWords.events).length, 2);
+  assert.equal(historyOf(saved, 'event').length, 2);
   assert.deepEqual(await names(team), [karim.name, sara.name]);
   await storedRow(world, 'register.membership', { email });
   assert.partialDeepStrictEqual(await storedRow(world, table, {}), {
@@ -133,8 +134,8 @@ onPeople('a contact who moves to another company stays one person, with his hist
   });
   const email = 'kb@quinsol.invalid';
   const card = await team.send(form, { organisation: 'quinsol', email });
-  card.row(personWords.events, 'Café des start-up');
-  card.row(personWords.mail, 'Lettre');
+  assertInHistory(card, 'event', 'Café des start-up');
+  assertInHistory(card, 'mail', 'Lettre');
   assert.deepEqual(await names(team, 'envois=objected'), [karim.name]);
   assert.deepEqual(await names(team), [karim.name]);
   await storedRow(world, 'register.contact', { actor_id: later.id, email, deleted_at: null });

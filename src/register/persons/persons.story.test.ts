@@ -12,6 +12,7 @@ import { runRecipeTwice } from '../../../test/harness/api-recipes.ts';
 import { listFixture } from '../../../test/harness/import-file.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { exported, openMail, sendMail } from '../../../test/harness/list-steps.ts';
+import { assertInHistory } from '../../../test/harness/person-history.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -76,7 +77,7 @@ onPeople('imported refusals are obeyed and shown, and only the person undoes the
   assert.deepEqual(await storedRows(world, 'register.own_column'), []);
 
   const card = await lead.follow(await lead.get('/recherche?q=pasquet+lena'), 'Léna Pasquet');
-  card.row(personWords.mail, 'Réunion de lundi').shows(personWords.sent);
+  assertInHistory(card, 'mail', 'Réunion de lundi', personWords.sent.fr);
   const [person, link] = [world.visitor(), new URL(sent[0]?.unsubscribeUrl ?? '').pathname];
   await person.send((await person.get(link)).form(unsubscribeWords.title), {});
   assert.equal(await statuses(lead), 'No refusal,Unsubscribed,Invalid address,Objected');
@@ -151,8 +152,8 @@ onPeople('a registrant and member has one card, which only the team finds', asyn
   }
   assert.equal((await lead.get(personsPath)).rows(personWords.title).length, 1);
   const card = await lead.follow(await lead.get(`${contacts}?q=eloi`), 'Éloi Zq');
-  card.row(personWords.events, 'Atelier');
-  card.row(personWords.dues, '2026').shows(personWords.paid);
+  assertInHistory(card, 'event', 'Atelier');
+  assertInHistory(card, 'dues', '2026', personWords.paid.fr);
   const other = await territoryLead(world, 'Armor fictif', 'armor@exemple.invalid');
   assert.equal((await other.get(card.path)).status, 404);
   for (const reader of [other, world.visitor()]) (await reader.get('/recherche?q=zq')).lacks('Éloi');
