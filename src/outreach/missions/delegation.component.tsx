@@ -25,7 +25,7 @@ export interface Delegation {
 const offeredMax = 50;
 
 /** One request goes to one territory, so companies of several have no common form. */
-function meetingAddress({ visit, mission, cards }: Delegation): string | null {
+export function meetingAddress({ visit, mission, cards }: Delegation): string | null {
   const open = cards.filter((one) => one.listing?.takesRequests);
   const [territory, other] = new Set(open.map((one) => one.listing?.territory));
   if (!territory || other || open.length > offeredMax) return null;

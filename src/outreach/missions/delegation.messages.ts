@@ -18,7 +18,6 @@ export const delegationWords = {
   coming: { fr: 'Prochaines délégations', en: 'Upcoming delegations' },
   meetThere: { fr: 'À rencontrer à l’étranger', en: 'Meet them abroad' },
   results: { fr: 'Résultats et budget', en: 'Results and budget' },
-  details: { fr: 'Détail, définitions et sources', en: 'Details, definitions and sources' },
   coverage: {
     fr: (answered: number, all: number) => `Somme des réponses de ${answered} entreprises sur ${all}`,
     en: (answered: number, all: number) => `Sum of the answers of ${answered} of ${all} companies`,
@@ -67,6 +66,22 @@ export const delegationWords = {
   delegates: { fr: 'Entreprises de la délégation', en: 'Companies in the delegation' },
   sectors: { fr: 'Domaines représentés', en: 'Sectors represented' },
   save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+export const teamPageWords = {
+  announced: { fr: 'Délégation', en: 'Delegation' },
+  trip: { fr: 'Sur place', en: 'On site' },
+  outcome: { fr: 'Résultats', en: 'Results' },
+  awaited: { fr: 'À saisir', en: 'To record' },
+  toCome: { fr: 'À venir', en: 'To come' },
+  requested: { fr: 'Demandes de rendez-vous', en: 'Requests for a meeting' },
+  introduced: { fr: 'Mises en relation acceptées', en: 'Introductions accepted' },
+  accepted: {
+    fr: (count: number) => `dont ${counted(count, 'fr', 'acceptée')}`,
+    en: (count: number) => `${count} accepted`,
+  },
+  preview: { fr: 'Aperçu public', en: 'Public preview' },
+  share: { fr: 'Faire connaître', en: 'Share' },
 } as const;
 
 export const requestsToNames = {

@@ -11,14 +11,22 @@ import { missionIntroductionWords } from './messages.ts';
 
 const counts = ['accepted', 'answered', 'meeting', 'contract', 'investment'] as const;
 
+export type Introductions = Awaited<ReturnType<typeof missionIntroductions>>;
+
 /** The introductions tied to a mission. A territory's team also gets its own counts, however small. */
-export async function introductionResults(visit: Visit, mission: Mission): Promise<VNode | null> {
-  const { ctx, lang, viewer } = visit;
-  const w = inLang(missionIntroductionWords, lang);
+export function readIntroductions({ ctx, viewer }: Visit, mission: Mission): Promise<Introductions> {
   const territoryIds = viewer.mandates
     .map((one) => one.organisationId)
     .filter((id) => mayWithAny(viewer, registerPermissions, 'actor.edit', id));
-  const { published, own } = await missionIntroductions(ctx, mission.slug, territoryIds);
+  return missionIntroductions(ctx, mission.slug, territoryIds);
+}
+
+export function introductionResults(
+  { ctx, lang }: Visit,
+  mission: Mission,
+  { published, own }: Introductions,
+): VNode | null {
+  const w = inLang(missionIntroductionWords, lang);
   if (published.accepted === 0) return null;
   // Before the trip, a request without an outcome is no result for the public.
   if (civilDay(ctx.now()) < mission.startsOn && published.answered === 0 && own.accepted === 0) return null;

@@ -120,8 +120,8 @@ export const missionWords = {
   },
   ownResultsNote: { fr: 'Résultats depuis le début de la mission.', en: 'Results since the mission began.' },
   resultsLater: {
-    fr: (day: string) => `Vous pourrez saisir les résultats à partir du ${day}, premier jour de la mission.`,
-    en: (day: string) => `You can record results from ${day}, the first day of the mission.`,
+    fr: (day: string) => `à saisir à partir du ${day}`,
+    en: (day: string) => `to record from ${day}`,
   },
   call: { fr: 'Appel à candidatures :', en: 'Call for applications:' },
   overBudget: {

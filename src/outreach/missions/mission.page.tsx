@@ -7,15 +7,11 @@ import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
-import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { Actions } from '#kit/ui/page-head.tsx';
 import { LargeFigures } from '#register/parts.tsx';
 import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
 import { AwardTable, missionCrumbs } from '../core/display.component.tsx';
@@ -29,12 +25,13 @@ import { letterheadAddress, publicAddressOf } from './contact.queries.ts';
 import { DelegateCards, type Delegation, DelegationHero } from './delegation.component.tsx';
 import { delegationWords } from './delegation.messages.ts';
 import { readDelegateCards } from './delegation.queries.ts';
-import { introductionResults } from './introductions.component.tsx';
+import { type Introductions, introductionResults, readIntroductions } from './introductions.component.tsx';
 import { missionWords } from './messages.ts';
 import { findMission, listMissions } from './queries.ts';
 import { resultFigures } from './result-figures.component.ts';
 import { Results } from './results.page.tsx';
 import { startedMissions } from './started.queries.ts';
+import { TeamCompanies, TeamFigures, TeamSide, teamFrame } from './team-page.component.tsx';
 import { mayReceive, otherOwnMissions } from './withdrawn.queries.ts';
 
 const all = { ...words, ...missionWords, ...delegationWords };
@@ -44,58 +41,37 @@ export async function readDelegation(visit: Visit): Promise<Delegation> {
   return { visit, mission, cards: await readDelegateCards(visit.ctx, mission) };
 }
 
-/** The first two are buttons, and the others are in a menu. */
-function TeamActions({ visit, mission, cards, mayMerge }: Delegation & { mayMerge: boolean }): VNode {
-  const w = inLang(all, visit.lang);
-  const { today } = actionContextOf(visit);
-  const forms = {
-    ...(mission.endsOn <= today && cards.length > 0 && { 'resultats?saisie=entreprises': w.survey }),
-    ajout: w.join,
-    'modification?saisie=page': w.present,
-    ...(cards.length > 0 && { retrait: w.leave }),
-    ...(mission.startsOn <= today && { resultats: w.record }),
-    'resultats?saisie=budget': w.recordBudget,
-    modification: w.change,
-    ...(mayMerge && { fusion: w.merge }),
-    annulation: w.withdraw,
-  };
-  const links = Object.entries(forms).map(([noun, label], rank) => ({
-    path: `${visit.path}/${noun}`,
-    label,
-    main: rank === 0,
-  }));
-  return <Actions visit={visit} shown={links} folded={links.slice(2)} />;
-}
-
-/** Null until something is known. */
-async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promise<VNode | null> {
+/** Null until something is known. The team has the figures at the top of its page. */
+async function outcome(
+  { visit, mission }: Delegation,
+  counts: Introductions,
+  mayEdit: boolean,
+): Promise<VNode | null> {
   const w = inLang(all, visit.lang);
   const { award, results } = mission;
-  const introductions = await introductionResults(visit, mission);
+  const introductions = introductionResults(visit, mission, counts);
   const corrections = await correctionsOn(visit.ctx, visit.path);
   if (results.length + corrections.length === 0 && !introductions && !award) return null;
   const figures = resultFigures(results, visit.lang, '#sources');
   return (
     <section aria-labelledby="resultats">
       <h2 id="resultats">{w.results}</h2>
-      <LargeFigures lang={visit.lang} figures={figures} />
+      {!mayEdit && <LargeFigures lang={visit.lang} figures={figures} />}
+      <div class="stack" id="sources">
+        <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
+        {introductions}
+        {award && <p>{w.wholeAward}</p>}
+        {award && (
+          <AwardTable
+            visit={visit}
+            awards={[award]}
+            names={measuresOf[award.call.purpose]}
+            missions={await startedMissions(visit.ctx, actionContextOf(visit).today)}
+          />
+        )}
+        <Corrections visit={visit} corrections={corrections} mayEdit={mayEdit} />
+      </div>
       <MethodLink visit={visit} section="missions" />
-      <Fold title={w.details} open={mayEdit || figures.length === 0} compact>
-        <div class="stack" id="sources">
-          <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
-          {introductions}
-          {award && <p>{w.wholeAward}</p>}
-          {award && (
-            <AwardTable
-              visit={visit}
-              awards={[award]}
-              names={measuresOf[award.call.purpose]}
-              missions={await startedMissions(visit.ctx, actionContextOf(visit).today)}
-            />
-          )}
-          <Corrections visit={visit} corrections={corrections} mayEdit={mayEdit} />
-        </div>
-      </Fold>
     </section>
   );
 }
@@ -159,47 +135,65 @@ export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise
   const runner = eachMandate(visit.viewer)
     .map((viewer) => ({ ...actionContextOf(visit), viewer }))
     .find((hand) => runsMission(hand, mission));
-  const mayEdit = runner !== undefined;
-  const others = runner ? await otherOwnMissions(runner, mission) : [];
   const hasBegun = mission.startsOn <= actionContextOf(visit).today;
   const calls = await callsOfMission(visit.ctx, mission);
-  return page(visit, {
+  const introductions = await readIntroductions(visit, mission);
+  const results = await outcome(delegation, introductions, runner !== undefined);
+  const joining = (
+    <>
+      {cards.length === 0 && <p>{hasBegun ? w.nobody : w.announcedSoon}</p>}
+      {calls.map((call) => (
+        <p key={call.path}>
+          {w.call} <a href={addressIn(lang, call.path)}>{call.title[lang]}</a>
+        </p>
+      ))}
+    </>
+  );
+  const embed = <EmbedCode visit={visit} path={`/integrer/missions/${mission.slug}`} title={title} />;
+  const common = {
     title,
     ...missionPreview(visit, mission),
     notice: rehearsalNotice(mission.standing, lang),
     crumbs: missionCrumbs(lang, mission),
+  };
+  if (!runner) {
+    const body = (
+      <>
+        <DelegationHero {...delegation} />
+        {cards.length > 0 && <DelegateCards {...delegation} />}
+        {joining}
+        {!hasBegun && calls.length === 0 && (await howToJoin(delegation))}
+        {results}
+        {embed}
+      </>
+    );
+    return page(visit, { ...common, body });
+  }
+  const others = await otherOwnMissions(runner, mission);
+  return page(visit, {
+    ...common,
+    ...teamFrame(
+      delegation,
+      others.some((one) => mayReceive(mission, one)),
+    ),
     body: (
       <>
-        {mayEdit && <TeamActions {...delegation} mayMerge={others.some((one) => mayReceive(mission, one))} />}
-        {mayEdit && (await missionAlerts(visit, mission, others))}
-        {mayEdit && (await checksNotice(delegation))}
-        {mayEdit && (await invitationOffer(delegation))}
-        <DelegationHero {...delegation} />
-        {cards.length > 0 ? (
-          <DelegateCards {...delegation} />
-        ) : (
-          <p>{hasBegun ? w.nobody : w.announcedSoon}</p>
-        )}
-        {calls.map((call) => (
-          <p key={call.path}>
-            {w.call} <a href={addressIn(lang, call.path)}>{call.title[lang]}</a>
-          </p>
-        ))}
-        {!hasBegun && calls.length === 0 && (await howToJoin(delegation))}
-        {await outcome(delegation, mayEdit)}
-        {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
-        {mayEdit && (await teamNotice(delegation))}
-        {mayEdit && (
-          <CopyLink
-            lang={lang}
-            id="english-link"
-            label={w.englishLink}
-            address={visit.site.publicUrl + addressIn('en', visit.path)}
-          />
-        )}
-        <EmbedCode visit={visit} path={`/integrer/missions/${mission.slug}`} title={title} />
+        {await missionAlerts(visit, mission, others)}
+        <TeamFigures {...delegation} introductions={introductions} />
+        <TeamCompanies {...delegation}>{joining}</TeamCompanies>
       </>
     ),
+    side: (
+      <>
+        {await checksNotice(delegation)}
+        {await teamNotice(delegation)}
+        <TeamSide {...delegation}>
+          {await invitationOffer(delegation)}
+          {embed}
+        </TeamSide>
+      </>
+    ),
+    below: results,
   });
 };
 
