@@ -200,6 +200,29 @@ CREATE TABLE people.mailbox_request (
 );
 CREATE INDEX mailbox_request_recent ON people.mailbox_request (mailbox_hash, at);
 
+CREATE TABLE people.mailing (
+  id uuid NOT NULL,
+  mandate_id uuid NOT NULL,
+  state text NOT NULL,
+  hold text,
+  path text NOT NULL,
+  query text NOT NULL,
+  list_title text,
+  lang text NOT NULL,
+  subject text NOT NULL,
+  content jsonb,
+  send_at timestamptz,
+  saved_at timestamptz NOT NULL,
+  version integer NOT NULL DEFAULT 1,
+  PRIMARY KEY (id),
+  FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
+  CONSTRAINT mailing_has_time CHECK (state = 'draft' OR send_at IS NOT NULL),
+  CHECK (hold IN ('late', 'restored', 'author', 'links', 'recipients', 'erasure')),
+  CONSTRAINT mailing_hold_has_reason CHECK ((state = 'held') = (hold IS NOT NULL)),
+  CHECK (lang IN ('fr', 'en')),
+  CHECK (state IN ('draft', 'scheduled', 'held', 'queued', 'paused'))
+);
+
 CREATE TABLE people.main_organisation (
   kind text NOT NULL,
   organisation_id uuid NOT NULL,
@@ -282,6 +305,9 @@ CREATE TABLE people.outbox_message (
   format text,
   mailing_id uuid,
   exempt_from_hold timestamptz,
+  text_rank integer,
+  paused boolean NOT NULL DEFAULT false,
+  unsubscribed boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
   CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused', 'stale')),
@@ -291,12 +317,14 @@ CREATE TABLE people.outbox_message (
 );
 CREATE INDEX outbox_age ON people.outbox_message (created_at);
 CREATE INDEX outbox_failed ON people.outbox_message (created_at) WHERE state <> 'sent' AND erased_at IS NULL AND (state = 'sending' OR last_error IS NOT NULL);
-CREATE INDEX outbox_next ON people.outbox_message (bulk, created_at) WHERE state = 'waiting';
+CREATE INDEX outbox_mailing ON people.outbox_message (mailing_id) WHERE mailing_id IS NOT NULL;
+CREATE INDEX outbox_next ON people.outbox_message (bulk, (mailing_id IS NOT NULL), created_at) WHERE state = 'waiting' AND NOT paused;
+CREATE UNIQUE INDEX outbox_once_a_mailing ON people.outbox_message (mailing_id, lower(recipient), text_rank) WHERE text_rank IS NOT NULL AND recipient <> '';
 CREATE INDEX outbox_recipient ON people.outbox_message (lower(recipient)) WHERE erased_at IS NULL;
 CREATE INDEX outbox_sent ON people.outbox_message (sent_at) WHERE sent_at IS NOT NULL;
 CREATE INDEX outbox_unsent ON people.outbox_message (created_at) WHERE state <> 'sent' AND erased_at IS NULL;
 CREATE INDEX outbox_useful_until ON people.outbox_message (useful_until) WHERE state = 'waiting';
-CREATE INDEX outbox_waiting ON people.outbox_message (next_attempt_at) WHERE state = 'waiting';
+CREATE INDEX outbox_waiting ON people.outbox_message (next_attempt_at) WHERE state = 'waiting' AND NOT paused;
 
 CREATE TABLE people.outbox_webhook (
   id uuid NOT NULL,

@@ -386,7 +386,7 @@ function inDemo(parts: AppParts, request: Request, info?: RequestInfo): boolean 
   return parts.demo && (parts.publicDemo === true || isLocalRequest(request, info?.headerNames));
 }
 
-function visitWith(
+export function visitWith(
   parts: AppParts,
   viewer: Viewer,
   lang: Lang,

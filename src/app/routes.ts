@@ -71,6 +71,7 @@ import { outreachRoutes } from '#outreach/routes.ts';
 import { handoverRoutes } from '#people/handover/routes.ts';
 import { readableNames } from '#people/mandates/names.page.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
+import type { MailingSources } from '#people/outbox/mailing-state.page.ts';
 import { mailingRoutes } from '#people/outbox/routes.ts';
 import { peopleRoutes } from '#people/routes.ts';
 import { webhookRoutes } from '#people/webhooks/routes.ts';
@@ -83,7 +84,7 @@ import { completionRoutes } from '#register/completion/routes.ts';
 import { readFirstNames } from '#register/contacts/first-names.queries.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
 import { filtersOnUnpaid } from '#register/contacts/sent-mail.rules.ts';
-import { closedAmong } from '#register/core/closure.queries.ts';
+import { closedAmong, privateAmong } from '#register/core/closure.queries.ts';
 import { addNamedActor } from '#register/editing/actions.ts';
 import { followUpRoutes } from '#register/follow-ups/routes.ts';
 import { introductionPageRoutes } from '#register/introductions/routes.ts';
@@ -193,24 +194,24 @@ export function routesWith(
       latestCohortTitles,
     ),
   ];
-  const all = withPasskeys([
-    ...declared,
-    ...listViewRoutes(declared),
-    ...mailingRoutes(declared, {
-      recordMailing: recordSentMail,
-      filtersOnUnpaid,
-      closedAmong,
-      firstNames: readFirstNames,
-      templates: messageTemplates,
-      events: invitedEvents,
-      news: siteNews,
-    }),
-  ]);
+  const withMailings = [...declared, ...mailingRoutes(declared, mailingSources)];
+  const all = withPasskeys([...withMailings, ...listViewRoutes(withMailings)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return bySpecificity(
     withJobs(all).map((one) => (one.method === 'POST' ? { ...one, hasPage: pages.has(one.path) } : one)),
   );
 }
+
+export const mailingSources: MailingSources = {
+  recordMailing: recordSentMail,
+  filtersOnUnpaid,
+  closedAmong,
+  privateAmong,
+  firstNames: readFirstNames,
+  templates: messageTemplates,
+  events: invitedEvents,
+  news: siteNews,
+};
 
 /** The first matching route answers: in each segment, a fixed word comes before a pattern, and a pattern before a parameter. */
 function bySpecificity(all: readonly Route[]): Route[] {

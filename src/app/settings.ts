@@ -1,3 +1,4 @@
+import type { MailLimits } from '#kit/context/hosting.ts';
 import type { MailOAuth } from '#kit/context/mail-oauth.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
 import type { OidcSettings } from '#people/oidc/provider.rules.ts';
@@ -43,6 +44,7 @@ export interface Settings {
   /** smtp://user:password@host:port; with null, no mail leaves. */
   readonly smtpUrl: string | null;
   readonly mailFrom: string;
+  readonly mailLimits?: MailLimits;
   /** With null, the mail server takes the password of `smtpUrl`, if any. */
   readonly smtpOAuth: MailOAuth | null;
   /** A PMTiles archive laid under live maps; null lays none. */

@@ -7,6 +7,7 @@ import { type Area, hasArea } from '#kit/context/areas.ts';
 import type { Mailer } from '#kit/context/mail.ts';
 import { siteMay, siteMaySendUnasked } from '#kit/context/site-mode.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
+import { mailedLists } from '#kit/lists/routes.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
 import { conflictsTask } from '#label/jury/tasks.ts';
 import { closingLabelDrafts } from '#label/public.ts';
@@ -16,7 +17,10 @@ import { closingPlaceDrafts } from '#outreach/public.ts';
 import { documentsTask } from '#people/documents/tasks.ts';
 import { endingsTask } from '#people/endings/tasks.ts';
 import { mailTask } from '#people/outbox/delivery.actions.ts';
+import { type ScheduledParts, sendScheduled } from '#people/outbox/mailings/scheduled.page.ts';
+import { mailingsTask } from '#people/outbox/mailings/tasks.ts';
 import { declaredRetention } from '#people/privacy/expiry.actions.ts';
+import { mandatesInForce } from '#people/public.ts';
 import { webhooksTask } from '#people/webhooks/tasks.ts';
 import { credentialsTask } from '#proof/credentials/tasks.ts';
 import { discoveryTask } from '#register/discovery/tasks.ts';
@@ -33,11 +37,12 @@ import { mailingLookOf } from '#site/news-mail/cards.component.ts';
 import { pageViewsTask } from '#site/page-views/tasks.ts';
 import { scheduledPostsTask } from '#site/posts/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
-import type { AppParts } from './app.ts';
+import { type AppParts, visitWith } from './app.ts';
 import { monthlySources } from './company-sources.ts';
 import { dataDeclarations } from './data.ts';
 import { publicPages } from './public-pages.ts';
 import { retentionTasks } from './retention-tasks.ts';
+import { mailingSources, routes } from './routes.ts';
 import { webhookSources } from './webhook-sources.ts';
 
 export interface TaskParts extends AppParts {
@@ -63,11 +68,23 @@ function unlessHeld(task: RecurringTask, mayRun = siteMaySendUnasked): Recurring
   return { ...task, run: async (ctx, run) => (await mayRun(ctx)) && task.run(ctx, run) };
 }
 
+function scheduledMailings(parts: AppParts): RecurringTask {
+  const scheduled: ScheduledParts = {
+    lists: mailedLists(routes),
+    sources: mailingSources,
+    mandatesInForce,
+    visitOf: (viewer, lang, address, params) =>
+      visitWith(parts, viewer, lang, new Request(new URL(address, parts.publicUrl)), params, parts.demo),
+  };
+  return withAreas(mailingsTask((ctx, mailing) => sendScheduled(scheduled, ctx, mailing)));
+}
+
 /** The recurring tasks of an instance. Those that are due together start in this order. */
 export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
   const tasks: RecurringTask[] = [
     ...(mailer ? [mailTask(mailer, mailingLookOf), claimContactsTask] : []),
+    scheduledMailings(parts),
     // A restore pauses each endpoint, and its owner may resume it.
     unlessHeld(webhooksTask(webhookSources, parts), (ctx) => siteMay(ctx, 'send')),
     followedListsTask,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { present } from '#kit/base/result.ts';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
-import { newsMailPath, ownMailPath } from '#kit/lists/list.ts';
+import { mailingsPath, newsMailPath, ownMailPath } from '#kit/lists/list.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
@@ -54,7 +54,7 @@ const teamMenu = [
   '/territoire/adherents',
   '/territoire/evenements',
   '/actualites',
-  newsMail,
+  mailingsPath,
   '/champions/selections',
   '/appels',
   '/territoire/rapports',
@@ -69,8 +69,8 @@ async function teamPages(lead: Visitor): Promise<string[]> {
   for (const [path, entry] of [
     ['/territoire/contacts', '/territoire/personnes'],
     ['/actualites/nouvelle', '/actualites'],
-    [newsMail, newsMail],
-    [ownMailPath, newsMail],
+    [newsMail, mailingsPath],
+    [ownMailPath, mailingsPath],
   ] as const) {
     const current = (await lead.get(path)).root.querySelector('.shell-menu [aria-current]');
     assert.equal(current?.getAttribute('href'), entry, path);

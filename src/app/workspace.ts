@@ -23,6 +23,7 @@ import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { placesWorkspace } from '#outreach/review/workspace.page.ts';
 import { endingsWorkspace } from '#people/endings/workspace.page.ts';
 import { mailWorkspace } from '#people/outbox/failures.page.tsx';
+import { mailingsWorkspace } from '#people/outbox/mailings/list.page.tsx';
 import { ownMailWorkspace } from '#people/outbox/own-mail.page.tsx';
 import { privacyWorkspace } from '#people/privacy/requests.page.tsx';
 import { findScope } from '#people/public.ts';
@@ -61,6 +62,7 @@ export const sources: readonly SourceWithCards[] = [
   healthWorkspace,
   mailWorkspace,
   ownMailWorkspace,
+  mailingsWorkspace,
   webhookWorkspace,
   endingsWorkspace,
   privacyWorkspace,

@@ -34,6 +34,7 @@ export function createHosting(
     address: siteAddress(settings),
     isExample,
     isEmbedded,
+    mailLimits: settings.mailLimits,
     signIn: {
       byMail: settings.smtpUrl !== null,
       byPasskey: supportsPasskeys(settings.publicUrl ?? 'http://localhost'),

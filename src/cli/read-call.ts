@@ -292,6 +292,7 @@ function operationOf(
   | 'onlineMaps'
   | 'onlineDatasets'
   | 'tokenRateLimit'
+  | 'mailLimits'
   | 'visitorWaitMs'
 > {
   const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
@@ -312,7 +313,13 @@ function operationOf(
   if (wait !== null && !/^\d{1,6}$/.test(wait)) faults.push(`TOTEM_VISITOR_WAIT_MS ${wait}`);
   const rate = env['TOTEM_API_RATE_LIMIT'] || null;
   if (rate !== null && !/^[1-9]\d{0,8}$/.test(rate)) faults.push(`TOTEM_API_RATE_LIMIT ${rate}`);
+  const [perHour, perDay] = ['MAIL_LIMIT_PER_HOUR', 'MAIL_LIMIT_PER_DAY'].map((name) => {
+    const limit = env[name];
+    if (limit && !/^[1-9]\d{0,8}$/.test(limit)) faults.push(`${name} ${limit}`);
+    return limit ? Number(limit) : undefined;
+  });
   return {
+    ...((perHour || perDay) && { mailLimits: { perHour, perDay } }),
     ...(wait !== null && { visitorWaitMs: Number(wait) }),
     tokenRateLimit: rate === null ? undefined : Number(rate),
     timestampUrl,

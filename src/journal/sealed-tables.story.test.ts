@@ -17,7 +17,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a list that a migration writes; the roles that are ended or given are sealed': 'register.merge_access',
   'it only confirms a sealed choice': 'people.organisation.published_groups',
   'a copy of a public register, replaced at each import': 'sirene',
-  'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message
+  'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message people.mailing
     label.letter_signatory label.letter_offer label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
     register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal
     label.local_team.leader_name register.subscriber register.subscriber_statement`,

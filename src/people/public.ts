@@ -96,6 +96,7 @@ export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitatio
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { MailingDetails, SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
+export type { DoubtfulLink } from './outbox/mailings/checks.rules.ts';
 export { languagesOf, type MessageState, messageStates, undeliveredAbout } from './outbox/queries.ts';
 export type {
   MessageTemplate,

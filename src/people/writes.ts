@@ -84,6 +84,8 @@ export interface Message extends TranslatedMail {
   readonly format?: MailFormat | undefined;
   /** The same for all the messages of one mailing, which their author can stop together. */
   readonly mailingId?: string;
+  /** In a stored mailing, an address gets each rank once: 0, then 1 for another text. */
+  readonly textRank?: number;
   /** Kept out of the demo's visible outbox, whoever the recipient is. */
   readonly confidential?: boolean;
   /** Its text stays readable in the organisation's history, without its personal links. That of bulk mail always does. */
@@ -116,18 +118,18 @@ export async function addMessages(
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
       attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id,
-      about, format, mailing_id, exempt_from_hold)
+      about, format, mailing_id, text_rank, exempt_from_hold)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId",
+      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId", "textRank",
       (select held_since from totem.site_state where ${isCausedByPerson(tx)})
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
-        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text, "mailingId" uuid)
+        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text, "mailingId" uuid, "textRank" integer)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,

@@ -1,4 +1,5 @@
 // Two years of memberships, and the reminder that the unpaid ones got.
+
 import { messageTemplates } from '#intake/letters/message-templates.actions.ts';
 import { record } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
@@ -6,7 +7,9 @@ import { exampleId, newId } from '#kit/base/ids.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { ok } from '#kit/base/result.ts';
 import { submitted } from '#kit/fields/submitted.ts';
+import { sections } from '#kit/http/workspace-sections.ts';
 import type { Recipient } from '#kit/lists/list.ts';
+import { mailPath } from '#kit/lists/list.ts';
 import { markSent } from '#people/outbox/delivery.actions.ts';
 import { type MailingRequest, sendMailing } from '#people/outbox/mailing.actions.ts';
 import { mailingTo } from '#people/outbox/mailing.rules.ts';
@@ -82,6 +85,8 @@ async function sendReminder(year: Year, template: MessageTemplate): Promise<numb
   const firstName = firstNameField((rank) => contacts[rank]?.firstName ?? null, 'fr');
   const signature = viewer.name ?? '';
   const messageIds: string[] = [];
+  const { subject, ...texts } = typedMessage(template, 'fr');
+  const answers = { missing: '', closed: 'skip', reminder: true, paymentLink: false, repeats: false };
   const request: MailingRequest = {
     audience: { back: `${membersPath}?annee=${year.lastYear + 1}`, recipients },
     recordMailing: (tx, sender, sent) => {
@@ -89,7 +94,15 @@ async function sendReminder(year: Year, template: MessageTemplate): Promise<numb
       return recordSentMail(tx, sender, sent);
     },
     listPath: membersPath,
-    query: '',
+    written: {
+      path: mailPath(membersPath),
+      query: '',
+      listTitle: sections.memberships.label.fr,
+      lang: 'fr',
+      subject,
+      content: { ...texts, ...answers, skippedGroups: [], recentSeen: '', linksSeen: '' },
+    },
+    draft: null,
     writers: editors,
     mailing,
     obstacle: null,
@@ -101,8 +114,7 @@ async function sendReminder(year: Year, template: MessageTemplate): Promise<numb
     event: null,
     reminderChoice: true,
   };
-  const typed = { ...typedMessage(template, 'fr'), missing: '', seen: mailing.version };
-  await saved(sendMailing(ctx, request, submitted(typed, 'example/year/reminder')));
+  await saved(sendMailing(ctx, request, submitted({ seen: mailing.version }, 'example/year/reminder')));
   for (const id of messageIds) await markSent(ctx, { id, attempts: 1 });
   return messageIds.length;
 }

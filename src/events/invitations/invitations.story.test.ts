@@ -129,7 +129,7 @@ onPeople('the team reads what it sent, without personal links, until it is erase
   const later = await lead.get('/territoire/acteurs/selection/courriel?selection=tout');
   await lead.send(later.form(w.send), { subject: 'Suite', text: 'zqlater' });
   await deliver(world);
-  assert.deepEqual(await tablesWith(world, 'zqlater'), ['people.outbox_message']);
+  assert.deepEqual(await tablesWith(world, 'zqlater'), ['people.mailing', 'people.outbox_message']);
   world.at('2028-06-01T09:00:00Z');
   await eraseExpiredMail(world.ctx);
   assert.deepEqual(await tablesWith(world, 'zqlater'), []);

@@ -25,7 +25,7 @@ export async function moveRegistrations(tx: Tx, moves: readonly AddressMove[]): 
       where e.territory_id = coalesce("territoryId", e.territory_id)
         and not (r.${isActive} and exists (select from events.registration where event_id = e.id and email = "to" and ${isActive}))),
     moved as (update events.registration as r set email = "to" from movable where r.id = movable.id)
-    update people.outbox_message set recipient = "to" from movable
+    update people.outbox_message set recipient = "to", text_rank = null from movable
     where state = 'waiting' and erased_at is null and lower(recipient) = "from"
       and about @> jsonb_build_array(jsonb_build_object('id', movable.id))`.execute(tx);
 }

@@ -1,12 +1,19 @@
 // What only the running server knows and can do. `cli/` gives it; commands and most tests have none.
 import type { S3Place } from '../files/s3-place.ts';
 
+/** How many messages the mail provider takes, as the host declared it. */
+export interface MailLimits {
+  readonly perHour?: number | undefined;
+  readonly perDay?: number | undefined;
+}
+
 export interface Hosting {
   readonly versions: { readonly totem: string; readonly node: string };
   /** `PUBLIC_URL`, or else the local port. */
   readonly address: string;
   readonly isExample: boolean;
   readonly signIn: { readonly byMail: boolean; readonly byPasskey: boolean; readonly byProvider: boolean };
+  readonly mailLimits?: MailLimits | undefined;
   readonly isEmbedded: boolean;
   readonly isKeyInVariable: boolean;
   readonly placeOfFiles: string;

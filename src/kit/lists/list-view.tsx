@@ -8,7 +8,7 @@ import { Notice } from '../ui/notice.tsx';
 import { FilterEditor } from './filter-editor.tsx';
 import { lastViewAddress, lastViewCookie } from './last-view.ts';
 import type { List } from './list.ts';
-import { ownMailPath } from './list.ts';
+import { mailingsPath } from './list.ts';
 import { listWords } from './messages.ts';
 import { editorFrame, mainOnlyHeader, panelFrame, withoutTable } from './names.ts';
 import { panelView } from './panel.tsx';
@@ -94,14 +94,14 @@ async function answersInPlaceOfPage<Row>(props: ListProps<Row>): Promise<boolean
 
 function DoneNotices({ visit }: { visit: Visit }): VNode {
   const w = inLang(listWords, visit.lang);
-  const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
+  const sent = /^[1-9]\d{0,4}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
   const changed = /^\d{1,6}$/.exec(visit.url.searchParams.get('modifiees') ?? '');
   return (
     <>
       {sent && <Notice {...mailOutcome(visit, w.queued(Number(sent[0])))} />}
       {sent && visit.site.mail !== 'none' && (
         <p>
-          <a href={visit.href(ownMailPath)}>{w.followMailing}</a>
+          <a href={visit.href(mailingsPath)}>{w.followMailing}</a>
         </p>
       )}
       {changed && <Notice kind="success" text={w.changed(Number(changed[0]))} />}

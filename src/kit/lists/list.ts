@@ -176,6 +176,10 @@ export interface Section {
   readonly note?: string;
 }
 
+/** A list gives `contacts`. The mailing tells the `prospects` among them: their organisation is not public. */
+export const audienceGroups = ['subscribers', 'members', 'contacts', 'prospects'] as const;
+export type AudienceGroup = (typeof audienceGroups)[number];
+
 /** Whom a message to some rows goes to. */
 export interface Recipient {
   readonly name: string;
@@ -199,6 +203,8 @@ export interface Recipient {
   readonly lang?: Lang;
   /** They only registered for an event, which is no consent to other mail. An invitation's page names them. */
   readonly hasNotAgreed?: boolean;
+  /** The sender chooses groups, and one is enough to get the message. */
+  readonly groups?: readonly AudienceGroup[];
   /** Why the sender may not write to this row. */
   readonly excluded?: string | undefined;
 }
@@ -304,7 +310,10 @@ export function dataColumns<Row>(list: List<Row>): DataColumn<Row>[] {
   return list.columns.filter((one) => one !== false && one.type !== 'links');
 }
 
-/** Where its author can stop a mailing. */
+/** Drafts, scheduled and past mailings. */
+export const mailingsPath = '/envois';
+
+/** An author's mail that has not left. */
 export const ownMailPath = '/mon-espace/courriels';
 
 export function mailPath(listPath: string): string {

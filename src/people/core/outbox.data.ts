@@ -31,6 +31,12 @@ export const outboxData: DataDeclaration = {
       plain: 'form',
       people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'rows' } },
     },
+    'people.mailing': {
+      plain: 'state hold path lang',
+      text: 'list_title',
+      erasedText: 'subject content query',
+      authors: { mandates: 'mandate_id' },
+    },
     'people.outbox_message': {
       plain: 'state failure office_role company_id about format mailing_id',
       text: 'attachment',

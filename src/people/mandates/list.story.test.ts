@@ -111,7 +111,7 @@ onPeople(
     );
     const refused = await sendMail(administrator, form, '');
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /2 destinataires.*à lundi/);
+    assert.match(refused.text, /à lundi.*2 destinataires/);
     await sqlOn(world, "update people.person set email = null where name = 'Siège 2 (fictif)'");
     const changed = await sendMail(administrator, refused);
     assert.match(changed.text, /Les destinataires ont changé.*1 destinataire /);

@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Cause } from './failures.queries.ts';
 import { failureWords, mailWords } from './messages.ts';
@@ -9,9 +10,13 @@ export function causesQuestion(causes: readonly Cause[], lang: Lang): Question {
     kind: 'ticks',
     name: 'cause',
     label: mailWords.toResend[lang],
-    choices: causes.map(({ key, failure, code, count }) => ({
-      value: key,
-      label: `${mailWords.count[lang](count)} — ${failureWords[failure][lang]}${code && ` (${code})`}`,
-    })),
+    choices: causes.map((cause) => causeChoice(cause, lang)),
+  };
+}
+
+export function causeChoice({ key, failure, code, count }: Cause, lang: Lang): Choice {
+  return {
+    value: key,
+    label: `${mailWords.count[lang](count)} — ${failureWords[failure][lang]}${code && ` (${code})`}`,
   };
 }

@@ -19,6 +19,8 @@ import { unsubscribeUrlIn } from './bulk.rules.ts';
 import { isSendersFault, retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
 import { mailParts } from './html-part.actions.ts';
 import type { FindLook, SenderLook } from './look.queries.ts';
+import { isSingleMessage, readAllowance } from './mailings/pace.queries.ts';
+import { hasLimit } from './mailings/pace.rules.ts';
 import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
 
@@ -71,7 +73,7 @@ export async function deliverDue<Item>(channel: Channel<Item>): Promise<Delivery
  * Sends the messages that are due, oldest first and bulk mail last, and answers how many left and how many will be tried again or abandoned.
  * Never twice: a message is claimed and committed before it is handed over (two processes skip each other's), outside any
  * transaction, because a slow mail server must not hold the database. If the program falls in between, the message stays
- * `sending`: whether it left is not known, and better one missing than two. Each failure is logged, without the message or its recipient.
+ * `sending`: whether it left is not known, and only a mailing's is queued again. Each failure is logged, without the message or its recipient.
  *
  * A fault of the sender pauses all that waits. An answer that only looks like one must not block the others for ever, so when the
  * same message is refused again, another is tried before the pause goes on.
@@ -85,9 +87,13 @@ export function deliverOutbox(
 ): Promise<DeliveryCount> {
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
   let isInDoubt = false;
+  let allowance: number | undefined;
   return deliverDue<Claimed>({
-    claim: async () =>
-      !stopped?.aborted && (await somethingDue(signed)) ? claim(signed, isInDoubt, log, findLook) : null,
+    claim: async () => {
+      if (stopped?.aborted || !(await somethingDue(signed))) return null;
+      allowance = allowance === undefined ? await readAllowance(ctx) : allowance - 1;
+      return claim(signed, { leastTriedFirst: isInDoubt, skipsMailings: allowance <= 0 }, log, findLook);
+    },
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
       if (error === 'outdated') return markOutdated(signed, message);
@@ -106,7 +112,9 @@ const staleAfterMs = 86_400_000;
 /** Mail that nothing tried to send for a day waited for a mail server. It stays on `/courriels`, where somebody can still send it. */
 async function setAsideStaleMail(ctx: Ctx): Promise<void> {
   const at = ctx.now();
-  const isStale = sql`state = 'waiting' and attempts = 0 and failure is null and ${isNotHeld}
+  // Under the host's limits, a mailing may wait for days.
+  const among = hasLimit(ctx.hosting?.mailLimits) ? isSingleMessage : sql`true`;
+  const isStale = sql`state = 'waiting' and attempts = 0 and failure is null and ${isNotHeld} and ${among}
     and next_attempt_at < ${new Date(at.getTime() - staleAfterMs)} and (useful_until is null or useful_until > ${at})`;
   const events = (ids: readonly { id: string }[]): JournalEvent[] =>
     ids.map(({ id }) => ({
@@ -145,6 +153,7 @@ async function somethingDue(ctx: Ctx): Promise<boolean> {
     .where('state', '=', 'waiting')
     .where('next_attempt_at', '<=', ctx.now())
     .where(isNotHeld)
+    .orderBy('next_attempt_at')
     .limit(1)
     .executeTakeFirst();
   return due !== undefined;
@@ -152,7 +161,7 @@ async function somethingDue(ctx: Ctx): Promise<boolean> {
 
 async function claim(
   ctx: Ctx,
-  leastTriedFirst: boolean,
+  { leastTriedFirst, skipsMailings }: { leastTriedFirst: boolean; skipsMailings: boolean },
   log: Log,
   findLook: FindLook,
 ): Promise<Claimed | null> {
@@ -183,8 +192,10 @@ async function claim(
           .where('state', '=', 'waiting')
           .where('next_attempt_at', '<=', at)
           .where(isNotHeld)
+          .$if(skipsMailings, (query) => query.where(isSingleMessage))
           .$if(leastTriedFirst, (query) => query.orderBy(sql`refused_at nulls first`))
           .orderBy('bulk')
+          .orderBy(sql`(mailing_id is not null)`)
           .orderBy('created_at')
           .limit(1)
           .forUpdate()

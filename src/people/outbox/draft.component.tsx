@@ -6,6 +6,8 @@ import type { FormField, RuleFault } from '#kit/fields/form-field.ts';
 import type { MergeField } from '#kit/lists/list.ts';
 import { closedField } from './closed.component.ts';
 import { mailingWords, reminderWords, templateWords } from './mailing.messages.ts';
+import { foreignTags } from './mailings/checks.rules.ts';
+import { groupFields, type OfferedGroup, type SendingTime, timeFields } from './mailings/fields.component.ts';
 import {
   type Gap,
   otherLang,
@@ -16,14 +18,14 @@ import {
 } from './merge.rules.ts';
 import { paymentLinkLabel } from './payment-link.rules.ts';
 
-const subjectMax = 200;
-const textMax = 10_000;
+export const subjectMax = 200;
+export const textMax = 10_000;
 
 /** More would let a short text grow without bound once it is filled in for every recipient. */
 const placeholdersMax = 50;
 const namesShown = 10;
 
-export interface DraftValues extends TypedMessage {
+export interface DraftValues extends TypedMessage, SendingTime {
   readonly act: string;
   /** The version of the recipients that the form showed. */
   readonly seen: string;
@@ -47,11 +49,16 @@ export interface DraftOptions {
   readonly payment?: MergeField | null;
   readonly gaps: readonly Gap[];
   readonly closedNames: readonly string[];
+  readonly groups: readonly OfferedGroup[];
+  /** False for a post of an earlier release, which could send another tool's merge tag. */
+  readonly checksTags: boolean;
   /** How many read the author's language, and how many the other. */
   readonly readers: readonly [number, number];
 }
 
-function placeholderFault(text: string, fields: readonly MergeField[]): RuleFault | false {
+function placeholderFault(text: string, { fields, checksTags }: DraftOptions): RuleFault | false {
+  const foreign = checksTags ? foreignTags(text) : [];
+  if (foreign.length > 0) return { code: 'FOREIGN_TAG', text: foreign.join(', ') };
   const unknown = unknownFields(text, fields);
   if (unknown.length > 0) return { code: 'UNKNOWN_FIELD', text: unknown.join(', ') };
   const count = text.split('}').length - 1;
@@ -88,7 +95,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
   const { fields, link, gaps, closedNames, readers } = options;
   const [w, t] = [inLang(mailingWords, lang), inLang(templateWords, lang)];
   const merged = (field: FormField<string>): FormField<string> =>
-    field.map((text) => text.trim(), String).check((text) => placeholderFault(text, fields));
+    field.map((text) => text.trim(), String).check((text) => placeholderFault(text, options));
   const subject = (label: string): FormField<string> =>
     merged(ask.text(label, { max: subjectMax, isUntrimmed: true })).check(
       (text) => link !== null && usesField(text, link, fields) && 'LINK_IN_SUBJECT',
@@ -101,6 +108,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
   return ask
     .group<DraftValues & { fields: null; readers: null }>({
       missing: gapsField(gaps, lang),
+      ...groupFields(options.groups, lang),
       closed: closedField(closedNames, lang).asText(),
       reminder: ask
         .tick(reminderWords.question, { hint: reminderWords.hint })
@@ -119,6 +127,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       readers: ask.note(w.readers(...readers)),
       ...ask.section(w.otherVersion, other, { kind: 'group', hint: w.otherHint, folded: true }),
       ...ask.section(t.section, { templateTitle }, { kind: 'group', folded: true }),
+      ...timeFields(lang),
       act: ask.hidden(),
       format: ask.hidden(),
       seen: ask.hidden(),

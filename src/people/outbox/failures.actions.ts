@@ -48,6 +48,11 @@ export function resendOwnMessages(ctx: Ctx, viewer: Viewer, causes: readonly str
   return requeue(ctx, signedIn(), sql`${sentUnder(viewer.mandates)} and ${causedBy(causes)}`, false);
 }
 
+/** The same among the messages of a mailing, which the caller has checked is the reader's. */
+export function resendMailing(ctx: Ctx, id: string, causes: readonly string[]): Promise<number> {
+  return requeue(ctx, signedIn(), sql`mailing_id = ${id} and ${causedBy(causes)}`, false);
+}
+
 function causedBy(causes: readonly string[]): RawBuilder<unknown> {
   return sql`${causeKey} = any(${causes}::text[]) and not ${isDelayed}`;
 }

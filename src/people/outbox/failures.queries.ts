@@ -65,9 +65,10 @@ export async function listUnsent(
   };
 }
 
-async function listFailedMessages(
+export async function listFailedMessages(
   ctx: Pick<Ctx, 'db' | 'now'>,
   among: RawBuilder<boolean>,
+  limit: number = listedMax,
 ): Promise<FailedMessages> {
   const now = ctx.now();
   const { rows } = await sql<FailedMessage & { total: number }>`
@@ -77,7 +78,7 @@ async function listFailedMessages(
       ${canBeReaddressed} as "canBeReaddressed", case when not confidential then subject end as subject,
       count(*) over ()::int as total
     from people.outbox_message where ${among} and ${hasFailed(now, false)}
-    order by created_at desc, id desc limit ${listedMax}`.execute(ctx.db);
+    order by created_at desc, id desc limit ${limit}`.execute(ctx.db);
   return { messages: rows, total: rows[0]?.total ?? 0 };
 }
 

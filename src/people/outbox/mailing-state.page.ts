@@ -1,5 +1,6 @@
 // What the form of a message to a selection shows and sends, worked out again for each request.
 
+import type { Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -7,6 +8,7 @@ import { hiddenField } from '#kit/fields/field-form.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { loneAddresses, type MailCard, withCardMarks } from '#kit/formats/mail-cards.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
   eventParameter,
@@ -30,7 +32,17 @@ import {
 } from './invitation.rules.ts';
 import type { MailingRequest } from './mailing.actions.ts';
 import { invitationWords, reminderWords } from './mailing.messages.ts';
-import { isReminder, withoutAddresses, withoutSettled } from './mailing.rules.ts';
+import { type Addressee, isReminder, withoutAddresses, withoutSettled } from './mailing.rules.ts';
+import { type DoubtfulLink, linksTo } from './mailings/checks.rules.ts';
+import { findMailing } from './mailings/queries.ts';
+import {
+  draftParameter,
+  isUnsent,
+  type MailingContent,
+  type StoredMailing,
+  withoutDraft,
+} from './mailings/rules.ts';
+import { startingValues, uncheckedValues } from './mailings/values.component.ts';
 import {
   type Composed,
   compose,
@@ -46,14 +58,18 @@ import {
 import { paymentLinkField } from './payment-link.rules.ts';
 import { languagesOf } from './queries.ts';
 import { withReadyTranslation } from './ready-translation.rules.ts';
-import { type Chosen, type ClosedAmong, chooseRecipients, withoutUnsubscribed } from './recipients.page.ts';
+import {
+  type Chosen,
+  chooseRecipients,
+  type OrganisationSources,
+  withoutUnsubscribed,
+} from './recipients.page.ts';
 import { signatureOf } from './signature.component.ts';
 import { readTemplates, type Templates } from './templates.page.tsx';
 import { type NewsSource, type TemplateStore, templateParameter } from './templates.rules.ts';
 
 /** What a mailing needs of higher modules. */
-export interface MailingSources extends Pick<MailingRequest, 'recordMailing'> {
-  readonly closedAmong: ClosedAmong;
+export interface MailingSources extends Pick<MailingRequest, 'recordMailing'>, OrganisationSources {
   /** From the contacts of the request's territory. */
   firstNames(ctx: Ctx, recipients: readonly Recipient[]): Promise<FirstNameOf>;
   /** Whether a list's query keeps only unpaid dues. */
@@ -81,13 +97,20 @@ export interface MailingState extends Selected {
   readonly invitation: Invitation | null;
   readonly query: string;
   readonly pause: Pause | null;
-  /** What was posted without a fault, and the messages that it gives. */
-  readonly typed: {
-    readonly values: DraftValues;
-    readonly merged: Composed;
-    readonly cards: readonly MailCard[];
-    readonly ownAddress: string | null;
-  } | null;
+  /** The stored mailing that the form continues. */
+  readonly draft: StoredMailing | null;
+  /** The id that the posted form names, even if that draft has been sent or deleted since. */
+  readonly draftId: string | null;
+  /** What was posted, or else what the form starts from. With a fault, only its texts, for the preview. */
+  readonly values: DraftValues;
+  readonly isValid: boolean;
+  /** The messages that these values give. */
+  readonly merged: Composed;
+  /** The same without personal links, for the preview and the test. */
+  readonly trial: Composed;
+  readonly cards: readonly MailCard[];
+  readonly links: readonly DoubtfulLink[];
+  readonly ownAddress: string | null;
 }
 
 /** A territory's lists hold its contacts. The others hold people who must be told about their own role or application. */
@@ -100,12 +123,11 @@ async function readInvitation(selection: Visit, events: EventSource): Promise<In
   return { event, offered: event?.isOpen ? [] : await events.offered(selection) };
 }
 
-async function linkField(visit: Visit, event: InvitedEvent): Promise<MergeField> {
-  const isTrial = ['preview', 'test'].includes(await hiddenField(visit, 'act'));
+function linkField(lang: Lang, event: InvitedEvent): MergeField {
   return {
-    id: linkFieldNames[otherLang(visit.lang)],
-    head: linkFieldNames[visit.lang],
-    value: (_rank, lang, address) => (isTrial ? event.publicUrl(lang) : event.personalUrl(address, lang)),
+    id: linkFieldNames[otherLang(lang)],
+    head: linkFieldNames[lang],
+    value: (_rank, written, address) => event.personalUrl(address, written),
   };
 }
 
@@ -137,6 +159,7 @@ async function readSelected(
   list: MailedList,
   sources: MailingSources,
   event: InvitedEvent | null,
+  saved: MailingContent | null,
 ): Promise<Selected> {
   const selection = await withSelection(visit);
   const select = async (reminderChoice: boolean | null): Promise<Selected> => {
@@ -145,12 +168,12 @@ async function readSelected(
     else url.searchParams.set(reminderParameter, reminderChoice ? 'oui' : 'non');
     const audience = await list.audience({ ...selection, url });
     const recipients = await reachable(visit, list, audience, event, reminderChoice);
-    return { ...(await chooseRecipients(visit, recipients, sources.closedAmong)), audience, reminderChoice };
+    return { ...(await chooseRecipients(visit, recipients, sources, saved)), audience, reminderChoice };
   };
   const query = selection.url.searchParams;
   const proposed = sources.filtersOnUnpaid(query) && query.get(templateParameter) !== newsTemplate;
   if (!(await postedForm(visit))) {
-    const shown = await select(proposed);
+    const shown = await select(saved?.reminder ?? proposed);
     // If all have unsubscribed, the form still opens, so that a reminder can be chosen.
     const canRemind =
       !event && shown.audience.recipients.some((one) => one.owesDues && one.addresses.length > 0);
@@ -176,22 +199,36 @@ async function readNews(
 }
 
 /** With marks on the addresses that become cards. The plain text of an earlier release's post has none. */
-async function readDraft(
+async function readText(
   visit: Visit,
   source: NewsSource | null,
   values: DraftValues,
   event: InvitedEvent | null,
-): Promise<{ draft: Draft; cards: MailCard[] }> {
+): Promise<{ text: Draft; cards: MailCard[]; links: DoubtfulLink[] }> {
   const { lang, site } = visit;
-  const draft = withReadyTranslation(linkingTo(site.publicUrl, draftOf(values, lang)), event, lang);
-  if (!source || values.format !== 'markdown') return { draft, cards: [] };
-  const { main, other } = draft;
-  const cards = await source.cards(
-    visit,
-    [main, other].flatMap((one) => (one ? loneAddresses(one.body) : [])),
-  );
+  const text = withReadyTranslation(linkingTo(site.publicUrl, draftOf(values, lang)), event, lang);
+  if (!source || values.format !== 'markdown') return { text, cards: [], links: [] };
+  const { main, other } = text;
+  const bodies = other ? [main.body, other.body] : [main.body];
+  const cards = await source.cards(visit, bodies.flatMap(loneAddresses));
+  const links = await source.doubtfulLinks(visit, linksTo(site.publicUrl, bodies.join('\n')));
   const mark = ({ subject, body }: MailText): MailText => ({ subject, body: withCardMarks(body, cards) });
-  return { draft: { ...draft, main: mark(main), other: other && mark(other) }, cards };
+  return { text: { ...text, main: mark(main), other: other && mark(other) }, cards, links };
+}
+
+/** Another organisation's draft is not found. One that has gone since the form was opened is refused later, with what was typed. */
+async function readOpenDraft({
+  ctx,
+  viewer,
+  url,
+  path,
+  request,
+}: Visit): Promise<Pick<MailingState, 'draft' | 'draftId'>> {
+  const draftId = url.searchParams.get(draftParameter);
+  if (draftId === null) return { draft: null, draftId };
+  const stored = await findMailing(ctx, viewer.acting, draftId);
+  const draft = stored && isUnsent(stored) && stored.path === path ? stored : null;
+  return { draft: request.method === 'POST' ? draft : found(draft), draftId };
 }
 
 async function ownAddressOf({ ctx, viewer }: Visit): Promise<string | null> {
@@ -212,9 +249,10 @@ export async function readMailing(
       ? await readInvitation(selection, sources.events)
       : null;
   const event = invitation?.event ?? null;
-  const chosen = await readSelected(visit, list, sources, event);
-  const { audience, mailing, closedNames, reminderChoice } = chosen;
-  const link = event && (await linkField(visit, event));
+  const open = await readOpenDraft(selection);
+  const chosen = await readSelected(visit, list, sources, event, open.draft?.content ?? null);
+  const { audience, mailing, closedNames, groups } = chosen;
+  const link = event && linkField(lang, event);
   const payment = invitation ? null : paymentLinkField(audience.recipients, lang);
   const fields = [
     ...(isBulk ? [firstNameField(await sources.firstNames(ctx, audience.recipients), lang)] : []),
@@ -240,34 +278,74 @@ export async function readMailing(
     hasFirstNames: isBulk,
     gaps: [],
     closedNames,
+    groups,
+    checksTags: (await hiddenField(visit, 'linksSeen')) !== '',
     readers,
   };
   const state = {
     ...chosen,
+    ...open,
     obstacle,
     options,
-    templates: await readTemplates(selection, sources.templates),
+    templates: {
+      ...(await readTemplates(selection, sources.templates)),
+      query: withoutDraft(selection.url.search),
+    },
     news: isBulk && !invitation ? await readNews(visit, sources.news, others) : null,
     invitation,
-    query: selection.url.search,
+    query: open.draft ? selection.url.search : withoutDraft(selection.url.search),
     pause: await findPause(ctx),
   };
+  return withMessages(visit, state, addressees, isBulk ? sources.news : null);
+}
+
+type Composing = 'values' | 'isValid' | 'merged' | 'trial' | 'cards' | 'links' | 'ownAddress';
+
+async function withMessages(
+  visit: Visit,
+  state: Omit<MailingState, Composing>,
+  addressees: readonly Addressee[],
+  source: NewsSource | null,
+): Promise<MailingState> {
+  const { ctx, lang } = visit;
+  const { options, audience, reminderChoice } = state;
+  const { fields, link, payment } = options;
+  const event = state.invitation?.event ?? null;
   const form = await postedForm(visit);
   const read =
     form && (await readValues(draftFields(options, lang), { form, lang, today: civilDay(ctx.now()) }));
-  if (!read?.ok) return { ...state, typed: null };
+  const starting = startingValues(visit, {
+    ...state,
+    event,
+    template: state.templates.open,
+    news: startsFromNews(state) ? state.news : null,
+  });
+  const values = read?.ok ? read.value : { ...starting, ...(form && (await uncheckedValues(visit))) };
   const ending =
-    link ?? (read.value.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
-  const { draft, cards } = await readDraft(visit, isBulk ? sources.news : null, read.value, event);
-  const merged = compose(
-    ending ? endingWith(draft, ending, fields) : draft,
-    addressees,
-    fields,
-    await signatureOf(visit),
-  );
+    link ?? (values.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
+  const { text, cards, links } = await readText(visit, source, values, event);
+  const [whole, signature] = [ending ? endingWith(text, ending, fields) : text, await signatureOf(visit)];
+  const merged = compose(whole, addressees, fields, signature);
+  const publicLink = (field: MergeField): MergeField =>
+    event && field === link ? { ...field, value: (_rank, written) => event.publicUrl(written) } : field;
+  const trial = event ? compose(whole, addressees, fields.map(publicLink), signature) : merged;
+  const isValid = read?.ok === true;
+  // A draft's author is asked about the values that have gone missing since.
+  const gaps = isValid || state.draft ? merged.gaps : [];
+  const ownAddress = await ownAddressOf(visit);
   return {
     ...state,
-    options: { ...options, gaps: merged.gaps },
-    typed: { values: read.value, merged, cards, ownAddress: await ownAddressOf(visit) },
+    options: { ...options, gaps },
+    values,
+    isValid,
+    merged,
+    trial,
+    cards,
+    links,
+    ownAddress,
   };
+}
+
+export function startsFromNews({ query, invitation }: Pick<MailingState, 'query' | 'invitation'>): boolean {
+  return !invitation && new URLSearchParams(query).get(templateParameter) === newsTemplate;
 }

@@ -4,6 +4,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { Audience as ListAudience } from '#kit/lists/routes.ts';
@@ -18,7 +19,10 @@ import {
   recipientsMax,
   type SentMailing,
 } from './mailing.rules.ts';
-import { type Composed, type MergedMessage, samplesOf, type TypedMessage } from './merge.rules.ts';
+import type { DoubtfulLink } from './mailings/checks.rules.ts';
+import type { WrittenMailing } from './mailings/rules.ts';
+import { draftObstacle, type OpenDraft, storeMailing } from './mailings/writes.ts';
+import { type Composed, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 type Refusal = Objection<keyof typeof mailingRefusals>;
 
@@ -27,8 +31,9 @@ export interface MailingRequest {
   /** Keeps what was sent in the organisations' history, in the mailing's transaction. */
   readonly recordMailing: (tx: Tx, ctx: Ctx, sent: SentMailing) => Promise<void>;
   readonly listPath: string;
-  /** The selection's query. */
-  readonly query: string;
+  /** What is stored of it. */
+  readonly written: WrittenMailing;
+  readonly draft: OpenDraft | 'gone' | null;
   readonly writers: Gate;
   /** Computed by the list for this request, under the sender's rights. */
   readonly mailing: Mailing;
@@ -44,76 +49,146 @@ export interface MailingRequest {
   readonly repeatsUnseen?: boolean;
   /** Those who got the same subject lately were left out of `merged`. */
   readonly skipsRepeats?: boolean;
+  /** The doubtful links that the sender's page did not show. */
+  readonly unseenLinks?: readonly DoubtfulLink[];
 }
 
-/** Puts each message in the outbox, and answers how many. */
-export async function sendMailing(
+type Sent = Pick<Submitted<{ readonly seen: string }>, 'values' | 'once'>;
+
+function refusalOf(request: MailingRequest, seen: string): Refusal | null {
+  const { mailing, obstacle, merged, unseenLinks = [] } = request;
+  if (obstacle) return { field: null, code: obstacle };
+  if (seen !== mailing.version) return { field: null, code: 'RECIPIENTS_CHANGED' };
+  if (request.repeatsUnseen) return { field: null, code: 'SENT_LATELY' };
+  if (request.skipsRepeats && mailing.addresses.length === 0) return { field: 'repeats', code: 'ALL_GOT_IT' };
+  if (unseenLinks.length > 0)
+    return {
+      field: null,
+      code: 'LINKS_TO_CHECK',
+      text: unseenLinks.map((one) => one.title ?? one.url).join(', '),
+    };
+  if (merged.gaps.length > 0 && merged.missing === null)
+    return { field: 'missing', code: 'VALUE_MISSING', text: merged.gaps.map((one) => one.field).join(', ') };
+  if (merged.messages.length === 0) return { field: 'missing', code: 'ALL_LEFT_OUT' };
+  return merged.messages.length > recipientsMax ? { field: null, code: 'TOO_MANY' } : null;
+}
+
+/** Stores the mailing in the transaction of `work`, in place of its draft if it has one. */
+function writeMailing<Done>(
   ctx: Ctx,
-  request: MailingRequest,
-  { values, once }: Submitted<TypedMessage & { readonly seen: string }>,
-): Promise<Result<number, Refusal>> {
-  const { listPath, query, writers, mailing, obstacle, merged } = request;
+  { listPath, writers, written, draft }: MailingRequest,
+  step: {
+    readonly state: 'draft' | 'scheduled' | 'queued';
+    readonly sendAt: Date | null;
+    readonly once: string;
+  },
+  work: (tx: Tx, id: string) => Promise<Result<Done, Refusal>>,
+): Promise<Result<Done, Refusal>> {
   const at = ctx.now();
-  const content = [values.subject, values.text, values.otherSubject ?? '', values.otherText ?? '', query];
-  // The journal is public: even the number of messages would tell how many applications there are.
-  const event = { event: 'mailing.queued', subject: `people/mailing/${newId(at)}`, data: { list: listPath } };
-  return runAction<number, Refusal>(ctx, {
+  const id = draft && draft !== 'gone' ? draft.id : newId(at);
+  const event = { draft: 'mailing.saved', scheduled: 'mailing.planned', queued: 'mailing.queued' }[
+    step.state
+  ];
+  const { subject, content, query } = written;
+  const texts = [
+    subject,
+    content?.text,
+    content?.otherSubject,
+    content?.otherText,
+    content?.skippedGroups,
+    query,
+  ];
+  return runAction<Done, Refusal>(ctx, {
     allowed: writers,
     // Someone who goes back and writes another message sends the same key.
-    once: `${once}/${sha256(JSON.stringify(content))}`,
-    events: event,
+    once: `${step.once}/${sha256(JSON.stringify([step.state, step.state === 'scheduled' && step.sendAt, texts]))}`,
+    isLong: true,
+    // The journal is public: even the number of messages would tell how many applications there are.
+    events: { event, subject: `people/mailing/${id}`, data: { list: listPath } },
     work: async (tx) => {
-      if (obstacle) return refuse({ field: null, code: obstacle });
-      if (values.seen !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
-      if (request.repeatsUnseen) return refuse({ field: null, code: 'SENT_LATELY' });
-      if (request.skipsRepeats && mailing.addresses.length === 0)
-        return refuse({ field: 'repeats', code: 'ALL_GOT_IT' });
-      if (merged.gaps.length > 0 && merged.missing === null)
-        return refuse({
-          field: 'missing',
-          code: 'VALUE_MISSING',
-          text: merged.gaps.map((one) => one.field).join(', '),
-        });
-      if (merged.messages.length === 0) return refuse({ field: 'missing', code: 'ALL_LEFT_OUT' });
-      if (merged.messages.length > recipientsMax) return refuse({ field: null, code: 'TOO_MANY' });
-      return ok(await queueMessages(tx, ctx, request, at));
+      const code = draft === 'gone' ? 'DRAFT_GONE' : await draftObstacle(tx, draft);
+      if (code) return refuse({ field: null, code });
+      await storeMailing(tx, written, { ...step, id, at });
+      return work(tx, id);
     },
   });
 }
+
+/** Answers the mailing's id. */
+export function saveMailingDraft(
+  ctx: Ctx,
+  request: MailingRequest,
+  once: string,
+  sendAt: Date | null,
+): Promise<Result<string, Refusal>> {
+  return writeMailing(ctx, request, { state: 'draft', sendAt, once }, async (_tx, id) => ok(id));
+}
+
+/** It must be fit to leave now, and is checked again when it is due. Answers its id. */
+export function scheduleMailing(
+  ctx: Ctx,
+  request: MailingRequest,
+  { values, once }: Sent,
+  sendAt: Date,
+): Promise<Result<string, Refusal>> {
+  return writeMailing(ctx, request, { state: 'scheduled', sendAt, once }, async (_tx, id) => {
+    const refusal = refusalOf(request, values.seen);
+    return refusal ? refuse(refusal) : ok(id);
+  });
+}
+
+/** Puts all the messages in the outbox in one transaction, and answers how many. */
+export function sendMailing(
+  ctx: Ctx,
+  request: MailingRequest,
+  { values, once }: Sent,
+): Promise<Result<number, Refusal>> {
+  const at = ctx.now();
+  return writeMailing(ctx, request, { state: 'queued', sendAt: at, once }, async (tx, id) => {
+    const refusal = refusalOf(request, values.seen);
+    return refusal ? refuse(refusal) : ok(await queueMessages(tx, ctx, request, id, at));
+  });
+}
+
+/** How many texts are in memory at once. */
+const batchSize = 250;
 
 async function queueMessages(
   tx: Tx,
   ctx: Ctx,
   { audience, recordMailing, merged, bulk, event, reminderChoice }: MailingRequest,
+  mailingId: string,
   at: Date,
 ): Promise<number> {
   const { recipients, back } = audience;
-  const mailingId = newId(at);
   const reminds = !event && isReminder(recipients, reminderChoice);
   // Greetings to somebody who owes dues must still leave once they have paid.
   const isAboutRows = reminds || (!event && recipients.every((one) => one.about && !one.owesDues));
-  const messages = merged.messages.map(({ recipient, subject, body, lang, format, ranks }) => ({
-    format,
-    mailingId,
-    ranks,
-    recipient,
-    subject,
-    body,
-    lang,
-    about: isAboutRows ? ranks.flatMap((rank) => recipients[rank]?.about ?? []) : event?.about,
-    keepsText: bulk !== null,
-    at,
-  }));
-  if (!bulk) return (await addMessages(tx, messages)).length;
-  const queued = reminds
-    ? new Map(
-        (await addMessages(tx, messages)).map((id, rank) => [
-          present(messages[rank], 'a queued message'),
-          id,
-        ]),
-      )
-    : await addBulkMessages(tx, messages, { ...bulk, at });
-  const aboutActors = [...queued].flatMap(([{ ranks }, messageId]) => {
+  const queued: { email: string; ranks: readonly number[]; messageId: string }[] = [];
+  for (const batch of inBatches(merged.messages, batchSize)) {
+    const messages = batch.map(({ recipient, subject, body, lang, format, ranks, textRank }) => ({
+      format,
+      mailingId,
+      textRank,
+      ranks,
+      recipient,
+      subject,
+      body: body(),
+      lang,
+      about: isAboutRows ? ranks.flatMap((rank) => recipients[rank]?.about ?? []) : event?.about,
+      keepsText: bulk !== null,
+      at,
+    }));
+    const added =
+      bulk && !reminds
+        ? await addBulkMessages(tx, messages, { ...bulk, at })
+        : (await addMessages(tx, messages)).map(
+            (id, rank) => [present(messages[rank], 'a queued message'), id] as const,
+          );
+    for (const [{ recipient: email, ranks }, messageId] of added) queued.push({ email, ranks, messageId });
+  }
+  if (!bulk) return queued.length;
+  const aboutActors = queued.flatMap(({ ranks, messageId }) => {
     const actorIds = new Set(ranks.flatMap((rank) => recipients[rank]?.actorId ?? []));
     return [...actorIds].map((actorId) => ({ actorId, messageId }));
   });
@@ -125,7 +200,7 @@ async function queueMessages(
   });
   await event?.record(
     tx,
-    [...queued].map(([{ recipient: email, ranks }, messageId]) => {
+    queued.map(({ email, ranks, messageId }) => {
       const row = recipients[ranks[0] ?? 0];
       return {
         email,
@@ -135,7 +210,7 @@ async function queueMessages(
       };
     }),
   );
-  return queued.size;
+  return queued.length;
 }
 
 /** Sends the author what the first recipient of each version would get. Answers the address that it goes to. */
@@ -148,7 +223,7 @@ export function sendTest(
   const test = ({ subject, body, lang, format }: MergedMessage) => ({
     format,
     subject: `${mailingWords.testMark[lang]} ${subject}`,
-    body,
+    body: body(),
     lang,
     at,
   });

@@ -4,21 +4,27 @@ import { cardsAndTexts, type MailCard } from '#kit/formats/mail-cards.ts';
 import { splitSignature } from '#kit/formats/mail-markdown.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { mailingWords } from './mailing.messages.ts';
-import { type Mailing, recipientsMax } from './mailing.rules.ts';
+import type { Mailing } from './mailing.rules.ts';
+import { writingWords } from './mailings/messages.ts';
 import { type Merged, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 const namesShown = 10;
+const namesListedMax = 2000;
 
 export function Preview({
   lang,
   merged: { messages },
   cards,
+  time,
 }: {
   lang: Lang;
   merged: Merged;
   cards: readonly MailCard[];
+  /** How long sending takes. */
+  time: string;
 }): VNode {
   const w = inLang(mailingWords, lang);
   const french = messages.filter((one) => one.lang === 'fr').length;
@@ -34,8 +40,17 @@ export function Preview({
     <section class="stack" aria-labelledby="preview">
       <h2 id="preview">{w.preview}</h2>
       <p>
-        {w.wouldSend(messages.length)} {w.versions(french, messages.length - french)}
+        {w.wouldSend(messages.length)} {w.versions(french, messages.length - french)} {time}
       </p>
+      {[...samples].map((one, rank) => (
+        <article key={rank} class="panel">
+          <p class="muted">
+            {w.previewFor} <bdi>{one.name}</bdi>
+          </p>
+          <h3 class="panel-title">{one.subject || w.subject}</h3>
+          <MessageBody body={one.body()} format={one.format} lang={one.lang} cards={cards} />
+        </article>
+      ))}
       {unnamed.length > 0 && (
         <Notice kind="info" text={w.noFirstName(unnamed.length)}>
           <FoldedList
@@ -48,15 +63,6 @@ export function Preview({
           />
         </Notice>
       )}
-      {[...samples].map((one, rank) => (
-        <article key={rank} class="panel">
-          <p class="muted">
-            {w.previewFor} <bdi>{one.name}</bdi>
-          </p>
-          <h3 class="panel-title">{one.subject}</h3>
-          <MessageBody {...one} cards={cards} />
-        </article>
-      ))}
     </section>
   );
 }
@@ -78,7 +84,12 @@ function CardPreview({
   );
 }
 
-function MessageBody({ body, format, lang, cards }: MergedMessage & { cards: readonly MailCard[] }): VNode {
+interface BodyProps extends Pick<MergedMessage, 'format' | 'lang'> {
+  readonly body: string;
+  readonly cards: readonly MailCard[];
+}
+
+export function MessageBody({ body, format, lang, cards }: BodyProps): VNode {
   const [markdown, plain] = format === 'markdown' ? splitSignature(body) : ['', body];
   return (
     <>
@@ -104,14 +115,16 @@ function MessageBody({ body, format, lang, cards }: MergedMessage & { cards: rea
 
 /** The first items, then the others behind a line that counts them. */
 export function FoldedList({ lang, items }: { lang: Lang; items: readonly VNode[] }): VNode {
-  const rest = items.slice(namesShown);
+  const rest = items.slice(namesShown, namesListedMax);
+  const unlisted = items.length - namesListedMax;
   return (
     <>
       <ul class="list-recipients">{items.slice(0, namesShown)}</ul>
       {rest.length > 0 && (
         <details class="question-more">
-          <summary>{mailingWords.showRest[lang](rest.length)}</summary>
+          <summary>{mailingWords.showRest[lang](items.length - namesShown)}</summary>
           <ul class="list-recipients">{rest}</ul>
+          {unlisted > 0 && <p>{mailingWords.unlisted[lang](unlisted)}</p>}
         </details>
       )}
     </>
@@ -127,8 +140,8 @@ export function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }):
   return (
     <>
       {reached.length > 0 && (
-        <section aria-labelledby="recipients">
-          <h2 id="recipients">{w.recipients(addresses.length)}</h2>
+        <Card id="recipients" title={w.recipients(addresses.length)}>
+          {missed.length > 0 && <p>{writingWords.total[lang](addresses.length, missed.length)}</p>}
           <FoldedList
             lang={lang}
             items={reached.map((one, rank) => (
@@ -140,14 +153,14 @@ export function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }):
               </li>
             ))}
           />
-        </section>
+        </Card>
       )}
       {missed.length > 0 && (
         <Notice kind="warning" title={w.missed}>
           <p>{[...reasons].map(([reason, rows]) => w.missedFor(reason, rows.length)).join(' · ')}</p>
           <FoldedList
             lang={lang}
-            items={missed.slice(0, recipientsMax).map((one, rank) => (
+            items={missed.map((one, rank) => (
               <li key={rank}>
                 <bdi>{one.name}</bdi> ({one.excluded ?? w.noAddress})
               </li>

@@ -63,6 +63,10 @@ export const mailingWords = {
     fr: (french: number, english: number) => `En français\u00a0: ${french}. En anglais\u00a0: ${english}.`,
     en: (french: number, english: number) => `In English: ${english}. In French: ${french}.`,
   },
+  unlisted: {
+    fr: (count: number) => `et ${count} de plus`,
+    en: (count: number) => `and ${count} more`,
+  },
   showRest: {
     fr: (count: number) => `Afficher la suite (${count})`,
     en: (count: number) => `Show ${count} more`,
@@ -131,8 +135,8 @@ export const mailingRefusals = {
     en: 'None of the selected recipients has a usable address.',
   },
   TOO_MANY: {
-    fr: `Vous pouvez écrire à ${recipientsMax} destinataires à la fois. Filtrez la liste pour envoyer en plusieurs fois.`,
-    en: `You can write to ${recipientsMax} recipients at a time. Filter the list to send in several batches.`,
+    fr: `Vous pouvez écrire à ${recipientsMax.toLocaleString('fr')} destinataires à la fois. Filtrez la liste pour envoyer en plusieurs fois.`,
+    en: `You can write to ${recipientsMax.toLocaleString('en')} recipients at a time. Filter the list to send in several batches.`,
   },
   RECIPIENTS_CHANGED: {
     fr: 'Les destinataires ont changé depuis l’ouverture de cette page. Rien n’est parti : vérifiez-les, puis envoyez de nouveau.',
@@ -149,6 +153,23 @@ export const mailingRefusals = {
   UNKNOWN_FIELD: {
     fr: 'Champ inconnu dans cette liste\u00a0: {text}. Utilisez un des champs de fusion proposés, comme {nom_du_destinataire}, ou retirez les accolades.',
     en: 'Unknown field in this list: {text}. Use one of the merge fields offered, such as {recipient_name}, or remove the braces.',
+  },
+  FOREIGN_TAG: {
+    fr: 'Champ de fusion d’un autre outil, qui partirait tel quel\u00a0: {text}. Remplacez-le par un des champs proposés, comme {nom_du_destinataire}, ou retirez-le.',
+    en: 'This merge tag is another tool’s, and would be sent as it is: {text}. Replace it with one of the fields offered, such as {recipient_name}, or remove it.',
+  },
+  LINKS_TO_CHECK: {
+    fr: 'Des liens sont à vérifier\u00a0: {text}. Rien n’est parti. Corrigez-les, ou envoyez de nouveau pour les garder.',
+    en: 'Some links need checking: {text}. Nothing was sent. Correct them, or send again to keep them.',
+  },
+  TIME_PAST: { fr: 'Choisissez un jour et une heure à venir.', en: 'Choose a day and a time in the future.' },
+  DRAFT_CHANGED: {
+    fr: 'Quelqu’un a modifié ce brouillon depuis que vous l’avez ouvert. Sa version est au-dessus de la vôtre\u00a0: reprenez-en ce qu’il faut, puis recommencez.',
+    en: 'Somebody has changed this draft since you opened it. Their version is above yours: take what you need from it, then try again.',
+  },
+  DRAFT_GONE: {
+    fr: 'Ce brouillon a été envoyé ou supprimé entre-temps. Regardez dans « Envois »\u00a0: si vous continuez, votre texte devient un nouvel envoi.',
+    en: 'This draft has been sent or deleted in the meantime. Look in “Mailings”: if you go on, your text becomes a new mailing.',
   },
   LINK_IN_SUBJECT: {
     fr: 'Le lien d’inscription est personnel\u00a0: mettez-le dans le message, pas dans l’objet.',
@@ -190,8 +211,8 @@ export const templateWords = {
   startFrom: { fr: 'Partir d’un modèle', en: 'Start from a template' },
   news: { fr: 'Les nouvelles du mois', en: 'This month’s news' },
   newsHint: {
-    fr: 'L’adresse d’une actualité ou d’un événement, seule sur sa ligne, devient une carte avec son image. Cliquez sur « Aperçu » pour les voir.',
-    en: 'The address of a post or an event, alone on its line, becomes a card with its picture. Press “Preview” to see them.',
+    fr: 'L’adresse d’une actualité ou d’un événement, seule sur sa ligne, devient une carte avec son image.',
+    en: 'The address of a post or an event, alone on its line, becomes a card with its picture.',
   },
   noNews: {
     fr: 'Aucune actualité n’a été publiée depuis un mois, et aucun événement n’est prévu dans les deux mois.',

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok, present, type Result } from '#kit/base/result.ts';
-import { tidyValue } from '#kit/base/text.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { momentOf } from '#kit/dates/calendar.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { fieldScreens, hiddenField, type WithValues } from '#kit/fields/field-form.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
@@ -12,7 +12,6 @@ import { ifMailed } from '#kit/forms/mail-outcome.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { keepDuringReview } from '#kit/http/unsent/after-post.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { newsTemplate } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -20,12 +19,29 @@ import { findRecentMailing, type RecentMailing } from '../waiting-mail/mailings.
 import { type DraftValues, draftFields } from './draft.component.tsx';
 import { ChosenEvent, EventChoice } from './invitation.component.tsx';
 import { AddressesToCopy } from './mail-notice.component.tsx';
-import { sendMailing, sendTest } from './mailing.actions.ts';
+import {
+  type MailingRequest,
+  saveMailingDraft,
+  scheduleMailing,
+  sendMailing,
+  sendTest,
+} from './mailing.actions.ts';
 import { Preview, Recipients } from './mailing.component.tsx';
 import { mailingRefusals, mailingWords, templateWords } from './mailing.messages.ts';
 import { mailingTo, withoutAddresses } from './mailing.rules.ts';
-import { isBulkList, type MailingSources, type MailingState, readMailing } from './mailing-state.page.ts';
-import { typedMessage } from './merge.rules.ts';
+import {
+  isBulkList,
+  type MailingSources,
+  type MailingState,
+  readMailing,
+  startsFromNews,
+} from './mailing-state.page.ts';
+import { linksSeenOf, unseenLinks } from './mailings/checks.rules.ts';
+import { writingWords } from './mailings/messages.ts';
+import { DraftNotice, LinksNotice, sendingTime } from './mailings/notices.component.tsx';
+import { readSendingSeconds } from './mailings/pace.queries.ts';
+import { type Hold, mailingPath, withoutDraft } from './mailings/rules.ts';
+import { type Composed, draftOf, typedMessage, unknownFields } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
 import {
   isTemplateAct,
@@ -35,21 +51,33 @@ import {
   templateButtons,
   templateDeletion,
 } from './templates.page.tsx';
-import { templateParameter, templateVersion } from './templates.rules.ts';
+import { templateVersion } from './templates.rules.ts';
 
-interface PageState extends MailingState {
+/** What the page showed, as its hidden fields hold it. Each is empty in a post of an earlier release. */
+interface Seen {
+  readonly recentSeen: string;
+  readonly linksSeen: string;
+  /** Of the draft. */
+  readonly version: string;
+}
+
+interface PageState extends MailingState, Seen {
   /** A mailing that some of these recipients got lately under the same subject. */
   readonly recent: RecentMailing | null;
   readonly skipsRepeats?: boolean;
+  readonly sendingSeconds: number;
 }
 
 /** The month's news leaves out those who got it, unless the sender ticks a box. A post without `recentSeen` writes to all. */
 async function withoutRepeats(visit: Visit, state: PageState): Promise<PageState> {
-  const { recent, mailing, typed } = state;
+  const { recent, mailing, values } = state;
   if (!recent || !startsFromNews(state)) return state;
   const offered = { ...state, options: { ...state.options, offersRepeat: true } };
-  const isFromPage = visit.request.method !== 'POST' || (await hiddenField(visit, 'recentSeen')) !== '';
-  if (!isFromPage || (await hiddenField(visit, 'repeats')) !== '') return offered;
+  const repeats =
+    visit.request.method === 'POST'
+      ? state.recentSeen === '' || (await hiddenField(visit, 'repeats')) !== ''
+      : values.repeats;
+  if (repeats) return offered;
   const got = new Set(recent.addresses);
   const rows = [...mailing.reached, ...mailing.missed];
   const { reached, missed, addresses } = mailingTo(
@@ -58,23 +86,33 @@ async function withoutRepeats(visit: Visit, state: PageState): Promise<PageState
   );
   const left = { ...offered, skipsRepeats: true, mailing: { ...mailing, reached, missed, addresses } };
   // A test goes to its author, even if nobody else is left.
-  if (!typed || typed.values.act === 'test') return left;
-  const messages = typed.merged.messages.filter((one) => !got.has(one.recipient.toLowerCase()));
-  return { ...left, typed: { ...typed, merged: { ...typed.merged, messages } } };
+  if (values.act === 'test') return left;
+  const others = (all: Composed): Composed => ({
+    ...all,
+    messages: all.messages.filter((one) => !got.has(one.recipient)),
+  });
+  return { ...left, merged: others(state.merged), trial: others(state.trial) };
 }
 
-async function withRecent(visit: Visit, list: MailedList, state: MailingState): Promise<PageState> {
-  if (!isBulkList(list)) return { ...state, recent: null };
-  const { subject, otherSubject } = startingValues(visit, state);
-  const subjects =
-    state.typed?.merged.messages.map((one) => one.subject) ??
-    [subject, otherSubject].flatMap((one) => (one ? tidyValue(one) : []));
-  const recent = await findRecentMailing(visit.ctx, subjects, state.mailing.addresses);
-  return withoutRepeats(visit, { ...state, recent });
+async function readPage(visit: Visit, list: MailedList, sources: MailingSources): Promise<PageState> {
+  const read = await readMailing(visit, list, sources);
+  const subjects = new Set(read.merged.messages.flatMap((one) => one.subject || []));
+  const state = await withoutRepeats(visit, {
+    ...read,
+    recent: isBulkList(list)
+      ? await findRecentMailing(visit.ctx, [...subjects], read.mailing.addresses)
+      : null,
+    recentSeen: await hiddenField(visit, 'recentSeen'),
+    linksSeen: await hiddenField(visit, 'linksSeen'),
+    version: await hiddenField(visit, 'version'),
+    sendingSeconds: 0,
+  });
+  return { ...state, sendingSeconds: await readSendingSeconds(visit.ctx, state.merged.messages.length) };
 }
 
 function RecentNotice({ lang, recent }: { lang: Lang; recent: RecentMailing }): VNode {
-  const { subject, writtenAt, sender, count } = recent;
+  const { subject, writtenAt, sender, addresses } = recent;
+  const count = new Set(addresses).size;
   const w = inLang(mailingWords, lang);
   return (
     <Notice
@@ -90,7 +128,7 @@ export function mailingForm(list: MailedList, sources: MailingSources): ActScree
   const screens: ActScreens = fieldScreens({
     refusals: mailingRefusals,
     faultFields: { TITLE_TAKEN: 'templateTitle' },
-    load: async (visit) => withRecent(visit, list, await readMailing(visit, list, sources)),
+    load: (visit) => readPage(visit, list, sources),
     fields: ({ lang }: Visit, state: PageState) => draftFields(state.options, lang),
     page: (visit, state) => mailingPage(visit, state, deletion),
     act: (visit, state, sent) => submit(visit, { list, sources, state }, sent),
@@ -103,64 +141,149 @@ export function mailingForm(list: MailedList, sources: MailingSources): ActScree
   return { ...screens, post };
 }
 
+function requestOf(
+  visit: Visit,
+  list: MailedList,
+  sources: MailingSources,
+  state: PageState,
+): MailingRequest {
+  const { lang, path, site } = visit;
+  const { audience, values, draft, skippedGroups, recentSeen, linksSeen } = state;
+  const { missing, closed, reminder, paymentLink, repeats } = values;
+  const { subject, ...texts } = typedMessage(draftOf(values, lang), lang);
+  const content = {
+    ...texts,
+    missing,
+    closed,
+    reminder,
+    paymentLink,
+    repeats,
+    skippedGroups,
+    recentSeen,
+    linksSeen,
+  };
+  const open = draft && { id: draft.id, version: state.version === '' ? null : Number(state.version) };
+  return {
+    audience,
+    recordMailing: sources.recordMailing,
+    listPath: list.path,
+    written: {
+      path,
+      query: withoutDraft(state.query),
+      listTitle: audience.listTitle,
+      lang,
+      subject,
+      content,
+    },
+    draft: open ?? (state.draftId === null ? null : 'gone'),
+    writers: list.writers,
+    mailing: state.mailing,
+    obstacle: state.obstacle,
+    merged: values.act === 'test' ? state.trial : state.merged,
+    bulk: isBulkList(list) ? { publicUrl: site.publicUrl, lang } : null,
+    event: state.invitation?.event ?? null,
+    reminderChoice: state.reminderChoice,
+    repeatsUnseen: recentSeen !== '' && state.recent !== null && recentSeen !== state.recent.key,
+    skipsRepeats: state.skipsRepeats === true,
+    unseenLinks: unseenLinks(state.links, linksSeen),
+  };
+}
+
 /** Answers where to go next; null to show the form again, with its preview. */
 async function submit(
   visit: Visit,
   { list, sources, state }: { list: MailedList; sources: MailingSources; state: PageState },
   sent: Submitted<DraftValues>,
 ): Promise<Result<string | null, FormRefusal<keyof typeof mailingRefusals>>> {
-  const { audience, mailing, obstacle, templates, invitation, query } = state;
-  const { act } = sent.values;
+  const { ctx } = visit;
+  const { act, when, sendDay, sendHour } = sent.values;
   if (act === 'preview' || act === 'test') keepDuringReview(visit);
   if (act === 'preview') return ok(null);
   if (isTemplateAct(act))
-    return saveTemplate(visit, { ...templates, store: sources.templates, allowed: list.writers }, sent);
-  const { merged, ownAddress } = present(state.typed, 'a form that is acted on was read');
-  const event = invitation?.event ?? null;
-  const recentSeen = await hiddenField(visit, 'recentSeen');
-  const request = {
-    audience,
-    recordMailing: sources.recordMailing,
-    listPath: list.path,
-    query,
-    writers: list.writers,
-    mailing,
-    obstacle,
-    merged,
-    bulk: isBulkList(list) ? { publicUrl: visit.site.publicUrl, lang: visit.lang } : null,
-    event,
-    reminderChoice: state.reminderChoice,
-    repeatsUnseen: recentSeen !== '' && state.recent !== null && recentSeen !== state.recent.key,
-    skipsRepeats: state.skipsRepeats === true,
-  };
+    return saveTemplate(visit, { ...state.templates, store: sources.templates, allowed: list.writers }, sent);
+  const request = requestOf(visit, list, sources, state);
   if (act === 'test') {
-    const tested = await sendTest(visit.ctx, request, ownAddress);
+    const tested = await sendTest(ctx, request, state.ownAddress);
     return tested.ok ? ok(null) : tested;
   }
-  const done = await sendMailing(visit.ctx, request, sent);
-  const back = event?.guestsPath ?? audience.back;
+  const sendAt = when === 'later' ? momentOf(sendDay ?? '', sendHour ?? '') : null;
+  if (when === 'later' && !(sendAt && sendAt > ctx.now()))
+    return refuse({ field: 'sendDay', code: 'TIME_PAST' });
+  if (act === 'draft' || sendAt) {
+    const stored = await (sendAt && act !== 'draft'
+      ? scheduleMailing(ctx, request, sent, sendAt)
+      : saveMailingDraft(ctx, request, sent.key, sendAt));
+    return stored.ok ? ok(mailingPath({ id: stored.value })) : stored;
+  }
+  const done = await sendMailing(ctx, request, sent);
+  const back = request.event?.guestsPath ?? state.audience.back;
   return done.ok ? ok(`${back}${back.includes('?') ? '&' : '?'}envoyes=${done.value}`) : done;
 }
 
-function startsFromNews({ query, invitation }: MailingState): boolean {
-  return !invitation && new URLSearchParams(query).get(templateParameter) === newsTemplate;
+/** `visit` opens a scheduled mailing's form. It is sent unless something came up that its author was not shown. */
+export async function sendDueDraft(
+  visit: Visit,
+  list: MailedList,
+  sources: MailingSources,
+): Promise<Hold | null> {
+  const state = await readPage(visit, list, sources);
+  const { draft, values, links, mailing, options } = state;
+  if (!draft?.content || draft.state !== 'scheduled' || !draft.sendAt || draft.sendAt > visit.ctx.now())
+    return null;
+  // Its author may have counted on publishing it in the meantime.
+  if (links.some(({ kind }) => kind === 'unpublished')) return 'links';
+  const texts = [values.subject, values.text, values.otherSubject, values.otherText].join('\n');
+  if (unknownFields(texts, options.fields).length > 0) return 'recipients';
+  const { recentSeen, linksSeen } = draft.content;
+  const request = requestOf(visit, list, sources, {
+    ...state,
+    recentSeen,
+    linksSeen,
+    version: String(draft.version),
+  });
+  const done = await sendMailing(visit.ctx, request, {
+    values: { seen: mailing.version },
+    once: `${draft.id}/${draft.version}`,
+  });
+  if (done.ok) return null;
+  return done.refusals.some(({ code }) => code === 'LINKS_TO_CHECK' || code === 'NO_EVENT')
+    ? 'links'
+    : 'recipients';
 }
 
 function NewsNotice({ lang, state }: { lang: Lang; state: MailingState }): VNode | null {
-  if (!startsFromNews(state) || state.typed) return null;
+  if (!startsFromNews(state) || state.isValid || state.draft) return null;
   return <Notice kind="info" text={templateWords[state.news ? 'newsHint' : 'noNews'][lang]} />;
 }
 
-function startingValues({ lang }: Visit, state: MailingState): Partial<DraftValues> {
-  const {
-    templates: { open },
-    invitation,
-    news,
-  } = state;
-  if (news && startsFromNews(state)) return { closed: 'skip', ...typedMessage(news, lang) };
-  if (open) return { closed: 'skip', ...typedMessage(open, lang), templateTitle: open.title };
-  const main = invitation?.event?.text;
-  return { closed: 'skip', ...(main && typedMessage({ lang, main, other: null }, lang)) };
+/** What is said above the form. A script draws the parts that have `data-mail-part` again while the mail is written. */
+function Notices({ visit, state }: { visit: Visit; state: PageState }): VNode {
+  const { lang } = visit;
+  const { draft, version, recent, invitation, mailing } = state;
+  const isTested = state.values.act === 'test' && !hasRefusedForm(visit);
+  return (
+    <>
+      {isTested && (
+        <Notice kind="success" text={ifMailed(visit, mailingWords.tested[lang](state.ownAddress ?? ''))} />
+      )}
+      {draft && (
+        <DraftNotice
+          lang={lang}
+          draft={draft}
+          isOutdated={version !== '' && version !== String(draft.version)}
+        />
+      )}
+      <div id="mail-warnings" class="stack" data-mail-part="" aria-live="polite">
+        {recent && <RecentNotice lang={lang} recent={recent} />}
+        <LinksNotice lang={lang} links={state.links} />
+      </div>
+      <PauseNotice lang={lang} pause={state.pause} />
+      {invitation?.event && (
+        <ChosenEvent visit={visit} query={state.query} event={invitation.event} mailing={mailing} />
+      )}
+      {state.obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}
+    </>
+  );
 }
 
 function mailingPage(
@@ -168,7 +291,7 @@ function mailingPage(
   state: PageState,
   deletion: DeclaredForm<Templates>,
 ): WithValues<ActPage, DraftValues> {
-  const { audience, mailing, obstacle, templates, invitation, query, pause, typed } = state;
+  const { audience, mailing, obstacle, templates, invitation, query, draft, trial } = state;
   const { lang } = visit;
   const w = inLang(mailingWords, lang);
   const isPosted = visit.request.method === 'POST';
@@ -178,9 +301,6 @@ function mailingPage(
   };
   if (!isPosted && invitation && obstacle === 'NO_EVENT')
     return { ...heading, instead: <EventChoice visit={visit} query={query} events={invitation.offered} /> };
-  const tried =
-    !hasRefusedForm(visit) && ['preview', 'test'].includes(typed?.values.act ?? '') ? typed : null;
-  const hasGaps = (typed?.merged.gaps.length ?? 0) > 0;
   const closed = !isPosted && obstacle ? mailingRefusals[obstacle][lang] : null;
   const recipients = obstacle !== 'TOO_MANY' && <Recipients lang={lang} mailing={mailing} />;
   const { open } = templates;
@@ -189,27 +309,25 @@ function mailingPage(
     lead: w.lead,
     before: (
       <>
-        {tried?.values.act === 'test' && (
-          <Notice kind="success" text={ifMailed(visit, w.tested(tried.ownAddress ?? ''))} />
+        <Notices visit={visit} state={state} />
+        {closed && recipients}
+        {!closed && !draft && state.options.gaps.length === 0 && (
+          <TemplateLinks visit={visit} {...templates} hasNews={state.news !== null} />
         )}
-        {state.recent && <RecentNotice lang={lang} recent={state.recent} />}
-        <PauseNotice lang={lang} pause={pause} />
-        {invitation?.event && (
-          <ChosenEvent visit={visit} query={query} event={invitation.event} mailing={mailing} />
-        )}
-        {tried && <Preview lang={lang} merged={tried.merged} cards={tried.cards} />}
-        {obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}
-        {!hasGaps && recipients}
-        {!hasGaps && !closed && <TemplateLinks visit={visit} {...templates} hasNews={state.news !== null} />}
         {!closed && <NewsNotice lang={lang} state={state} />}
       </>
     ),
-    // Nothing stands between the preview and the question about missing values.
-    after: (
-      <>
-        {open && !closed && <deletion.Form visit={visit} thing={templates} />}
-        {hasGaps && recipients}
-      </>
+    after: open && !closed && <deletion.Form visit={visit} thing={templates} />,
+    side: !closed && (
+      <div id="mail-preview" class="stack" data-mail-part="">
+        <Preview
+          lang={lang}
+          merged={trial}
+          cards={state.cards}
+          time={sendingTime(visit, state.sendingSeconds, trial.messages.length)}
+        />
+        {recipients}
+      </div>
     ),
     closed,
     hidden: {
@@ -217,20 +335,20 @@ function mailingPage(
       format: 'markdown',
       seen: mailing.version,
       reminderAsked: 'yes',
+      groupsAsked: state.groups.map((one) => one.group).join(' ') || 'none',
+      linksSeen: linksSeenOf(state.links),
+      ...(draft && { version: String(draft.version) }),
       ...(startsFromNews(state) && { recentSeen: state.recent?.key ?? 'none' }),
       ...(open && { templateSeen: templateVersion(open) }),
     },
-    values: typed?.values ?? {
-      paymentLink: true,
-      reminder: state.reminderChoice === true,
-      ...startingValues(visit, state),
-    },
+    values: state.values,
     // Turbo shows the answer to a form only if it is a redirection or an error, and a preview is neither.
-    data: { turbo: 'false' },
+    data: { turbo: 'false', mailing: '' },
     // Enter presses the first one, which sends nothing.
     button: [
       { label: w.preview, kind: 'secondary', name: 'act', value: 'preview' },
       { label: w.test, kind: 'secondary', name: 'act', value: 'test' },
+      { label: writingWords.saveDraft[lang], kind: 'secondary', name: 'act', value: 'draft' },
       { label: w.send },
       ...templateButtons(visit, templates),
     ],

@@ -2,8 +2,8 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Recipient } from '#kit/lists/list.ts';
 
-/** Most addresses, and most names, that one mailing reaches: all are shown before it is sent. */
-export const recipientsMax = 2000;
+/** Most messages in one mailing. */
+export const recipientsMax = 25_000;
 
 /** One address of one selected row. */
 export interface Addressee {
@@ -32,7 +32,10 @@ export function mailingTo(recipients: readonly Recipient[], hidden: ReadonlySet<
   for (const [rank, one] of recipients.entries()) {
     const lowered = one.excluded ? [] : one.addresses.map((address) => address.toLowerCase());
     const addresses = [...new Set(lowered)].filter((address) => !hidden.has(address));
-    distinct.set(JSON.stringify([one.name, addresses]), { ...one, addresses });
+    // Without an address, nothing tells that two rows with one name are the same person.
+    const key =
+      one.addresses.length === 0 ? [rank] : [one.name, addresses.length > 0 ? addresses : one.addresses];
+    distinct.set(JSON.stringify(key), { ...one, addresses });
     for (const address of addresses)
       addressees.push({ address, name: one.name, rank, lang: one.lang ?? null });
   }

@@ -47,15 +47,15 @@ test('a value stays text, and a missing one is reported unless the author gave a
     ['A', 'Y'],
   );
   const blank = merge(draft('Bonjour {nom|},\nMerci.'), addressees, fields);
-  assert.ok(blank.messages.some((one) => one.body.startsWith('Bonjour,\n')));
+  assert.ok(blank.messages.some((one) => one.body().startsWith('Bonjour,\n')));
   const replaced = merge(draft('Bonjour {nom|à vous}'), addressees, fields);
-  assert.deepEqual([replaced.gaps, replaced.messages[1]?.body], [[], 'Bonjour à vous']);
+  assert.deepEqual([replaced.gaps, replaced.messages[1]?.body()], [[], 'Bonjour à vous']);
 });
 
 test('an address gets each different text once, greeted and in its language', () => {
   const other = { subject: 'Subject', body: '{demande}' };
   assert.deepEqual(
-    merge(draft('{demande}', { other }), addressees, fields).messages.map((one) => one.body),
+    merge(draft('{demande}', { other }), addressees, fields).messages.map((one) => one.body()),
     ['Bonjour,\n\n0 fr', 'Hello,\n\n1 en', 'Bonjour,\n\n2 fr', 'Bonjour,\n\n3 fr'],
   );
   assert.equal(merge(draft('À lundi.'), addressees, fields).messages.length, 3);
@@ -74,7 +74,7 @@ test('each address of a row gets its own person’s name, under the field’s na
     two,
     own,
   );
-  assert.equal(messages[0]?.body, 'Bonjour Anna Roux, Armor');
+  assert.equal(messages[0]?.body(), 'Bonjour Anna Roux, Armor');
   assert.deepEqual(gaps, [{ field: '{nom_du_destinataire}', names: ['B'] }]);
 });
 
@@ -117,7 +117,7 @@ test('a greeting reads well without a first name, and asks nothing', () => {
   for (const [typed = '', expected] of cases) {
     const { messages, gaps } = withFirstName(null, `${typed}\nTexte`);
     assert.deepEqual(
-      [messages[0]?.body, messages[0]?.lacksFirstName, gaps],
+      [messages[0]?.body(), messages[0]?.lacksFirstName, gaps],
       [`${expected}\nTexte`, true, []],
     );
   }
@@ -127,16 +127,16 @@ test('elsewhere a missing first name is a question, and its blank leaves no stra
   const main = { subject: '{prenom}, venez', body: 'Bonjour,\nMerci {prenom}. À bientôt, {prenom} !' };
   const { messages, gaps } = withFirstName(null, '', { main });
   assert.equal(gaps.length, 1);
-  assert.deepEqual([messages[0]?.subject, messages[0]?.body], ['Venez', 'Bonjour,\nMerci. À bientôt !']);
+  assert.deepEqual([messages[0]?.subject, messages[0]?.body()], ['Venez', 'Bonjour,\nMerci. À bientôt !']);
 });
 
 test('a first name gets its usual case, and a column of that name keeps its field', () => {
   const greeted = ['JEAN-LUC', 'léa', 'JB', 'McKenzie', '?', 'a@b.fr'].map((name) =>
-    withFirstName(name, 'Bonjour {prenom},').messages[0]?.body.slice(7),
+    withFirstName(name, 'Bonjour {prenom},').messages[0]?.body().slice(7),
   );
   assert.deepEqual(greeted, [' Jean-Luc,', ' Léa,', ' JB,', ' McKenzie,', ',', ',']);
   const own = [firstNameField(() => 'Léa', 'fr'), { id: 'col_1', head: 'Prénom', value: () => 'Zoé' }];
-  assert.equal(merge(draft('Bonjour {prenom}'), addressees, own).messages[0]?.body, 'Bonjour Zoé');
+  assert.equal(merge(draft('Bonjour {prenom}'), addressees, own).messages[0]?.body(), 'Bonjour Zoé');
 });
 
 test('a template with two versions opens in its reader’s language', () => {

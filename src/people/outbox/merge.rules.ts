@@ -61,7 +61,10 @@ export function typedMessage(draft: Omit<Draft, 'missing'>, lang: Lang): Omit<Ty
   };
 }
 
-export interface MergedMessage extends MailText {
+export interface MergedMessage {
+  readonly subject: string;
+  /** Written at each call, so that a long mailing never holds all its texts at once. */
+  readonly body: () => string;
   readonly recipient: string;
   readonly name: string;
   /** The language of its text, and so of its greeting, signature and link to unsubscribe. */
@@ -72,6 +75,8 @@ export interface MergedMessage extends MailText {
   readonly lacksFirstName: boolean;
   /** The places in the selection of the rows that gave this text. */
   readonly ranks: readonly number[];
+  /** How many other texts its recipient gets before this one. */
+  readonly textRank: number;
 }
 
 /** A field that has no value for some recipients. */
@@ -195,44 +200,72 @@ function tidyGreeting(body: string): string {
   return body.replace(/^(\s{0,5}[\p{L} ]{0,30}\p{L}) {1,5},/u, '$1,');
 }
 
-interface Filled extends MailText {
-  readonly lacking: ReadonlySet<MergeField>;
-  readonly lacksFirstName: boolean;
+type Placeholders = ReadonlyMap<string, Placeholder | null>;
+type Values = ReadonlyMap<MergeField, string | null>;
+
+/** One language of a draft, read once for all its recipients. */
+interface Version extends MailText, Pick<MergedMessage, 'lang' | 'format'> {
+  readonly placeholders: Placeholders;
+  readonly used: readonly MergeField[];
+  /** Those that it uses somewhere without a replacement. */
+  readonly needed: readonly MergeField[];
+  /** The same for a recipient without a first name: a greeting reads well without one. */
+  readonly neededUnnamed: readonly MergeField[];
 }
 
-/** A greeting reads well without a first name. Anywhere else, it is a missing value like any other. */
-function fillText(
-  text: MailText,
-  placeholders: ReadonlyMap<string, Placeholder | null>,
-  fieldValue: (field: MergeField) => string | null,
-  { lang, format }: Pick<MergedMessage, 'lang' | 'format'>,
-): Filled {
-  const lacking = new Set<MergeField>();
-  const isUnknownName = (inside: string): boolean => {
-    const field = placeholders.get(inside)?.field;
-    return field !== undefined && isFirstNameField(field) && !fieldValue(field);
+function isBlankName(placeholders: Placeholders, values: Values): (inside: string) => boolean {
+  return (inside) => {
+    const { field, fallback } = placeholders.get(inside) ?? {};
+    return field !== undefined && isFirstNameField(field) && !values.get(field) && !fallback;
   };
-  const isBlankName = (inside: string): boolean =>
-    isUnknownName(inside) && !placeholders.get(inside)?.fallback;
-  const fill = (typed: string, quote = (value: string): string => value): string => {
-    for (const inside of placeholdersIn(typed)) {
-      const { field, fallback } = placeholders.get(inside) ?? {};
-      if (field && fallback === null && !fieldValue(field)) lacking.add(field);
-    }
-    return fillPlaceholders(withoutName(typed, isBlankName), (inside) => {
-      const { field, fallback } = placeholders.get(inside) ?? {};
-      return field ? quote(fieldValue(field) ?? '') || (fallback ?? '') : null;
-    });
-  };
+}
+
+function greeted(
+  { body, lang }: Pick<Version, 'body' | 'lang'>,
+  isBlank: (inside: string) => boolean,
+): string {
+  return greetedWithoutName(body, isBlank, greetings[lang].replace(',', ''));
+}
+
+function versionOf(text: MailText, lang: Lang, fields: readonly MergeField[]): Version {
   const [subject, body] = [withSingleBraces(text.subject), withSingleBraces(text.body)];
-  const greeted = greetedWithoutName(body, isBlankName, greetings[lang].replace(',', ''));
-  const filled = format === 'markdown' ? fill(greeted, literalValue) : withoutLiteralMarks(fill(greeted));
-  return {
-    subject: tidyValue(fill(subject)),
-    body: withGreeting(tidyGreeting(filled), lang),
-    lacking,
-    lacksFirstName: [subject, body].flatMap(placeholdersIn).some(isUnknownName),
+  const typed = [subject, body].flatMap(placeholdersIn);
+  const placeholders = new Map(typed.map((inside) => [inside, readPlaceholder(inside, fields)]));
+  const neededIn = (shown: string): MergeField[] => {
+    const read = [subject, shown].flatMap(placeholdersIn).flatMap((inside) => placeholders.get(inside) ?? []);
+    return [...new Set(read.flatMap(({ field, fallback }) => (fallback === null && field) || []))];
   };
+  return {
+    subject,
+    body,
+    lang,
+    format: typedFormat(text),
+    placeholders,
+    used: [...new Set([...placeholders.values()].flatMap((one) => one?.field ?? []))],
+    needed: neededIn(body),
+    neededUnnamed: neededIn(greeted({ body, lang }, isBlankName(placeholders, new Map()))),
+  };
+}
+
+function fill(
+  typed: string,
+  { placeholders }: Version,
+  values: Values,
+  quote = (value: string): string => value,
+): string {
+  return fillPlaceholders(withoutName(typed, isBlankName(placeholders, values)), (inside) => {
+    const { field, fallback } = placeholders.get(inside) ?? {};
+    return field ? quote(values.get(field) ?? '') || (fallback ?? '') : null;
+  });
+}
+
+function filledBody(version: Version, values: Values): string {
+  const body = greeted(version, isBlankName(version.placeholders, values));
+  const filled =
+    version.format === 'markdown'
+      ? fill(body, version, values, literalValue)
+      : withoutLiteralMarks(fill(body, version, values));
+  return withGreeting(tidyGreeting(filled), version.lang);
 }
 
 /** A field may be the address of a link. */
@@ -242,39 +275,42 @@ function typedFormat({ body }: MailText): MailFormat {
 
 /** An address that stands on several rows gets one message for each different text. */
 export function merge(draft: Draft, addressees: readonly Addressee[], fields: readonly MergeField[]): Merged {
-  const texts = [draft.main, draft.other].flatMap((one) => (one ? [one.subject, one.body] : []));
-  const typed = new Set(texts.map(withSingleBraces).flatMap(placeholdersIn));
-  const placeholders = new Map([...typed].map((inside) => [inside, readPlaceholder(inside, fields)]));
-  const formats = { main: typedFormat(draft.main), other: typedFormat(draft.other ?? draft.main) };
-  const messages = new Map<string, MergedMessage>();
+  const main = versionOf(draft.main, draft.lang, fields);
+  const other = draft.other && versionOf(draft.other, otherLang(draft.lang), fields);
+  const messages = new Map<string, MergedMessage & { ranks: number[] }>();
+  const textCounts = new Map<string, number>();
   const gaps = new Map<MergeField, Set<string>>();
   for (const { address, name, rank, lang } of addressees) {
-    const other = lang === otherLang(draft.lang) ? draft.other : null;
-    const written = other ? otherLang(draft.lang) : draft.lang;
-    const format = other ? formats.other : formats.main;
-    const fieldValue = (field: MergeField): string | null =>
-      field.value(rank, written, address)?.trim() ?? null;
-    const { subject, body, lacking, lacksFirstName } = fillText(
-      other ?? draft.main,
-      placeholders,
-      fieldValue,
-      { lang: written, format },
+    const version = other && lang === other.lang ? other : main;
+    const values = new Map(
+      version.used.map((field) => [field, field.value(rank, version.lang, address)?.trim() || null]),
+    );
+    const lacksFirstName = version.used.some((field) => isFirstNameField(field) && !values.get(field));
+    const lacking = (lacksFirstName ? version.neededUnnamed : version.needed).filter(
+      (field) => !values.get(field),
     );
     for (const field of lacking) gaps.set(field, (gaps.get(field) ?? new Set<string>()).add(name));
-    if (lacking.size > 0 && draft.missing === 'skip') continue;
-    const key = JSON.stringify([address, subject, body]);
-    const message = {
+    if (lacking.length > 0 && draft.missing === 'skip') continue;
+    const key = JSON.stringify([address, version.lang, ...values.values()]);
+    const same = messages.get(key);
+    if (same) {
+      same.ranks.push(rank);
+      continue;
+    }
+    const textRank = textCounts.get(address) ?? 0;
+    textCounts.set(address, textRank + 1);
+    messages.set(key, {
       recipient: address,
       name,
-      subject,
-      body,
-      lang: written,
-      format,
-      isOther: other !== null,
+      subject: tidyValue(fill(version.subject, version, values)),
+      body: () => filledBody(version, values),
+      lang: version.lang,
+      format: version.format,
+      isOther: version === other,
       lacksFirstName,
-      ranks: [...(messages.get(key)?.ranks ?? []), rank],
-    };
-    messages.set(key, message);
+      ranks: [rank],
+      textRank,
+    });
   }
   return {
     messages: [...messages.values()],
@@ -292,7 +328,10 @@ export function compose(
   signatures: Said,
 ): Composed {
   const { messages, gaps } = merge(draft, addressees, fields);
-  const signed = messages.map((one) => ({ ...one, body: `${one.body}\n\n-- \n${signatures[one.lang]}` }));
+  const signed = messages.map((one) => ({
+    ...one,
+    body: () => `${one.body()}\n\n-- \n${signatures[one.lang]}`,
+  }));
   return { messages: signed, gaps, missing: draft.missing };
 }
 

@@ -99,7 +99,7 @@ const showOwnMail: Screen = async (visit) => {
 };
 
 /** An action may notify somebody whose address its author may not read. These are the accounts that the list of people shows them. */
-async function readableAddresses(visit: Visit): Promise<Set<string>> {
+export async function readableAddresses(visit: Visit): Promise<Set<string>> {
   const hidden = await addressesHiddenFromDemo(visit);
   const keepers = eachMandate(visit.viewer);
   const kept = (await listHolderAddresses(visit.ctx)).filter((held) =>

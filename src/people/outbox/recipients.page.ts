@@ -1,8 +1,10 @@
 // Who, among the selected rows, gets a message.
+
 import type { Ctx } from '#kit/context/ctx.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
+import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Recipient } from '#kit/lists/list.ts';
+import { type AudienceGroup, audienceGroups, type Recipient } from '#kit/lists/list.ts';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
 import { mailStatusesOf } from '../mail-status/queries.ts';
 import { mailStatuses } from '../mail-status/rules.ts';
@@ -15,41 +17,93 @@ import {
   mailingTo,
   withoutAddresses,
 } from './mailing.rules.ts';
+import type { OfferedGroup } from './mailings/fields.component.ts';
+import { writingWords } from './mailings/messages.ts';
+import type { MailingContent } from './mailings/rules.ts';
 
-/** By id, the names of those of these organisations that have closed or were archived. */
-export type ClosedAmong = (ctx: Ctx, actorIds: readonly string[]) => Promise<ReadonlyMap<string, string>>;
+export interface OrganisationSources {
+  /** By id, the names of those of these organisations that have closed or were archived. */
+  closedAmong(ctx: Ctx, actorIds: readonly string[]): Promise<ReadonlyMap<string, string>>;
+  /** The ids of those that only the team sees. */
+  privateAmong(ctx: Ctx, actorIds: readonly string[]): Promise<ReadonlySet<string>>;
+}
 
 export interface Chosen {
   readonly mailing: Mailing;
   readonly obstacle: MailingObstacle | null;
   /** The names of the closed or archived organisations that could be written to. */
   readonly closedNames: readonly string[];
+  /** Empty when there is nothing to choose. */
+  readonly groups: readonly OfferedGroup[];
+  readonly skippedGroups: readonly AudienceGroup[];
 }
 
-/** The closed ones are left out until the sender includes them. The version covers them either way. */
+async function withProspects(
+  ctx: Ctx,
+  recipients: readonly Recipient[],
+  sources: OrganisationSources,
+): Promise<Recipient[]> {
+  const ids = recipients.flatMap((one) => (one.groups && one.actorId) || []);
+  const prospects = ids.length > 0 ? await sources.privateAmong(ctx, ids) : new Set();
+  return recipients.map((one) =>
+    one.groups && prospects.has(one.actorId ?? '')
+      ? { ...one, groups: one.groups.map((group) => (group === 'contacts' ? 'prospects' : group)) }
+      : one,
+  );
+}
+
+function offeredGroups(reachable: readonly Recipient[]): OfferedGroup[] {
+  const offered = audienceGroups
+    .map((group) => ({ group, count: reachable.filter((one) => one.groups?.includes(group)).length }))
+    .filter(({ count }) => count > 0);
+  return offered.length > 1 || offered[0]?.group === 'prospects' ? offered : [];
+}
+
+/** `groupsAsked` names the page's boxes. Prospects need a tick even without a box. A post that lacks the field writes to all. */
+function untickedGroups(sent: Form): AudienceGroup[] {
+  if (sent.text('groupsAsked') === '') return [];
+  const asked = [...sent.text('groupsAsked').split(' '), 'prospects'];
+  return audienceGroups.filter((group) => asked.includes(group) && sent.text(`to-${group}`) === '');
+}
+
+/** Prospects and closed organisations are left out until the sender includes them. The version covers them either way. */
 export async function chooseRecipients(
   visit: Visit,
-  recipients: readonly Recipient[],
-  closedAmong: ClosedAmong,
+  selected: readonly Recipient[],
+  sources: OrganisationSources,
+  saved: MailingContent | null,
 ): Promise<Chosen> {
+  const { ctx, lang } = visit;
   const hidden = await addressesHiddenFromDemo(visit);
+  const recipients = await withProspects(ctx, selected, sources);
   const whole = mailingTo(recipients, hidden);
   const reachable = recipients.filter((one) => !one.excluded && one.addresses.length > 0);
-  const closed = await closedAmong(
-    visit.ctx,
+  const closed = await sources.closedAmong(
+    ctx,
     reachable.flatMap((one) => one.actorId ?? []),
   );
   const sent = await postedForm(visit);
-  const skips = !sent || (await skipsClosed(visit, sent));
-  const excluded = closedWords.excluded[visit.lang];
-  const chosen = recipients.map((one) =>
-    skips && closed.has(one.actorId ?? '') ? { ...one, excluded } : one,
-  );
+  const skips = sent ? await skipsClosed(visit, sent) : saved?.closed !== 'include';
+  const skippedGroups: readonly AudienceGroup[] = sent
+    ? untickedGroups(sent)
+    : (saved?.skippedGroups ?? ['prospects']);
+  const chosen = recipients.map((one) => {
+    if (skips && closed.has(one.actorId ?? '')) return { ...one, excluded: closedWords.excluded[lang] };
+    const isSkipped =
+      !one.excluded && one.groups?.length && one.groups.every((group) => skippedGroups.includes(group));
+    return isSkipped ? { ...one, excluded: writingWords.groupSkipped[lang] } : one;
+  });
   const mailing = { ...mailingTo(chosen, hidden), version: whole.version };
-  // If all are closed, the form still opens, so that they can be included.
+  // If all are left out, the form still opens, so that they can be included.
   const judged = !sent && mailing.addresses.length === 0 ? whole : mailing;
   const obstacle = mailingObstacle(judged, visit.site.mail !== 'none');
-  return { mailing, obstacle, closedNames: [...closed.values()] };
+  return {
+    mailing,
+    obstacle,
+    closedNames: [...closed.values()],
+    groups: offeredGroups(reachable),
+    skippedGroups,
+  };
 }
 
 export async function withoutUnsubscribed(

@@ -1,10 +1,13 @@
-import type { Route } from '#kit/http/route.ts';
+import { admits, type Gate, type Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
-import { mailPath, ownMailPath } from '#kit/lists/list.ts';
-import { mailedLists } from '#kit/lists/routes.ts';
+import { mailingsPath, mailPath, ownMailPath } from '#kit/lists/list.ts';
+import { listRoutes, mailedLists } from '#kit/lists/routes.ts';
 import { discardForm, resendForm, resendSeveral, showFailedMail } from './failures.page.tsx';
 import { mailingForm } from './mailing.page.tsx';
 import type { MailingSources } from './mailing-state.page.ts';
+import { mailingList, showMailings } from './mailings/list.page.tsx';
+import { mailingScreens } from './mailings/record.page.tsx';
+import { confirmedStep } from './mailings/steps.page.ts';
 import { showOutbox } from './outbox.page.tsx';
 import { ownMailForm } from './own-mail.page.tsx';
 import { outboxPermissions } from './permissions.ts';
@@ -22,9 +25,20 @@ export const outboxRoutes: readonly Route[] = [
   at('POST', '/courriels/:id/abandon', follow, discardForm.postOn(showFailedMail)),
 ];
 
-/** The form that writes to a selection, for each list among these routes that offers it. */
+/** The form that writes to a selection, for each list among these routes that offers it, and the pages of what was written. */
 export function mailingRoutes(routes: readonly Route[], sources: MailingSources): Route[] {
-  return mailedLists(routes).flatMap((list) =>
-    form(mailPath(list.path), list.writers, mailingForm(list, sources)),
-  );
+  const lists = mailedLists(routes);
+  const readers: Gate = {
+    kind: 'permission',
+    name: 'mailings.read',
+    admits: (viewer) => lists.some(({ writers }) => admits(writers, viewer)),
+  };
+  return [
+    ...lists.flatMap((list) => form(mailPath(list.path), list.writers, mailingForm(list, sources))),
+    at('GET', mailingsPath, readers, showMailings),
+    ...listRoutes(mailingsPath, { readers, load: mailingList }),
+    ...form(`${mailingsPath}/:id`, readers, mailingScreens(sources.news)),
+    ...form(`${mailingsPath}/:id/abandon`, readers, confirmedStep('stop')),
+    ...form(`${mailingsPath}/:id/suppression`, readers, confirmedStep('delete')),
+  ];
 }

@@ -1,4 +1,5 @@
 // Saved texts for messages to a selection. They are stored with the templates of letters, which are in a higher module.
+
 import type { Repeated } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -8,6 +9,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { MailCard } from '#kit/formats/mail-cards.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { DoubtfulLink } from './mailings/checks.rules.ts';
 import type { Draft } from './merge.rules.ts';
 
 export interface MessageTemplate extends Omit<Draft, 'missing'> {
@@ -40,6 +42,8 @@ export interface NewsSource {
   draft(visit: Visit): Promise<Said<MailText> | null>;
   /** For those of these addresses that lead to a published post or event of the request's territory. */
   cards(visit: Visit, urls: readonly string[]): Promise<MailCard[]>;
+  /** Those of these addresses that the sender should check. */
+  doubtfulLinks(visit: Visit, urls: readonly string[]): Promise<DoubtfulLink[]>;
 }
 
 export function templateVersion({ title, lang, main, other }: MessageTemplate): string {

@@ -32,6 +32,10 @@ export function setSubscription(
       ).execute(tx);
       await sql`update people.address_change set own_unsubscription = ${!subscribed}
         where state = 'asked' and mailbox_hash = ${mailboxHash}`.execute(tx);
+      if (subscribed || numAffectedRows)
+        await sql`update people.outbox_message set unsubscribed = ${!subscribed} where id = ${messageId}`.execute(
+          tx,
+        );
       if (subscribed) {
         const lifted = await sql`delete from people.mail_refusal
           where mailbox_hash = ${mailboxHash} and ${objectsToSenderOf(sql`${messageId}`)}`.execute(tx);

@@ -2,7 +2,10 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { everyMailing } from '../outbox/mailings/queries.ts';
+import { withoutMentions } from '../outbox/mailings/rules.ts';
+import { storeErasedMailing } from '../outbox/mailings/writes.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { mentionFinder } from './mentions.rules.ts';
 
@@ -17,6 +20,7 @@ interface Candidate {
 
 /**
  * Cancels the mail to others that holds this person's address or full name, and clears such a subject or kept text on mail that has left.
+ * A stored mailing loses the lines that name them.
  * The text is searched, so it does not matter which feature or which release wrote it. Call it before their records are erased.
  */
 export async function eraseMailAbout(
@@ -54,4 +58,15 @@ export async function eraseMailAbout(
   await sql`update people.outbox_message set subject = '' where id = any(${ids(true)}::uuid[])`.execute(tx);
   const kept = mentioning('keptText').map((one) => one.id);
   await sql`update people.outbox_message set kept_text = null where id = any(${kept}::uuid[])`.execute(tx);
+  for (const mailing of await everyMailing({ db: readOnly(tx) })) {
+    const before = JSON.stringify(mailing);
+    const isNamesakes = holdsNamesake(
+      `${mailing.subject} ${mailing.content?.text} ${mailing.content?.otherText}`,
+    );
+    const erased = withoutMentions(
+      mailing,
+      (text) => holdsAddress(text) || (!isNamesakes && holdsName(text)),
+    );
+    if (JSON.stringify(erased) !== before) await storeErasedMailing(tx, erased);
+  }
 }

@@ -4,6 +4,7 @@ import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { those } from '#kit/http/route-line.ts';
 import { mailboxWindowMs } from '../mail-status/mailbox.rules.ts';
+import { eraseMailingsBefore } from '../outbox/mailings/writes.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findRetention } from './retention.queries.ts';
@@ -54,6 +55,7 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
       if (before !== null)
         await sql`delete from people.email_change where created_at < ${before}`.execute(tx);
       const count = before === null ? 0 : await eraseMessages(tx, sql`created_at < ${before}`, at);
+      if (before !== null) await eraseMailingsBefore(tx, before);
       await sql`delete from people.unsubscribe_link where message_id in (
         select id from people.outbox_message where erased_at is not null)`.execute(tx);
       for (const { afterMailErased } of ctx.data) await afterMailErased?.(tx);

@@ -10,10 +10,10 @@ import { frameWords } from '#kit/http/messages.ts';
 export const signInRequestTopic: MailTopic = { name: 'signInRequest', holds: async () => true };
 
 /**
- * A condition on `people.outbox_message`. Until a restored site is confirmed, only the mail that people cause on it leaves. A copy sends
+ * A condition on `people.outbox_message`. A paused mailing waits. Until a restored site is confirmed, only the mail that people cause on it leaves. A copy sends
  * nothing but the sign-in links that its staff ask for.
  */
-export const isNotHeld: RawBuilder<boolean> = sql`(not exists (select from totem.site_state
+export const isNotHeld: RawBuilder<boolean> = sql`(not paused and not exists (select from totem.site_state
     where held_since is not null and held_since is distinct from exempt_from_hold)
   and (${siteMaySql('send')}
   or about @> ${JSON.stringify([{ topic: signInRequestTopic.name }])}::jsonb and lower(recipient) in (

@@ -36,8 +36,6 @@ export interface RecentMailing {
   readonly writtenAt: Date;
   /** Null once erased. */
   readonly sender: string | null;
-  /** How many of the given addresses it went to. */
-  readonly count: number;
   /** The given addresses that got it or an earlier one with such a subject, in lower case. */
   readonly addresses: readonly string[];
 }
@@ -53,7 +51,7 @@ export async function findRecentMailing(
   if (subjects.length === 0) return null;
   const { rows } = await sql<RecentMailing>`
     select mailing_id as key, min(subject) as subject, max(m.created_at) as "writtenAt", min(sender.name) as sender,
-      count(distinct lower(recipient))::int as count, array_agg(distinct lower(recipient)) as addresses
+      array_agg(distinct lower(recipient)) as addresses
     from people.outbox_message as m join people.mandate as held on held.id = m.mandate_id
     join people.person as sender on sender.id = held.person_id
     where held.organisation_id = ${territory?.id ?? null} and mailing_id is not null and m.state <> 'given_up' and m.erased_at is null

@@ -77,6 +77,7 @@ export async function contactList(
         organisation: row.actorName,
         actorId: row.actorId,
         showAddresses: true,
+        groups: ['contacts'],
         excluded: row.isListed ? undefined : w.archived,
       })),
   };

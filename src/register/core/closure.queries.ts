@@ -14,3 +14,13 @@ export async function closedAmong(
     order by sort_name`.execute(ctx.db);
   return new Map(rows.map((row) => [row.id, row.name]));
 }
+
+/** The ids of those of these actors that only the team sees, such as prospects. */
+export async function privateAmong(
+  ctx: Pick<Ctx, 'db'>,
+  actorIds: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const { rows } = await sql<{ id: string }>`select id from register.actor
+    where ${among('id', actorIds)} and visibility = 'team'`.execute(ctx.db);
+  return new Set(rows.map((row) => row.id));
+}

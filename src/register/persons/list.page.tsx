@@ -25,7 +25,7 @@ import { personColumns, personLabel } from './columns.component.tsx';
 import { editWords } from './edit.messages.ts';
 import { personExportNames } from './export-names.rules.ts';
 import { type PersonList, readPersonList } from './list.queries.ts';
-import { type ListedPerson, whyNotMailed } from './list.rules.ts';
+import { groupsOf, type ListedPerson, whyNotMailed } from './list.rules.ts';
 import { isOthersOnly, personReader } from './list-rows.page.ts';
 import { leftOutWords, personWords, statusWords } from './messages.ts';
 import { peopleImportWords } from './people-import.messages.ts';
@@ -102,6 +102,7 @@ async function recipientsOf(
       organisation: row.organisation,
       actorId: hasOwnTie(row) && closed.has(row.actorId ?? '') ? null : row.actorId,
       ...(row.lang && { lang: row.lang }),
+      groups: groupsOf(row),
       excluded: reason ? leftOutWords[reason][visit.lang] : undefined,
     };
   });

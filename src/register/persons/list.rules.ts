@@ -1,6 +1,8 @@
 // One row for each person, and whom a mailing may reach.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { plainText } from '#kit/base/text.ts';
+import type { AudienceGroup } from '#kit/lists/list.ts';
 import type { Consent } from '../subscribers/rules.ts';
 import type { PersonRow } from './rules.ts';
 
@@ -61,6 +63,15 @@ export function whyNotMailed(person: ListedPerson): 'archived' | 'formerMember' 
   if (person.consent !== null || person.actorId !== null || person.isRecentMember) return null;
   if (person.kinds.includes('contact')) return 'archived';
   return person.kinds.includes('member') ? 'formerMember' : 'noConsent';
+}
+
+/** The reasons for which they may be written to. */
+export function groupsOf({ consent, isRecentMember, actorId }: ListedPerson): AudienceGroup[] {
+  const groups: AudienceGroup[] = [];
+  if (consent !== null) groups.push('subscribers');
+  if (isRecentMember) groups.push('members');
+  if (actorId !== null) groups.push('contacts');
+  return groups;
 }
 
 export type Relation = PersonRow['kind'] | 'other';

@@ -1,4 +1,5 @@
 // A team's members, subscribers and mailings, for the home page.
+
 import { counted, isSingular } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -6,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Happening, KeyFigure } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
+import { mailingsPath } from '#kit/lists/list.ts';
 import { lastSentMailing } from '#people/public.ts';
 import { personsPath } from '../contacts/paths.rules.ts';
 import { membershipsById } from '../memberships/queries.ts';
@@ -84,7 +86,7 @@ export async function communityHappenings(ctx: Ctx): Promise<Happening[]> {
   const mailing = await lastSentMailing(ctx);
   if (mailing)
     happenings.push({
-      path: personsPath,
+      path: mailingsPath,
       name: asTyped(mailing.subject),
       label: communityWords.sent(mailing.count),
       day: civilDay(mailing.writtenAt),

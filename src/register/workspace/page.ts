@@ -15,7 +15,7 @@ import {
   tab,
 } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
-import { newsMailPath, ownMailPath } from '#kit/lists/list.ts';
+import { mailingsPath, newsMailPath, ownMailPath } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { readAddressQuestions } from '#people/public.ts';
 import { accessReviewPath } from '../access/merge.page.ts';
@@ -79,6 +79,7 @@ const tools: readonly Tool[] = [
   rareTab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
   tab('people', personsPath, sections.people.label),
   tab('people', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
+  tab('mail', mailingsPath, { fr: 'Tous les envois', en: 'All mailings' }),
   { ...tab('mail', newsMailPath(personsPath), listWords.writeNews), needsMail: true },
   tab('mail', ownMailPath, { fr: 'Mes courriels non partis', en: 'My unsent e-mails' }),
   tab('memberships', membersPath, sections.memberships.label),

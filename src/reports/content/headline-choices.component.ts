@@ -32,4 +32,5 @@ export const headlineChoices: ReadonlyMap<string, Said> = new Map([
   ...measuresOf.event_abroad.map((name): Choice => [`mission-${name}`, measures[name].name]),
   named('respondents'),
   named('kept'),
+  named('subscribers'),
 ]);

@@ -142,6 +142,7 @@ const taskLabels: Readonly<Record<string, Said>> = {
   api: { fr: 'Suivi des modifications pour l’API', en: 'Tracking changes for the API' },
   events: { fr: 'Rappels des événements', en: 'Event reminders' },
   'monthly-mail': { fr: 'E-mail mensuel aux entreprises', en: 'Monthly email to companies' },
+  'outbox.mailings': { fr: 'Envois programmés', en: 'Scheduled mailings' },
   'outbox.webhooks': { fr: 'Webhooks', en: 'Webhooks' },
   discovery: { fr: 'Recherche dans les données publiques', en: 'Searching open data' },
   deadlines: { fr: 'Échéances des labels', en: 'Label deadlines' },

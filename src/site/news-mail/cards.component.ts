@@ -8,7 +8,13 @@ import { splitScope } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { MailCard } from '#kit/formats/mail-cards.ts';
-import { findScope, letterheadAt, type MailingDetails, type SenderLook } from '#people/public.ts';
+import {
+  type DoubtfulLink,
+  findScope,
+  letterheadAt,
+  type MailingDetails,
+  type SenderLook,
+} from '#people/public.ts';
 import { isSubscriber } from '#register/public.ts';
 import { senderLookOf } from '../core/mail-look.queries.ts';
 import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
@@ -42,30 +48,75 @@ async function eventCard(ctx: Ctx, address: string): Promise<Content | null> {
   const isOpen = (event.takesRegistrations || event.registrationUrl !== null) && event.startsAt > ctx.now();
   return {
     title: both((lang) => eventIn(event, lang).title),
-    when: both((lang) => [whenAndZone(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
+    when: both((lang) =>
+      [whenAndZone(event, lang), publicPlace(event, lang), event.membersOnly && w.membersOnly[lang]]
+        .filter(Boolean)
+        .join(' · '),
+    ),
     summary: both((lang) => summaryOf(eventIn(event, lang).description)),
     button: isOpen ? w.register : w.open,
     picture: event.picture && { ...event.picture, path: picturePath(event) },
   };
 }
 
-/** For those of this instance's addresses that lead to a published post or event of `ctx.territory`. */
-export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
+interface OwnLink {
+  readonly url: string;
+  readonly isEvent: boolean;
+  readonly key: string;
+  /** False while posts, or events, are switched off. */
+  readonly isOffered: boolean;
+}
+
+/** Those of this instance's addresses that have the form of a post's or an event's in `ctx.territory`. */
+async function ownLinks(ctx: Ctx, urls: readonly string[]): Promise<OwnLink[]> {
   const { territory } = ctx;
   if (!territory || urls.length === 0) return [];
   const state = await siteState(ctx);
-  const cards: MailCard[] = [];
-  for (const url of new Set(urls.filter((one) => URL.canParse(one)))) {
+  return [...new Set(urls.filter((one) => URL.canParse(one)))].flatMap((url) => {
     const { slug, path } = splitScope(new URL(url).pathname.replace(/^\/en(?=\/)/, ''));
     const [, section, key = ''] = /^\/(actualites|agenda)\/([\w-]+)$/.exec(path) ?? [];
     const isOwn = slug === null ? isRoot(state, territory) : slug === territory.slug;
-    if (!section || !isOwn || !hasArea(state, section === 'agenda' ? 'events' : 'posts')) continue;
-    const card = await (section === 'agenda' ? eventCard : postCard)(ctx, key);
+    const isEvent = section === 'agenda';
+    return section && isOwn
+      ? { url, isEvent, key, isOffered: hasArea(state, isEvent ? 'events' : 'posts') }
+      : [];
+  });
+}
+
+/** For those of this instance's addresses that lead to a published post or event of `ctx.territory`. */
+export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
+  const cards: MailCard[] = [];
+  for (const { url, isEvent, key, isOffered } of await ownLinks(ctx, urls)) {
+    const card = isOffered && (await (isEvent ? eventCard : postCard)(ctx, key));
     if (!card) continue;
-    const picture = card.picture && { ...card.picture, path: sitePath(state, territory, card.picture.path) };
-    cards.push({ ...card, picture, url });
+    const path = card.picture && sitePath(await siteState(ctx), ctx.territory, card.picture.path);
+    cards.push({ ...card, picture: card.picture && path ? { ...card.picture, path } : null, url });
   }
   return cards;
+}
+
+async function doubtAbout(
+  ctx: Ctx,
+  { isEvent, key, isOffered }: OwnLink,
+): Promise<Omit<DoubtfulLink, 'url'> | null> {
+  const unpublished = { kind: 'unpublished', title: null } as const;
+  if (!isOffered) return unpublished;
+  if (!isEvent) return (await postCard(ctx, key)) ? null : unpublished;
+  const event = await findEventAt(ctx, key);
+  if (!event) return unpublished;
+  const { title, state } = event;
+  if (state !== 'published') return { kind: state === 'cancelled' ? 'cancelled' : 'unpublished', title };
+  if (event.startsAt <= ctx.now()) return { kind: 'past', title };
+  return event.membersOnly ? { kind: 'membersOnly', title } : null;
+}
+
+export async function readDoubtfulLinks(ctx: Ctx, urls: readonly string[]): Promise<DoubtfulLink[]> {
+  const links: DoubtfulLink[] = [];
+  for (const link of await ownLinks(ctx, urls)) {
+    const doubt = await doubtAbout(ctx, link);
+    if (doubt) links.push({ ...doubt, url: link.url });
+  }
+  return links;
 }
 
 /** The postal address is the letterhead's, or else that of the legal notice for the site at `/`. */

@@ -11,5 +11,6 @@ export const newsMailWords = {
   closing: { fr: 'À bientôt,', en: 'See you soon,' },
   read: { fr: 'Lire la suite', en: 'Read more' },
   register: { fr: 'S’inscrire', en: 'Register' },
+  membersOnly: { fr: 'Réservé aux adhérents', en: 'Members only' },
   open: { fr: 'Voir l’événement', en: 'View the event' },
 } as const;

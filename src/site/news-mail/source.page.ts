@@ -9,7 +9,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { NewsSource } from '#people/public.ts';
 import { identityOf, sitePath, siteState } from '../core/site.queries.ts';
 import { listPosts } from '../posts/queries.ts';
-import { readCards } from './cards.component.ts';
+import { readCards, readDoubtfulLinks } from './cards.component.ts';
 import { newsMailWords } from './messages.ts';
 
 /** Of posts, and of events. */
@@ -54,6 +54,7 @@ export const siteNews: NewsSource = {
     };
     return { fr: written('fr'), en: written('en') };
   },
+  doubtfulLinks: ({ ctx }, urls) => readDoubtfulLinks(ctx, urls),
   cards: ({ ctx, site }, urls) =>
     readCards(
       ctx,

@@ -67,6 +67,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/perimetre/modifier': 'ajouter commune epci zone',
   '/territoire/personnes':
     'désabonner désinscrire consentement rgpd abonnés brevo mailchimp unsubscribe consent subscribers',
+  '/envois': 'historique brouillon programmé campagne history draft scheduled campaign',
   [newsMailPath('/territoire/personnes')]: 'envoyer newsletter infolettre actualités abonnés subscribers',
   '/territoire/rapports': 'activité financeur assemblée générale ag pdf activity funder',
   '/territoire/traductions': 'résumé description pitch',

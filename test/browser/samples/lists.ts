@@ -38,6 +38,12 @@ const bulkForms = [
 export const listSamples: Readonly<Record<string, string | null>> = {
   ...sharedSamples,
   ...Object.fromEntries(bulkForms.map((path) => [path, `${path}?selection=page`])),
+  '/envois.csv': null,
+  '/envois.xlsx': null,
+  // The example has no mailing: the stories of `src/people/outbox/mailings` open these pages.
+  '/envois/:id': null,
+  '/envois/:id/abandon': null,
+  '/envois/:id/suppression': null,
   '/reseau/aides.csv': null,
   '/reseau/aides.xlsx': null,
   '/instruction.zip': null,
