@@ -144,11 +144,12 @@ export function ResultsCard({ lang, title, awards, sourcesHref }: ResultsProps):
     const figure = measures[name].unit ? formatNumber(value, lang) : formatShortAmount(BigInt(value), lang);
     return row(figure, measures[name].name[lang], result);
   });
+  const helped = row(formatNumber(beneficiaries, lang), beneficiaries > 1 ? w.beneficiaries : w.beneficiary);
   const { cents } = privateMoney;
   const invested = cents === null ? [] : [row(formatShortAmount(cents, lang), w.privateMoney, privateMoney)];
   return (
     <Card title={title}>
-      <CardRows rows={[row(formatNumber(beneficiaries, lang), w.beneficiaries), ...measured, ...invested]} />
+      <CardRows rows={[helped, ...measured, ...invested]} />
       <p class="method-link">
         {measured.length === 0 && <small class="muted">{w.noResult} </small>}
         <a href={sourcesHref}>{w.resultSources}</a>

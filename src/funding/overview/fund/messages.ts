@@ -28,8 +28,9 @@ export const fundWords = {
   waiting: { fr: 'À traiter', en: 'Waiting' },
   madePossible: { fr: 'Ce que le fonds a permis', en: 'What the fund made possible' },
   allMadePossible: { fr: 'Ce que les fonds ont permis', en: 'What the funds made possible' },
+  beneficiary: { fr: 'Bénéficiaire', en: 'Beneficiary' },
   beneficiaries: { fr: 'Bénéficiaires', en: 'Beneficiaries' },
-  privateMoney: { fr: 'Apports privés', en: 'Private money' },
+  privateMoney: { fr: 'Apports privés connus', en: 'Known private money' },
   knownFor: {
     fr: (known: number, of: number) => `d’après ${counted(known, 'fr', 'aide')} sur ${of}`,
     en: (known: number, of: number) => `from ${known} of ${of} awards`,
