@@ -71,14 +71,15 @@ function StateBadge({ visit, commitment }: Props): VNode {
   );
 }
 
-/** A published commitment on one line. Its dates and source are on its own page. */
+/** A published commitment as a line of a card. What happened since is on its own page. */
 export function commitmentRow(
   visit: Props['visit'],
   commitment: Commitment,
   warning: string | null,
 ): CardRow {
   const { lang } = visit;
-  const { owner, target, kind } = commitment;
+  const { owner, target, kind, amountReason, source, due, dueWords } = commitment;
+  const dueText = dueWords?.[lang] ?? (due && formatPartialDate(due, lang));
   const cents = pledgedAmount(commitment);
   const amount = cents === null ? evidenceWords.unknownAmount[lang] : formatAmount(cents, lang);
   const details = [
@@ -86,6 +87,7 @@ export function commitmentRow(
     !isGoal(commitment) && amount,
     kind === 'in_kind' && evidenceWords.in_kind[lang],
     target && targetText(target, lang),
+    dueText && evidenceWords.dueBy[lang](dueText),
   ];
   return {
     text: <Worded wording={commitment.wording} lang={lang} />,
@@ -93,6 +95,9 @@ export function commitmentRow(
     detail: (
       <>
         {details.filter(Boolean).join(' · ')} {warning && <strong>{warning}</strong>}
+        {(source || amountReason) && <br />}
+        {cents === null && amountReason && <em>{amountReason[lang]}. </em>}
+        {source && <SourceLine visit={visit} source={source} />}
       </>
     ),
     end: <StateBadge visit={visit} commitment={commitment} />,

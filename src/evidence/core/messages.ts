@@ -45,6 +45,7 @@ export const evidenceWords = {
   },
   by: { fr: 'Par', en: 'By' },
   kind: { fr: 'Nature', en: 'Type' },
+  dueBy: { fr: (due: string) => `échéance : ${due}`, en: (due: string) => `due: ${due}` },
   due: { fr: 'Échéance promise', en: 'Pledged due date' },
   dueNow: { fr: 'Échéance actuelle', en: 'Current due date' },
   unknownDue: { fr: 'non connue', en: 'not known' },
