@@ -46,6 +46,7 @@ const notPages = [
   '/logos/acteurs/:hash',
   '/territoire/logos/:id',
   '/actualites/:slug/images/:id',
+  '/pages/texte/illustrations/:id',
   '/pages/:slug/images/:id',
   '/images/:hash',
   '/candidatures/:slug/dossier/pieces/:id',

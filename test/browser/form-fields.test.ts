@@ -42,10 +42,10 @@ async function asking(questions: Question[], options = {}) {
   return page;
 }
 
-test('the editor writes a post’s Markdown, with HTML left as text and a pasted table as a list', async () => {
+test('the editor writes Markdown, with HTML left as text, and a pasted table as a list except in a post', async () => {
   const page = await signedIn();
-  await page.goto(`${world.url}/actualites/nouvelle`);
-  const [editor, text] = [page.locator('#f-bodyFr-editor'), page.locator('#f-bodyFr')];
+  await page.goto(`${world.url}/territoire/evenements/nouveau`);
+  const [editor, text] = [page.locator('#f-description-editor'), page.locator('#f-description')];
   await editor.fill('<i>Bonjour</i>');
   await editor.press('ControlOrMeta+a');
   await page.getByRole('button', { name: editorWords.bold.fr }).first().click();
@@ -53,6 +53,9 @@ test('the editor writes a post’s Markdown, with HTML left as text and a pasted
   await paste(editor, '<table><tr><td>A<td>B<tr><td>12<td>450</table>');
   await page.getByText(pasteNotes.noTables.fr).waitFor();
   assert.match(await text.inputValue(), /^- A\s: 12\s; B\s: 450$/);
+  await page.goto(`${world.url}/actualites/nouvelle`);
+  await paste(page.locator('#f-bodyFr-editor'), '<table><tr><td>A<td>B<tr><td>12<td>450</table>');
+  assert.match(await page.locator('#f-bodyFr').inputValue(), /^\| 12 \| 450 \|$/m);
   assert.deepEqual(await axeViolations(page), []);
 });
 

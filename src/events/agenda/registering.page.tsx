@@ -57,6 +57,11 @@ function isForSomebodyElse({ url }: Visit, { own, email }: Registering): boolean
   return own !== null || url.searchParams.has('inscrit') || (!email && url.searchParams.has('envoi'));
 }
 
+/** A program that opens the page by the event's id looks for a form with that address. */
+function askedPath({ params }: Visit): string {
+  return `/agenda/${params['id']}`;
+}
+
 export const publicForm: DeclaredForm<Registering> = fieldForm({
   load: registering,
   revise: ({ answering }) => answering.filling.revision,
@@ -71,7 +76,7 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
   form: (visit, thing) => {
     const w = inLang(agendaWords, visit.lang);
     const { event, details } = thing;
-    const path = publicEventPath(event);
+    const path = askedPath(visit);
     if (!isForSomebodyElse(visit, thing))
       return { path, values: { person: details }, button: seatsLeft(event) === 0 ? w.wait : w.register };
     const person = { name: '', email: '', organisation: details?.organisation ?? null };
@@ -93,10 +98,10 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
 /** Leads somebody who is signed in to the page that their mail links to. */
 export const ownRegistrationForm: DeclaredForm<Registering> = fieldForm({
   load: registering,
-  form: ({ lang }, { event }) => ({
-    path: publicEventPath(event),
+  form: (visit) => ({
+    path: askedPath(visit),
     hidden: { act: 'open' },
-    button: agendaWords.viewOwn[lang],
+    button: agendaWords.viewOwn[visit.lang],
   }),
   act: (visit, { event, own }) => openRegistration(visit, event.id, found(own).id),
   refusals: registrationRefusals,
