@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { nobody } from '#kit/context/viewer.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, onPeople, story, storyWithData, type World } from '../../../test/harness/world.ts';
 import { xpathValues } from '../../../test/harness/xml-validator.ts';
@@ -231,6 +232,7 @@ story('a frame may be shown by another site, and nothing else may', async (world
 
 onPeople('the team gets the directory’s views in a menu, and visitors as tabs', async (world) => {
   const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   for (const path of ['/acteurs/tableau', '/acteurs', '/acteurs/carte']) {
     const count = async (who, selector) => (await who.get(path)).root.querySelectorAll(selector).length;
     // The map is no page of the menu: it has a breadcrumb in place of the section's tabs.

@@ -13,6 +13,10 @@ export function startSitePreview(): void {
   // A frame's `load` does not bubble.
   document.addEventListener('load', ({ target }) => prepare(target), true);
   document.addEventListener('turbo:render', applyChoices);
+  // A form that leads back to its own page keeps the frame, which would show the site as it was.
+  document.addEventListener('turbo:morph', () =>
+    document.querySelector<HTMLIFrameElement>('.site-preview iframe')?.contentWindow?.location.reload(),
+  );
   prepare(document.querySelector('.site-preview iframe'));
 }
 

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { slugOf } from '#kit/base/slug-of.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { IconName } from '#kit/ui/icons/icon.tsx';
@@ -40,12 +41,12 @@ interface ListProps {
 
 function Entries({ visit, edited, list }: ListProps): VNode {
   return (
-    <ul class="menu-entries">
+    <ul class="menu-entries" data-keep-focus>
       {list.map((entry) => {
         const thing = { ...edited, choice: entry.choice };
         const label = entry.label[visit.lang];
         return (
-          <li key={entry.key} data-state={entry.state}>
+          <li key={entry.key} id={`entry-${slugOf(entry.key)}`}>
             <editForm.Form visit={visit} thing={thing} folded={label} />
             <moveForm.Form visit={visit} thing={thing} about={label} button={buttonsOf(visit, entry, list)} />
             {entry.state === 'empty' && <small>{menuWords.empty[visit.lang]}</small>}
@@ -61,7 +62,7 @@ export function drawMenu(visit: Visit, edited: EditedMenu): Response {
   const { menu, entries } = edited;
   const hidden = entries.filter((one) => one.state === 'hidden');
   return page(visit, {
-    title: w.title,
+    title: menu === 'footer' ? w.footer : w.title,
     heading: { lead: w.lead },
     tabs: (['header', 'footer'] as const).map((name) => ({ path: menuPaths[name], label: w[name] })),
     body: (
