@@ -83,6 +83,7 @@ export async function buildOwnSite(url: string, setUpLink: string, laureates: st
       Image: await wordmark(name, colour),
       'Description de l’image en français': name,
     });
+  await team.submit('Publier');
 }
 
 async function importLaureates(team: User, path: string): Promise<void> {

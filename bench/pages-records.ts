@@ -423,7 +423,7 @@ async function onSite(as: Site): Promise<SeenPage[]> {
     bodyFr: 'Une équipe.',
     placement: 'footer',
   });
-  const ownPage = await lead.submit(await lead.follow(draft, 'Publier'), 'Publier');
+  const ownPage = await lead.submit(draft, 'Publier');
   const images = [
     await addImage(lead, '/territoire/pages/accueil/images/partners'),
     await addImage(office, '/site/pages/programme/images/en-tete'),
@@ -436,7 +436,7 @@ async function onSite(as: Site): Promise<SeenPage[]> {
       'Adresse web': 'https://example.org/bilan',
     },
   );
-  return [await lead.get(post.path), ownPage, source, ...images];
+  return [await lead.get(post.path), ownPage, await lead.get(draft.path), source, ...images];
 }
 
 async function addImage(writer: Visitor, path: string): Promise<SeenPage> {

@@ -50,7 +50,7 @@ CREATE TABLE site.page_version (
   CONSTRAINT page_version_once UNIQUE NULLS NOT DISTINCT (territory_id, page, number),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (number > 0),
-  CHECK (page IN ('home', 'territory', 'programme', 'legal', 'privacy'))
+  CHECK ((page IN ('home', 'territory', 'programme', 'legal', 'privacy')) OR page ~ '^[0-9a-f-]{36}$')
 );
 CREATE TRIGGER page_version_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON site.page_version FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 

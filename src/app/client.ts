@@ -38,6 +38,7 @@ import { startSearchAsYouType } from '#register/search/suggestions.island.ts';
 import { startShortlist } from '#register/shortlist-links/shortlist.island.ts';
 import { startGrid } from '#register/table/start.island.ts';
 import { startSitePreview } from '#site/core/preview.island.ts';
+import { startPageEditor } from '#site/pages/editor.island.ts';
 import { startColourPickers } from '#site/settings/colour.island.ts';
 import { startZoneProposal } from '#site/settings/time-zone.island.ts';
 
@@ -73,6 +74,7 @@ startReplay();
 startLiveMap();
 startMailPreview();
 startMatchKeys();
+startPageEditor();
 startPasskeys();
 startProgress();
 startQuestionnaires();

@@ -107,7 +107,7 @@ import { sireneRoutes } from '#sirene/directory/routes.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { showVisitorGuide, withGuides } from '#site/guides/guides.page.tsx';
 import { siteNews } from '#site/news-mail/source.page.ts';
-import { programmePageRoute } from '#site/pages/routes.ts';
+import { programmePageRoutes } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
 import { storyRoutes } from './example-story/routes.ts';
 import { juryCallKinds, otherMeetingKinds } from './jury-kinds.ts';
@@ -169,7 +169,7 @@ const fixedRoutes: readonly Route[] = [
   ...placeRoutes(addNamedActor, fillProfile),
   ...deskRoutes(placeDesk),
   ...reportRoutes(labelMeasures),
-  programmePageRoute(programmeLayout),
+  ...programmePageRoutes(programmeLayout),
   ...resultRoutes,
   ...proofRoutes(pinnedIssuers),
   ...networkRoutes,

@@ -53,7 +53,7 @@ const teamMenu = [
   '/territoire/personnes',
   '/territoire/adherents',
   '/territoire/evenements',
-  '/actualites',
+  '/territoire/pages',
   mailingsPath,
   '/champions/selections',
   '/appels',
@@ -68,7 +68,7 @@ async function teamPages(lead: Visitor): Promise<string[]> {
   assert.deepEqual(linksOf(table, '.shell-tabs ul'), ['/territoire/acteurs', '/acteurs']);
   for (const [path, entry] of [
     ['/territoire/contacts', '/territoire/personnes'],
-    ['/actualites/nouvelle', '/actualites'],
+    ['/actualites/nouvelle', '/territoire/pages'],
     [newsMail, mailingsPath],
     [ownMailPath, mailingsPath],
   ] as const) {
@@ -84,7 +84,8 @@ async function teamPages(lead: Visitor): Promise<string[]> {
 }
 
 const emptyLists = [
-  ...teamMenu.slice(2, -1).filter((path) => path !== newsMail),
+  ...teamMenu.slice(2, -1).filter((path) => path !== newsMail && path !== '/territoire/pages'),
+  '/actualites',
   '/territoire/enquetes',
   '/territoire/contacts',
   '/territoire/missions',
@@ -101,7 +102,6 @@ const rarePages = [
   '/territoire/logos/import',
   '/territoire/mises-en-relation',
   '/territoire/missions',
-  '/territoire/pages/accueil',
   '/territoire/reseau',
   '/chiffres/gestion',
   '/candidatures/externes',

@@ -22,7 +22,8 @@ story('every part of the example’s pages goes through the forms unchanged', as
       await editor.open(`${pages[name].editor}/${part}`);
       await editor.submit('Enregistrer');
     }
-    assert.deepEqual(await findPage(ctx, name), { name, content, number: 1 + parts.length });
+    await editor.submit('Publier');
+    assert.deepEqual(await findPage(ctx, name), { name, content, number: 2 + parts.length });
   }
 });
 
@@ -31,7 +32,7 @@ onEmpty(
   async (world) => {
     const anna = await setUpWith(world, { 'Un territoire': true });
     await anna.open('/');
-    await anna.follow('Modifier cette page', 'Texte');
+    await anna.follow('Modifier cette page', 'Ajouter une section', 'Texte');
     for (const [text, message] of [
       ['Un <b>mot</b> : oui', 'Le HTML n’est pas accepté'],
       ['[ici](javascript:void(0))', 'n’est pas un lien valide'],
@@ -46,13 +47,15 @@ onEmpty(
     }
     await anna.submit('Enregistrer', {
       'Texte, en français': 'PME < 50 salariés\n- [la liste](/acteurs)',
-      Position: '1',
     });
+    await anna.submit('Monter, Notre cap');
+    await anna.submit('Publier');
     const section = (await world.visitor().get('/en')).root.querySelector('.page-section');
     assert.equal(section?.querySelector('h2[lang=fr]')?.text, 'Notre cap');
     assert.equal(section?.querySelector('li a')?.getAttribute('href'), '/en/acteurs');
-    await anna.follow('Modifier cette page', 'Retirer');
+    await anna.follow('Retirer, Notre cap');
     await anna.submit('Retirer la section');
+    await anna.submit('Publier');
     assert.doesNotMatch((await world.visitor().get('/')).text, /Notre cap/);
   },
 );
@@ -91,7 +94,8 @@ onPeople('of two editors, the second is warned before replacing the first one’
     await editor.submit(first, 'Enregistrer', { Titre: 'Premier' });
     const warned = await editor.submit(second, 'Enregistrer', { Titre: 'Second' });
     assert.ok(warned.body.includes(formWords.changedMeanwhile.fr), path);
-    assert.equal((await editor.submit(warned, 'Enregistrer')).root.querySelector('h1')?.text, 'Second');
+    await editor.submit(warned, 'Enregistrer');
+    assert.equal((await editor.get(path)).form('Enregistrer').fields['titleFr'], 'Second');
   }
   const { content } = await findPage(world.ctx, 'home', 'latest');
   const section = `/territoire/pages/accueil/sections/${content.sections[0]?.id}`;
@@ -146,8 +150,9 @@ for (const runs of ['Un territoire', 'Un programme'])
     const lead = newUser(world, session);
     await lead.open('/');
     assert.doesNotMatch(lead.text, /Modifier cette page/);
-    await lead.follow('Les territoires', 'Léon', 'Modifier cette page', 'Modifier le titre');
+    await lead.follow('Les territoires', 'Léon', 'Modifier cette page', 'Bandeau');
     await lead.submit('Enregistrer', { 'Introduction, en français': 'Le Léon innove' });
+    await lead.submit('Publier');
     await lead.open('/territoires/leon/actualites');
     await lead.follow('Écrire une actualité');
     await lead.submit('Publier', { 'Titre en français': 'Bonjour', 'Texte en français': 'Du Léon' });
@@ -172,15 +177,18 @@ for (const runs of ['Un territoire', 'Un programme'])
 onPeople('the programme office writes the programme’s page, but not the legal notice', async (world) => {
   const office = newUser(world, await world.enter('mandate/programme-office'));
   await office.open('/programme');
-  await office.follow('Modifier cette page', 'Cartes');
+  await office.follow('Modifier cette page', 'Ajouter une section', 'Cartes');
   await office.submit('Enregistrer', {
     'Titre, en français': 'Nos priorités',
     'Élément 1 > Titre, en français': 'La mer',
-    Position: '1',
   });
+  await office.submit('Publier');
+  await office.follow('Voir la page');
   office.sees('Nos priorités La mer');
-  await office.follow('Modifier cette page', 'Retirer');
+  await office.follow('Modifier cette page', 'Retirer, Nos priorités');
   await office.submit('Retirer la section');
+  await office.submit('Publier');
+  await office.follow('Voir la page');
   assert.doesNotMatch(office.text, /Nos priorités/);
   assert.equal((await office.window.fetch('/site/pages/mentions-legales')).status, 403);
 });

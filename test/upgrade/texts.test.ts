@@ -106,6 +106,7 @@ async function assertSavedAgain(lead: Visitor, clerk: Visitor, texts: readonly T
     if (kind === 'section') {
       const id = (await proseOf(lead, text)).parentNode?.getAttribute('aria-labelledby');
       await resubmit(lead, `/territoire/pages/territoire/sections/${id}`, 'textFr');
+      await lead.post('/territoire/pages/territoire/brouillon', {});
     }
     if (kind === 'post' || kind === 'section') await assertShown(lead, text);
     if (kind !== 'draft note') continue;

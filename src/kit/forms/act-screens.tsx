@@ -33,6 +33,8 @@ export interface ActPage
   readonly sent?: string | null;
   /** Shown in place of the form while something must be chosen first. */
   readonly instead?: ComponentChildren;
+  /** Draws the page in place of `page`, for a form that is part of a larger one. */
+  readonly draw?: (options: PageOptions) => Response;
 }
 
 export interface Act<Thing, Code extends string, Done> extends FormHandling<Thing, Code, Done> {
@@ -61,7 +63,7 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
     const back = shown.crumbs.length > 0 && (
       <a href={visit.href(backOf(shown))}>{formWords.back[visit.lang]}</a>
     );
-    return page(visit, {
+    const options: PageOptions = {
       title: shown.title,
       heading: { kicker: shown.kicker, lead: shown.lead },
       crumbs: shown.crumbs,
@@ -84,7 +86,8 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
           {shown.after}
         </>
       ),
-    });
+    };
+    return shown.draw?.(options) ?? page(visit, options);
   };
   return {
     upload: act.files !== undefined && (act.takesPlainPost ? 'optional' : true),

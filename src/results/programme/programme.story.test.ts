@@ -46,15 +46,18 @@ onEmpty('the office rewords an axis, in a draft first, and goes back to the defa
     return office.send(form.form(editorWords.save), answers);
   };
   const name = async (): Promise<unknown> => (await programmeJson(world)).axes[1]?.name;
-  const preview = await save({ accelerationNameFr: 'Croissance & export', draft: true });
-  preview.shows('Croissance & export');
+  const editor = await save({ accelerationNameFr: 'Croissance & export' });
+  (await office.get('/site/pages/programme/apercu')).shows('Croissance & export');
   assert.deepEqual(await name(), defaultAxes.acceleration.name);
-  await office.send(preview.form(editorWords.publishDraft));
+  await office.send(editor.form(editorWords.publish));
   await office.send((await office.get('/site/pages/programme/en-tete')).form(editorWords.save), {
     titleFr: 'Cap',
   });
+  await office.post('/site/pages/programme/brouillon', {});
   assert.deepEqual(await name(), { fr: 'Croissance & export', en: 'Croissance & export' });
-  await save({ accelerationNameFr: '', accelerationNameEn: '' });
+  await office.send(
+    (await save({ accelerationNameFr: '', accelerationNameEn: '' })).form(editorWords.publish),
+  );
   assert.deepEqual(await name(), defaultAxes.acceleration.name);
 });
 

@@ -6,6 +6,7 @@ import { readDate } from '#kit/fields/cells.ts';
 import type { FormField, RuleFault } from '#kit/fields/form-field.ts';
 import type { Look, SaidOptions } from '#kit/fields/typed-fields.ts';
 import { isLinkAddress, isWebAddress } from '#kit/formats/markdown.ts';
+import { lineKind } from '#kit/formats/rich-text.ts';
 import { readWebsite } from '#register/public.ts';
 import { editorWords as w } from './editor.messages.ts';
 import { firstTag, linkAddressesOf } from './page.rules.ts';
@@ -14,7 +15,9 @@ import { firstTag, linkAddressesOf } from './page.rules.ts';
 export function markupFault(text: string): RuleFault | null {
   const tag = firstTag(text);
   if (tag) return { code: 'HTML_IN_TEXT', text: tag };
-  const bad = linkAddressesOf(text).find((address) => !isLinkAddress(address));
+  const bad = linkAddressesOf(text.replace(/.+/g, (line) => (lineKind(line) === 'embed' ? '' : line))).find(
+    (address) => !isLinkAddress(address),
+  );
   return bad ? { code: 'LINK_INVALID', text: bad } : null;
 }
 
@@ -33,7 +36,7 @@ export function withScheme(address: string): string {
 
 /** A page of this site or of another, an e-mail address or a phone number. */
 export const addressField: FormField<string> = plainText(w.address, { hint: w.addressHint, max: 1000 })
-  .map(withScheme, String)
+  .map((text) => (/^[^\s/:@]+@[^\s/:@]+\.\w+$/.test(text) ? `mailto:${text}` : withScheme(text)), String)
   .check((text) => !isLinkAddress(text) && { code: 'LINK_INVALID', text });
 
 export function urlField(label: Said): FormField<string> {

@@ -1,5 +1,6 @@
 import type { Mark } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
@@ -15,6 +16,19 @@ export const pages = {
 } as const;
 export type PageName = keyof typeof pages;
 
+/** One of those, or a page that the team added, with its post. */
+export interface SomePage {
+  readonly name: PageName | 'added';
+  readonly post?: { readonly id: string; readonly path: string } | undefined;
+}
+
+/** Where a page is read and edited, and the `key` under which its versions are stored. */
+export function placeOf({ name, post }: SomePage): Readonly<Record<'path' | 'editor' | 'key', string>> {
+  if (name !== 'added') return { ...pages[name], key: name };
+  const { id, path } = present(post, 'an added page has its post');
+  return { path, editor: `/territoire/pages/${id}`, key: id };
+}
+
 /** Sections that lay out items typed by the editor. */
 export const itemKinds = ['cards', 'highlights', 'layers', 'steps'] as const;
 
@@ -28,6 +42,7 @@ const highlightKinds = [
   'posts',
   'partners',
   'join',
+  'invitation',
 ] as const;
 export type HighlightKind = (typeof highlightKinds)[number];
 
@@ -35,6 +50,10 @@ export const sectionKinds = [
   'text',
   'column',
   ...itemKinds,
+  'people',
+  'picture',
+  'gallery',
+  'documents',
   // The rest show what the instance already holds.
   ...highlightKinds,
   'figures',
@@ -72,6 +91,8 @@ export interface PageImage {
   readonly alt: Said;
   readonly credit?: string | undefined;
   readonly address?: string | undefined;
+  /** Where it is served, if it is a picture of the page's post. */
+  readonly path?: string | undefined;
 }
 
 export interface PageHeading {
@@ -113,6 +134,14 @@ export interface Section {
   readonly kind: SectionKind;
   readonly title?: Said | undefined;
   readonly text?: Said | undefined;
+  /** Without it, `text` is in syntax 1, which has no tables or pictures. */
+  readonly syntax?: 2 | undefined;
+  /** The files of the pictures inside `text`. */
+  readonly pictures?: readonly (ImageFile & { readonly id: string })[] | undefined;
+  /** Where the picture beside a text stands; on the right by default. */
+  readonly side?: 'left' | 'right' | undefined;
+  /** The PDFs of the page's post, as they are when the page is read. */
+  readonly documents?: readonly { readonly path: string; readonly title: Said; readonly bytes: number }[];
   readonly items?: readonly SectionItem[] | undefined;
   readonly indicators?: readonly { readonly slug: string }[] | undefined;
   readonly actors?: readonly string[] | undefined;
@@ -121,11 +150,19 @@ export interface Section {
   readonly images?: readonly PageImage[] | undefined;
 }
 
+/** What an added page's post held when the content was saved: the hashes of its texts, and the ids of its pictures. */
+export interface PostParts {
+  readonly title: string;
+  readonly body: string;
+  readonly images: readonly string[];
+}
+
 export interface PageContent {
   readonly heading: PageHeading;
   readonly sections: readonly Section[];
   /** On the programme's page, once they were reworded. */
   readonly axes?: AxesWording;
+  readonly post?: PostParts;
 }
 
 /** The page with this section at `position` (from 1), in place of its earlier self if any. */
@@ -144,14 +181,20 @@ export function isHighlight(kind: SectionKind): kind is HighlightKind {
   return highlightKinds.some((one) => one === kind);
 }
 
+/** Its text is its subject, and may have tables and pictures. */
+export function isWritten(kind: SectionKind): boolean {
+  return kind === 'text' || kind === 'column' || kind === 'picture';
+}
+
 /** Its images are shown on its items, beside their titles. */
 export function takesPortraits({ kind }: Section): boolean {
-  return kind === 'cards' || kind === 'highlights';
+  return kind === 'cards' || kind === 'highlights' || kind === 'people';
 }
 
 export function takesImages(section: Section): boolean {
-  const { kind } = section;
-  return kind === 'text' || kind === 'column' || kind === 'partners' || takesPortraits(section);
+  return (
+    ['text', 'column', 'partners', 'picture', 'gallery'].includes(section.kind) || takesPortraits(section)
+  );
 }
 
 /** Without the portraits that no item shows, which would otherwise stay public, nor the ids of those that were removed. */
@@ -162,6 +205,9 @@ export function withShownPortraits(section: Section): Section {
   const shown = items.map((item) => ({ ...item, image: images.find(({ id }) => id === item.image)?.id }));
   return { ...section, images, items: shown };
 }
+
+/** The most people of one section. */
+export const peopleMax = 60;
 
 /** The most PDF files of one of the team's pages. */
 export const documentsMax = 20;
@@ -179,11 +225,6 @@ export function withImages(content: PageContent, id: string, images: readonly Pa
     ...content,
     sections: content.sections.map((one) => (one.id === id ? withShownPortraits({ ...one, images }) : one)),
   };
-}
-
-/** Where a page's editors see its draft. */
-export function previewPath(name: PageName): string {
-  return `${pages[name].path}?apercu=1`;
 }
 
 /** The slugs of every actor that a section names. */

@@ -23,6 +23,7 @@ export type SiteVerb = keyof typeof sitePermissions;
 export const pageVerbs = {
   home: 'page.edit',
   territory: 'page.edit',
+  added: 'post.write',
   programme: 'instance_page.edit',
   legal: 'settings.edit',
   privacy: 'settings.edit',

@@ -5,7 +5,7 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Syntax } from '#kit/formats/rich-text.ts';
 import type { Identity } from './identity.rules.ts';
 import type { Placement } from './menu.rules.ts';
-import type { PageContent, PageName } from './page.rules.ts';
+import type { PageContent } from './page.rules.ts';
 import type { Activity } from './settings.rules.ts';
 
 /** Where what a post reports was read. */
@@ -37,13 +37,14 @@ export type SiteTables = {
   'site.identity': { territory_id: string | null; content: Jsonb<Identity> };
   'site.page_version': {
     territory_id: string | null;
-    page: PageName;
+    /** A page's name, or the id of an added page's post. */
+    page: string;
     number: number;
     at: Date;
     content: Jsonb<PageContent>;
     draft: boolean;
   };
-  'site.page_image': { id: string; territory_id: string | null; page: PageName; sha256: string };
+  'site.page_image': { id: string; territory_id: string | null; page: string; sha256: string };
   'site.post': {
     territory_id: string | null;
     id: string;

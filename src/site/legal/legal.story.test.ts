@@ -94,6 +94,7 @@ onPeople(
       .shows(publisher.processorsFr, missingWords.host)
       .lacks(missingWords.phone, missingWords.director, legalWords.editedNotice);
     await save(administrator, '/site/pages/mentions-legales/en-tete', { titleFr: 'Nos mentions' });
+    await administrator.post('/site/pages/mentions-legales/brouillon', {});
     (await administrator.get('/mentions-legales')).shows(legalWords.editedNotice);
     (await world.visitor().get('/mentions-legales')).lacks(legalWords.editedNotice);
 

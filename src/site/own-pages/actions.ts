@@ -61,12 +61,17 @@ async function runPageAction(ctx: Ctx, { id, event, once, work }: PageAction): O
   });
 }
 
-/** Adds a page to the site of `ctx.territory`, after its other pages. */
-export async function createPage(ctx: Ctx, viewer: Viewer, draft: PageDraft, publishes = false): Outcome {
+/** Adds a page to the site of `ctx.territory`, after its other pages. Answers its id. */
+export async function createPage(
+  ctx: Ctx,
+  viewer: Viewer,
+  draft: PageDraft,
+  publishes = false,
+): Promise<Result<string, Refusal>> {
   await requireEditor(ctx, viewer, 'post.write');
   const at = ctx.now();
   const id = newId(at);
-  return runPageAction(ctx, {
+  const created = await runPageAction(ctx, {
     id,
     event: publishes ? 'own_page.published' : 'own_page.drafted',
     once: draft.once,
@@ -92,28 +97,29 @@ export async function createPage(ctx: Ctx, viewer: Viewer, draft: PageDraft, pub
       return addAddress(tx, ofSite, id, draft.address);
     },
   });
+  return created.ok ? ok(id) : created;
 }
 
-/** Adds the version that follows `number`. A page that was ever public keeps its earlier addresses. */
-export async function correctPage(
+/** Sets a page's address and placement. A page that was ever public keeps its earlier addresses. `texts` follow version `number`. */
+export async function placePage(
   ctx: Ctx,
   viewer: Viewer,
   { id }: Post,
-  number: number,
-  draft: PageDraft,
+  { address, placement, once }: Pick<PageDraft, 'address' | 'placement' | 'once'>,
+  corrected?: { readonly number: number; readonly texts: PageDraft },
 ): Outcome {
   await ownSlug(ctx, viewer, id);
-  const { address, placement } = draft;
   return runPageAction(ctx, {
     id,
     event: 'own_page.corrected',
-    once: draft.once,
+    once,
     work: async (tx, ofSite) => {
       const { rows } = await sql`update site.post set address = ${address}, placement = ${placement},
           sort_order = case when placement = ${placement} then sort_order else ${lastPlace} end
         where id = ${id} and kind = 'page' returning id`.execute(tx);
       found(rows[0]);
-      await storeVersion(tx, id, number + 1, { ...draft, source: null }, ctx.now());
+      if (corrected)
+        await storeVersion(tx, id, corrected.number + 1, { ...corrected.texts, source: null }, ctx.now());
       await sql`delete from site.page_address
         where post_id = ${id} and post_id in (select post_id from site.post_draft)`.execute(tx);
       return addAddress(tx, ofSite, id, address);

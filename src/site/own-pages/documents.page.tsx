@@ -1,7 +1,5 @@
 // The PDF files of a team's page.
-import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatBytes } from '#kit/base/numbers.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -13,12 +11,12 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import { plainSaid } from '../core/fields.component.ts';
+import { placeOf } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
-import { canEdit } from '../core/scope.page.ts';
 import type { PageDocument } from '../core/tables.ts';
-import { langOf } from '../core/text.component.tsx';
 import type { Post } from '../posts/queries.ts';
 import { addDocument, removeDocument } from './documents.actions.ts';
+import { readablePage } from './forms.page.tsx';
 import { documentRefusals, documentWords } from './messages.ts';
 import { findPageAt } from './queries.ts';
 
@@ -33,47 +31,9 @@ function askedDocument({ params }: Visit, { documents }: Post): PageDocument {
   return found(documents.find((one) => one.id === params['id']));
 }
 
-export function DocumentList({
-  visit,
-  page,
-  isEditor,
-}: {
-  visit: Visit;
-  page: Post;
-  isEditor: boolean;
-}): VNode | null {
-  const { lang } = visit;
-  if (page.documents.length === 0) return null;
-  const remove = editorWords.remove[lang];
-  return (
-    <section class="prose" aria-labelledby="documents">
-      <h2 id="documents">{documentWords.documents[lang]}</h2>
-      <ul>
-        {page.documents.map(({ id, title, bytes }) => {
-          const address = visit.href(`${page.path}/documents/${id}`);
-          return (
-            <li key={id}>
-              <a href={address} download>
-                <span lang={langOf(title, visit)}>{title[lang]}</span> (PDF, {formatBytes(bytes, lang)})
-              </a>
-              {isEditor && ' · '}
-              {isEditor && (
-                <a href={`${address}/retrait`} aria-label={`${remove} — ${title[lang]}`}>
-                  {remove}
-                </a>
-              )}
-            </li>
-          );
-        })}
-      </ul>
-    </section>
-  );
-}
-
 /** GET /pages/:slug/documents/:id: for those who may read the page. */
 export const showDocument: Screen = async (visit) => {
-  const state = (await canEdit(visit, 'post.write')) ? 'any' : undefined;
-  const page = found(await findPageAt(visit.ctx, visit.params['slug'] ?? '', state));
+  const page = await readablePage(visit);
   const { sha256, title } = askedDocument(visit, page);
   const bytes = found(await visit.ctx.files.get(sha256));
   const response = download(bytes, `${slugOf(title[visit.lang]) || 'document'}.pdf`, mediaTypes.pdf);
@@ -92,7 +52,11 @@ export const addDocumentScreens: ActScreens = fieldScreens({
   },
   page: ({ lang }, page) => {
     const w = inLang(documentWords, lang);
-    return { title: w.add, lead: w.addLead, crumbs: [{ path: page.path, label: page.title[lang] }] };
+    return {
+      title: w.add,
+      lead: w.addLead,
+      crumbs: [{ path: placeOf({ name: 'added', post: page }).editor, label: page.title[lang] }],
+    };
   },
   act: (visit, page, { values, key }) => addDocument(visit, page.id, { ...values, once: key }),
   refusals,
@@ -108,7 +72,7 @@ export const removeDocumentScreens: ActScreens = fieldScreens({
   page: ({ lang }, { page, document }) => ({
     title: documentWords.remove[lang],
     lead: document.title[lang],
-    crumbs: [{ path: page.path, label: page.title[lang] }],
+    crumbs: [{ path: placeOf({ name: 'added', post: page }).editor, label: page.title[lang] }],
   }),
   act: (visit, { page, document }) => removeDocument(visit, page.id, document.id),
   refusals,

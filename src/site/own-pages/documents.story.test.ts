@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { siteWords } from '../posts/messages.ts';
+import { editorWords } from '../core/editor.messages.ts';
+import { pageWords } from '../pages/messages.ts';
 import { documentRefusals, documentWords as w } from './messages.ts';
 import { pageListPath } from './paths.rules.ts';
 
@@ -16,17 +17,20 @@ onPeople('a page’s PDF is public with its page, replaced under its title, and 
     once,
   });
   const path = '/pages/association';
+  const editor = (await team.get(path)).link(pageWords.edit);
+  const section = await team.send((await team.get(`${editor}/ajouter/documents`)).form(editorWords.save));
   const add = async (bytes: Uint8Array<ArrayBuffer> | string) =>
-    team.send((await team.follow(await team.get(path), w.add)).form(w.add), {
+    team.send((await team.follow(section, w.add)).form(w.add), {
       titleFr: 'Statuts',
       files: new File([bytes], 'statuts.pdf'),
     });
   assert.deepEqual((await add('Du texte')).refusals(documentRefusals), { files: 'FILE_CONTENT_MISMATCH' });
-  const links = (await add(sampleFiles.pdf)).root.querySelectorAll('a[download]');
+  await add(sampleFiles.pdf);
+  const links = (await team.get(path)).root.querySelectorAll('a[download]');
   const address = links[0]?.getAttribute('href') ?? assert.fail('no link to the PDF');
   assert.equal((await visitor.raw(address)).status, 404);
 
-  await team.send((await team.follow(await team.get(path), siteWords.publish)).form(siteWords.publish));
+  await team.send((await team.get(editor)).form(editorWords.publish));
   const later = Buffer.concat([sampleFiles.pdf, Buffer.from('% 2027')]);
   await add(later);
   assert.deepEqual(Buffer.from(await (await visitor.raw(address)).arrayBuffer()), later);

@@ -1,28 +1,33 @@
+// The forms about an added page's post. The editor links to those that unpublish and delete it; the others serve programs.
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import { byField } from '#kit/forms/declare-form.tsx';
 import { formWords } from '#kit/forms/messages.ts';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { versionField } from '../core/fields.component.ts';
-import { ownPagePath } from '../core/menu.rules.ts';
+import { ownPagePath, type Placement } from '../core/menu.rules.ts';
+import { placeOf } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
+import { canEdit } from '../core/scope.page.ts';
 import { postImageSize } from '../posts/actions.ts';
 import { PostFigure } from '../posts/content.component.tsx';
 import { removePostImage } from '../posts/images.actions.ts';
-import { imageUploadScreens } from '../posts/images.page.tsx';
+import { imageUploadScreens, postImageResponse } from '../posts/images.page.tsx';
 import { postImageRefusals, siteWords } from '../posts/messages.ts';
 import { editedTexts, textFields } from '../posts/posts.page.tsx';
 import { listPosts, type Post } from '../posts/queries.ts';
-import { correctPage, createPage, deletePage, publishPage, unpublishPage } from './actions.ts';
+import { createPage, deletePage, movePage, placePage, publishPage, unpublishPage } from './actions.ts';
 import { addressFrom } from './address.rules.ts';
 import { ownPageRefusals, ownPageWords, placementNames } from './messages.ts';
 import { newPagePath, type PageForm, pageListPath } from './paths.rules.ts';
@@ -37,7 +42,7 @@ async function askedPage(visit: Visit, kind: 'page' | 'deleted_page'): Promise<P
   return isId(id) ? (await listPosts(visit.ctx, { kind, id, state: 'any' }))[0] : undefined;
 }
 
-export async function loadOwnPage(visit: Visit): Promise<Post> {
+async function loadOwnPage(visit: Visit): Promise<Post> {
   return found(await askedPage(visit, 'page'));
 }
 
@@ -50,20 +55,26 @@ function formFrame(
   const list = { path: pageListPath, label: ownPageWords.title[lang] };
   if (!page) return { crumbs: [list], hidden: { act } };
   const label = page.title[lang];
-  return { kicker: label, crumbs: [list, { path: page.path, label }], hidden: { act, id: page.id } };
+  return {
+    kicker: label,
+    crumbs: [list, { path: placeOf({ name: 'added', post: page }).editor, label }],
+    hidden: { act, id: page.id },
+  };
 }
+
+export const addressField: FormField<string> = ask
+  .text(ownPageWords.address, { hint: ownPageWords.addressHint, max: 200 })
+  .or('');
+export const placementField: FormField<Placement> = ask.choice(ownPageWords.placement, placementNames, {
+  kind: 'radio',
+});
+export const invalidAddress = { field: 'address', code: 'ADDRESS_INVALID' } as const;
 
 const pageFields = {
   ...textFields,
-  ...ask.section(
-    ownPageWords.chooseAddress,
-    { address: ask.text(ownPageWords.address, { hint: ownPageWords.addressHint, max: 200 }).or('') },
-    { folded: true },
-  ),
-  placement: ask.choice(ownPageWords.placement, placementNames, { kind: 'radio' }),
+  ...ask.section(ownPageWords.chooseAddress, { address: addressField }, { folded: true }),
+  placement: placementField,
 };
-
-const invalidAddress = { field: 'address', code: 'ADDRESS_INVALID' } as const;
 
 /** An upload needs an address of its own. The list's address still takes the form without a picture. */
 function newPageScreens(takesPhoto: boolean): ActScreens {
@@ -119,7 +130,8 @@ const editScreens: ActScreens = fieldScreens({
   act: async ({ ctx, viewer }, page, { values: { version, ...typed }, once }) => {
     const address = addressFrom(typed.address || typed.titleFr);
     if (address === '') return refuse(invalidAddress);
-    const saved = await correctPage(ctx, viewer, page, version, { ...typed, address, once });
+    const texts = { ...typed, address, once };
+    const saved = await placePage(ctx, viewer, page, texts, { number: version, texts });
     return saved.ok ? ok(address) : saved;
   },
   next: ownPagePath,
@@ -214,7 +226,16 @@ const removeImageScreens: ActScreens = fieldScreens({
   refusals: { ...refusals, ...imageRefusals, ...postImageRefusals },
 });
 
-export const pageForms: Readonly<Record<PageForm, ActScreens>> = {
+const moveScreens: ActScreens = fieldScreens({
+  load: loadOwnPage,
+  fields: { way: ask.hidden().check((way) => way !== 'up' && way !== 'down' && 'REQUIRED') },
+  page: (visit) => ({ ...formFrame(visit, 'save', null), title: ownPageWords.title[visit.lang] }),
+  act: ({ ctx, viewer }, page, { values, key }) =>
+    movePage(ctx, viewer, page, values.way === 'up' ? 'up' : 'down', key),
+  refusals,
+});
+
+const pageForms: Readonly<Record<PageForm, ActScreens>> = {
   save: saveScreens,
   publish: publishScreens,
   unpublish: unpublishScreens,
@@ -222,3 +243,31 @@ export const pageForms: Readonly<Record<PageForm, ActScreens>> = {
   'add-image': addImageScreens,
   'remove-image': removeImageScreens,
 };
+
+/** GET /territoire/pages: with `?act=…&id=…`, one of a page's forms. */
+export function pageFormOr(editor: Screen): Screen {
+  return (visit) => {
+    const act = visit.url.searchParams.get('act');
+    if (act === null) return editor(visit);
+    return found(Object.entries(pageForms).find(([name]) => name === act))[1].show(visit);
+  };
+}
+
+/** POST /territoire/pages */
+export const changeOwnPage: Screen = byField('act', {
+  save: pageForms.save.post,
+  publish: pageForms.publish.post,
+  unpublish: pageForms.unpublish.post,
+  delete: pageForms.delete.post,
+  'remove-image': pageForms['remove-image'].post,
+  move: moveScreens.post,
+});
+
+/** The page at this address. Its team also reads one that is not published. */
+export async function readablePage(visit: Visit): Promise<Post> {
+  const state = (await canEdit(visit, 'post.write')) ? 'any' : undefined;
+  return found(await findPageAt(visit.ctx, visit.params['slug'] ?? '', state));
+}
+
+/** GET /pages/:slug/images/:id */
+export const showOwnPageImage: Screen = async (visit) => postImageResponse(visit, await readablePage(visit));

@@ -3,24 +3,12 @@ import type { Placement } from '../core/menu.rules.ts';
 import { documentsMax } from '../core/page.rules.ts';
 
 export const ownPageWords = {
-  title: { fr: 'Autres pages', en: 'Other pages' },
-  lead: {
-    fr: 'Les pages que votre équipe ajoute au site.',
-    en: 'The pages that your team adds to the site.',
-  },
+  title: { fr: 'Pages', en: 'Pages' },
   add: { fr: 'Ajouter une page', en: 'Add a page' },
-  addFirst: { fr: 'Rédiger la première page', en: 'Write the first page' },
   addLead: {
     fr: 'La page reste un brouillon jusqu’à sa publication. Une seule langue suffit.',
     en: 'The page stays a draft until you publish it. One language is enough.',
   },
-  none: { fr: 'Aucune page ajoutée', en: 'No pages added' },
-  noneHint: {
-    fr: 'Présentez votre équipe, votre offre ou vos locaux, puis placez la page dans le menu ou le pied de page.',
-    en: 'Introduce your team, your services or your premises, then put the page in the menu or the footer.',
-  },
-  page: { fr: 'Page', en: 'Page' },
-  state: { fr: 'État', en: 'Status' },
   address: { fr: 'Adresse de la page', en: 'Page address' },
   addressHint: {
     fr: 'Ce qui suit /pages/ dans le lien, par exemple notre-equipe. Laissez vide pour reprendre le titre. Si vous la changez après la publication, l’ancien lien mène toujours à la page.',
@@ -32,14 +20,6 @@ export const ownPageWords = {
   editPublishedLead: {
     fr: 'Cette page est publiée : vos modifications seront visibles dès l’enregistrement.',
     en: 'This page is published: your changes show as soon as you save.',
-  },
-  draftNotice: {
-    fr: 'Aperçu d’un brouillon : seule votre équipe le voit.',
-    en: 'Preview of a draft: only your team sees it.',
-  },
-  unpublishedNotice: {
-    fr: 'Cette page est dépubliée : seule votre équipe la voit.',
-    en: 'This page is unpublished: only your team sees it.',
   },
   publishLead: {
     fr: 'La page et ses images seront visibles de tous, et la recherche du site les trouvera.',
@@ -88,11 +68,10 @@ export const ownPageRefusals = {
 } as const;
 
 export const documentWords = {
-  documents: { fr: 'Documents', en: 'Documents' },
   add: { fr: 'Ajouter un PDF', en: 'Add a PDF' },
   addLead: {
-    fr: 'Ceux qui voient la page peuvent le télécharger. Il remplace le PDF qui a le même titre, et en garde le lien.',
-    en: 'Anybody who sees the page can download it. It replaces a PDF with the same title, and keeps its link.',
+    fr: 'Ceux qui voient la page peuvent le télécharger aussitôt. Il remplace le PDF qui a le même titre, et en garde le lien.',
+    en: 'Anybody who sees the page can download it at once. It replaces a PDF with the same title, and keeps its link.',
   },
   file: { fr: 'Fichier', en: 'File' },
   fileHint: { fr: 'Un PDF de 20 Mo au plus.', en: 'A PDF of up to 20 MB.' },

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
+import type { Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { leadOfNewTerritory, newUser } from '../../../test/harness/site-steps.ts';
@@ -7,6 +8,7 @@ import { lastEntry, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, onPeople } from '../../../test/harness/world.ts';
 import { editorWords } from '../core/editor.messages.ts';
+import { pageWords } from '../pages/messages.ts';
 import { siteWords } from '../posts/messages.ts';
 import { settingsWords } from '../settings/messages.ts';
 import { issueSetUpLink } from '../settings/set-up.actions.ts';
@@ -15,21 +17,23 @@ import { ownPageRefusals, ownPageWords as w } from './messages.ts';
 const list = '/territoire/pages';
 
 async function write(editor: Visitor, answers: Record<string, string>): Promise<SeenPage> {
-  const form = await editor.follow(await editor.get(list), w.add);
+  const form = await editor.get(`${list}?act=save&image=oui`);
   return editor.send(form.form(formWords.saveDraft), { bodyFr: 'Un texte.', ...answers });
 }
 
-/** Follows a link to a form whose button has the same name, and sends it. */
-async function confirm(
-  editor: Visitor,
-  page: SeenPage,
-  label: { fr: string; en: string },
-): Promise<SeenPage> {
-  return editor.send((await editor.follow(page, label)).form(label));
+/** Opens one of the forms that release 0.9 had for the page at this path. */
+async function formOf(editor: Visitor, { path }: SeenPage, act: string): Promise<SeenPage> {
+  const link = (await editor.get(path)).link(pageWords.edit);
+  return editor.get(link.replace(/\/([^/]+)$/, `?act=${act}&id=$1`));
+}
+
+async function confirm(editor: Visitor, page: SeenPage, act: string, label: Said): Promise<SeenPage> {
+  await editor.send((await formOf(editor, page, act)).form(label));
+  return editor.get(page.path);
 }
 
 async function publish(editor: Visitor, answers: Record<string, string>): Promise<SeenPage> {
-  return confirm(editor, await write(editor, answers), siteWords.publish);
+  return confirm(editor, await write(editor, answers), 'publish', siteWords.publish);
 }
 
 function pageLinks(page: SeenPage, within: string): string[] {
@@ -55,18 +59,16 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
     bodyFr: '## Qui\n\nZanzibar',
   });
   assert.equal(draft.path, '/pages/notre-equipe');
-  draft.shows(w.draftNotice, 'Notre <équipe>');
+  draft.shows(editorWords.draftNotice, 'Notre <équipe>');
   assert.equal(draft.root.querySelector('main h2')?.text, 'Qui');
   const bytes = await sharp({ create: { width: 40, height: 30, channels: 3, background: 'teal' } })
     .png()
     .toBuffer();
-  const illustrated = await lead.send(
-    (await lead.follow(draft, siteWords.addImage)).form(siteWords.addImage),
-    {
-      files: new File([new Uint8Array(bytes)], 'salle.png', { type: 'image/png' }),
-      altFr: 'La salle',
-    },
-  );
+  await lead.send((await formOf(lead, draft, 'add-image')).form(siteWords.addImage), {
+    files: new File([new Uint8Array(bytes)], 'salle.png', { type: 'image/png' }),
+    altFr: 'La salle',
+  });
+  const illustrated = await lead.get(draft.path);
   const image = illustrated.root.querySelector('main img')?.getAttribute('src') ?? '';
   const statuses = async (...paths: string[]): Promise<number[]> => {
     const answers = [];
@@ -76,7 +78,7 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
   assert.deepEqual(await statuses(draft.path, image), [404, 404]);
   assert.deepEqual(await listing(draft.path), []);
 
-  const published = await confirm(lead, illustrated, siteWords.publish);
+  const published = await confirm(lead, illustrated, 'publish', siteWords.publish);
   assert.partialDeepStrictEqual(await lastEntry(world), {
     event: 'own_page.published',
     role: 'territory_lead',
@@ -85,14 +87,14 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
   assert.deepEqual(await listing(draft.path), ['/accessibilite', '/recherche', '/sitemap.xml']);
   const english = await visitor.get(`/en${draft.path}`);
   english.shows('Our team', 'Zanzibar');
-  english.lacks(w.edit);
+  english.lacks(pageWords.edit);
   for (const path of ['/actualites', '/'])
     assert.deepEqual(pageLinks(await visitor.get(path), 'main'), [], path);
   assert.doesNotMatch((await visitor.get('/actualites.atom')).body, /Zanzibar/);
   const [row] = await storedRows(world, 'site.post');
   assert.deepEqual(await statuses('/actualites/notre-equipe', `/actualites/${row?.['slug']}`), [404, 404]);
 
-  const form = (await lead.follow(published, w.edit)).form(siteWords.save);
+  const form = (await formOf(lead, published, 'save')).form(siteWords.save);
   const renamed = await lead.send(form, { address: 'https://example.org/pages/L’équipe' });
   assert.equal(renamed.path, '/pages/l-equipe');
   assert.equal((await visitor.raw(`/en${draft.path}`)).headers.get('location'), '/en/pages/l-equipe');
@@ -105,17 +107,23 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
       address: code,
     });
 
-  const bare = await confirm(lead, renamed, siteWords.removeImage);
+  const bare = await confirm(
+    lead,
+    renamed,
+    `remove-image&image=${image.split('/').at(-1)}`,
+    siteWords.removeImage,
+  );
   assert.deepEqual(await statuses(image), [404]);
-  const hidden = await confirm(lead, bare, siteWords.unpublish);
-  hidden.shows(w.unpublishedNotice);
+  const hidden = await confirm(lead, bare, 'unpublish', siteWords.unpublish);
+  hidden.shows(editorWords.draftNotice);
   assert.deepEqual(await statuses(draft.path, renamed.path), [404, 404]);
   assert.deepEqual(await listing(renamed.path), []);
 
-  const deletion = (await lead.follow(await confirm(lead, hidden, siteWords.publish), w.delete)).form(
-    w.delete,
-  );
-  for (const _ of ['first click', 'second click']) (await lead.send(deletion)).shows(w.none);
+  const deletion = (
+    await formOf(lead, await confirm(lead, hidden, 'publish', siteWords.publish), 'delete')
+  ).form(w.delete);
+  for (const _ of ['first click', 'second click'])
+    assert.equal((await lead.send(deletion)).withStatus(200).path, list);
   assert.deepEqual(await listing(renamed.path), []);
   assert.equal((await lead.get(renamed.path)).status, 404);
   assert.equal((await write(lead, { titleFr: 'Notre équipe' })).path, draft.path);
@@ -130,7 +138,8 @@ onPeople('each territory places and orders its own pages', async (world) => {
     ['Annexe', 'none'],
   ] as const)
     await publish(lead, { titleFr, placement });
-  await lead.send((await lead.get(list)).form(editorWords.up));
+  const [offer] = await storedRows(world, 'site.post', { address: 'offre' });
+  await lead.post(list, { act: 'move', way: 'up', id: String(offer?.['id']) });
   const home = await visitor.get('/');
   assert.deepEqual(pageLinks(home, '.site-nav'), ['/pages/offre', '/pages/acteurs']);
   assert.deepEqual(pageLinks(home, '.site-footer'), ['/pages/offre', '/pages/acteurs', '/pages/locaux']);

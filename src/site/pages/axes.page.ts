@@ -8,7 +8,8 @@ import { type AxesWording, type AxisWording, defaultAxes, type ProgrammeAxis } f
 import { plainSaid } from '../core/fields.component.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { axesWords as w } from './axes.messages.ts';
-import { formPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
+import { loadPage, saveEdit, savingFields } from './editing.page.ts';
+import { formPage } from './outline.page.tsx';
 
 /** A blank text goes back to the default. One that is rewritten in French only loses the default English. */
 function wordingField(label: Said, initial: Said, max: number): FormField<Said> {

@@ -1,42 +1,57 @@
-// What the forms of the page editor share.
+// How the forms of the page editor load and save a page.
 
-import { inLang } from '#kit/base/i18n.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { isId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
-import type { ActPage } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
-import { editorWords, pageNames } from '../core/editor.messages.ts';
 import { versionField } from '../core/fields.component.ts';
-import { type PageContent, type PageName, pages, previewPath } from '../core/page.rules.ts';
+import { headingId, type PageContent, type PageName, pages, placeOf } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
-import { siteWords } from '../posts/messages.ts';
+import { canEdit } from '../core/scope.page.ts';
+import { listPosts, type Post } from '../posts/queries.ts';
 import { savePage } from './actions.ts';
-import { findPage, type Page } from './queries.ts';
+import { earlierContent, findAddedPage, findPage, type Page } from './queries.ts';
 
-/** The page that the address names, in its draft if it has one. */
-export async function loadPage({ ctx, viewer, path }: Visit): Promise<Page> {
-  const name = found(
-    (Object.keys(pages) as PageName[]).find((one) => `${path}/`.startsWith(`${pages[one].editor}/`)),
-  );
-  await requireEditor(ctx, viewer, pageVerbs[name]);
-  return findPage(ctx, name, 'latest');
+export interface EditedPage extends Page {
+  /** The other pages that the editor offers. `added` is null for whoever may not add one. */
+  readonly others: { readonly names: readonly PageName[]; readonly added: readonly Post[] | null };
 }
 
-export function formPage(
-  { lang }: Visit,
-  edited: Page,
-): Pick<ActPage, 'kicker' | 'lead' | 'button' | 'crumbs' | 'hidden'> {
-  const w = inLang(editorWords, lang);
+/** The page that the address names, in its draft if it has one. An address that names none is the home page's. */
+export async function loadPage(visit: Visit): Promise<EditedPage> {
+  const { ctx, viewer, path, params } = visit;
+  const id = params['page'] ?? '';
+  const named = (Object.keys(pages) as PageName[]).find((one) =>
+    `${path}/`.startsWith(`${pages[one].editor}/`),
+  );
+  const name =
+    id === '' ? (named ?? 'home') : isId(id) && path.startsWith('/territoire/') ? 'added' : found(named);
+  await requireEditor(ctx, viewer, pageVerbs[name]);
+  const others = await otherPages(visit);
+  if (name !== 'added') return { ...(await findPage(ctx, name, 'latest')), others };
   return {
-    kicker: edited.draft ? w.draft : pageNames[edited.name][lang],
-    lead: w.formLead,
-    button: w.save,
-    crumbs: [{ path: pages[edited.name].editor, label: pageNames[edited.name][lang] }],
-    hidden: { version: String(edited.number) },
+    ...(await findAddedPage(ctx, found(others.added?.find((one) => one.id === id)), 'latest')),
+    others,
+  };
+}
+
+async function otherPages(visit: Visit): Promise<EditedPage['others']> {
+  const { territory, ...instance } = visit.ctx;
+  const isOfSite = visit.path.startsWith('/territoire/');
+  const offered: readonly [PageName, boolean][] = [
+    ['home', await canEdit(visit, 'page.edit')],
+    ['territory', Boolean(territory) && (await canEdit(visit, 'page.edit'))],
+    ['programme', await canEdit({ ...visit, ctx: instance }, 'instance_page.edit')],
+  ];
+  const writes = isOfSite && (await canEdit(visit, 'post.write'));
+  return {
+    names: offered.flatMap(([name, isOffered]) => (isOffered && (isOfSite || name !== 'home') ? name : [])),
+    added: writes ? await listPosts(visit.ctx, { kind: 'page', state: 'any' }) : null,
   };
 }
 
@@ -46,21 +61,38 @@ interface Saving {
   readonly draft: boolean;
 }
 
-/** Once a page has a draft, every change goes to it and there is nothing to ask. */
+/** The editor's forms post `draft`. A post without it is published at once, unless the page has a draft. */
 export function savingFields({ number, draft }: Page): FormField<Saving> {
   return ask.group<Saving>({
     number: versionField(number).named('version'),
-    draft: draft ? ask.fixed(true) : ask.tick(siteWords.keepAsDraft, { hint: editorWords.draftHint }),
+    draft: draft ? ask.fixed(true) : ask.hidden().map((text) => text !== '', String),
   });
 }
 
-/** Answers where to see the result. */
+/**
+ * Answers where to see the result: for a draft, the editor. `part` is the heading or the section that the form edits.
+ * If nobody changed that part since the form was drawn, the changes to the others do not stop the save.
+ */
 export async function saveEdit(
-  { ctx, viewer }: Visit,
-  { name }: Page,
+  { ctx, viewer, params }: Visit,
+  page: Page,
   content: PageContent,
   { values: { saving }, once }: Submitted<{ readonly saving: Saving }>,
+  part: string | undefined = params['section'],
 ): Promise<Result<string, SaveRefusal>> {
-  const saved = await savePage(ctx, viewer, { name, ...saving }, content, once);
-  return saved.ok && saving.draft ? ok(previewPath(name)) : saved;
+  const partOf = ({ heading, sections }: PageContent): unknown =>
+    part === headingId ? heading : sections.find((one) => one.id === part);
+  const isUntouched =
+    part !== undefined &&
+    saving.number < page.number &&
+    isSame(partOf(await earlierContent(ctx, page, { upTo: saving.number })), partOf(page.content));
+  const number = isUntouched ? page.number : saving.number;
+  const saved = await savePage(ctx, viewer, { ...page, number, draft: saving.draft }, content, once);
+  if (!saved.ok || !saving.draft) return saved;
+  return ok(placeOf(page).editor + (part ? `?section=${encodeURIComponent(part)}` : ''));
+}
+
+/** As stored: the order of keys and those that are undefined do not count. */
+function isSame(a: unknown, b: unknown): boolean {
+  return isDeepStrictEqual(JSON.parse(JSON.stringify([a])), JSON.parse(JSON.stringify([b])));
 }

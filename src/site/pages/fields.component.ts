@@ -6,6 +6,8 @@ import { slugKey, slugOf } from '#kit/base/slug-of.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { SaidOptions } from '#kit/fields/typed-fields.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { actorSuggestions } from '#register/parts.tsx';
@@ -16,11 +18,14 @@ import {
   actorsNamed,
   illustrations,
   isHighlight,
+  isWritten,
   itemKinds,
   type PageHeading,
   type PageLink,
+  peopleMax,
   type Section,
   type SectionItem,
+  type SectionKind,
   type SectionSource,
   sourceMarks,
 } from '../core/page.rules.ts';
@@ -44,9 +49,12 @@ function textField(label: Said, options: SaidOptions): FormField<Said> {
   );
 }
 
-const linkRows: FormField<readonly PageLink[] | undefined> = ask
-  .rows(w.link, { label: plainSaid(w.label), address: addressField }, { hint: w.rowHint, more: w.addLink })
-  .or(undefined);
+const links: FormField<readonly PageLink[]> = ask.rows(
+  w.link,
+  { label: plainSaid(w.label), address: addressField },
+  { hint: w.rowHint, more: w.addLink },
+);
+const linkRows: FormField<readonly PageLink[] | undefined> = links.or(undefined);
 
 const sourceFields: FormField<SectionSource> = ask.group<SectionSource>({
   publisher: plainText(w.publisher),
@@ -57,9 +65,12 @@ const sourceFields: FormField<SectionSource> = ask.group<SectionSource>({
     .or(undefined),
 });
 
-export function headingFields({ illustration }: PageHeading): FormField<Omit<PageHeading, 'images'>> {
+export function headingFields(
+  { illustration }: PageHeading,
+  needsTitle: boolean,
+): FormField<Omit<PageHeading, 'images'>> {
   return ask.group<Omit<PageHeading, 'images'>>({
-    title: plainSaid(w.title, { hint: w.titleHint }).or(undefined),
+    title: needsTitle ? plainSaid(w.title) : plainSaid(w.title, { hint: w.titleHint }).or(undefined),
     lead: textField(w.introduction, { lines: 4, max: 1000 }).or(undefined),
     kicker: plainSaid(w.kicker).or(undefined),
     // The mountains are the example's: only a page that has them is asked.
@@ -96,7 +107,7 @@ function actorsField(visit: Visit, section: Section): FormField<readonly string[
 function itemFields(
   actors: FormField<Section['actors']>,
   indicators: IndicatorNames,
-  { images = [] }: Section,
+  section: Section,
 ): FormField<SectionItem> {
   const extras = {
     address: addressField.or(undefined),
@@ -108,17 +119,96 @@ function itemFields(
   return ask.group<SectionItem>({
     title: plainSaid(w.title),
     text: plainSaid(w.text, { lines: 2, max: 1000 }).or(undefined),
-    // Blank removes the photo, and a post that lacks the field leaves it undefined.
-    image: ask
-      .choice(w.photo, Object.fromEntries(images.map(({ id, alt }) => [id, alt])), { prompt: w.noPhoto })
-      .or('')
-      .ifAbsent(undefined)
-      .askedIf(images.length > 0),
+    image: portraitField(section),
     ...ask.section(w.itemMore, extras, { kind: 'group', folded: true }),
   });
 }
 
-type SectionContent = Omit<Section, 'id' | 'kind' | 'images'>;
+/** Blank removes the photo, and a post that lacks the field leaves it undefined. */
+function portraitField({ images = [] }: Section): FormField<string | undefined> {
+  return ask
+    .choice(w.photo, Object.fromEntries(images.map(({ id, alt }) => [id, alt])), { prompt: w.noPhoto })
+    .or('')
+    .ifAbsent(undefined)
+    .askedIf(images.length > 0);
+}
+
+function peopleField(section: Section): FormField<readonly SectionItem[] | undefined> {
+  const rare = {
+    image: portraitField(section),
+    address: addressField.or(undefined),
+    moveTo: ask.integer(w.moveTo, { min: 1, max: peopleMax }).or(undefined),
+    isRemoved: ask.tick(w.removePerson),
+  };
+  const person = ask.group({
+    title: plainText(w.name)
+      .map<Said>(
+        (name) => ({ fr: name, en: name }),
+        ({ fr }) => fr,
+      )
+      .named('name'),
+    text: plainSaid(w.role).or(undefined),
+    ...ask.section(w.personMore, rare, { kind: 'group', folded: 'always' }),
+  });
+  return ask
+    .rows(w.person, person, {
+      more: w.addPerson,
+      most: Math.min(peopleMax, (section.items?.length ?? 0) + 12),
+    })
+    .map<readonly SectionItem[]>(
+      (rows) => {
+        const kept = rows.filter((one) => !one.isRemoved);
+        const ordered = kept.filter((one) => !one.moveTo);
+        const moved = kept.filter((one) => one.moveTo).sort((a, b) => Number(a.moveTo) - Number(b.moveTo));
+        for (const one of moved) ordered.splice(Number(one.moveTo) - 1, 0, one);
+        return ordered.map(({ title, text, image, address }) => ({ title, text, image, address }));
+      },
+      (items) =>
+        items.map(({ title, text, image, address }) => ({
+          title,
+          text,
+          image,
+          address,
+          moveTo: undefined,
+          isRemoved: false,
+        })),
+    )
+    .or(undefined);
+}
+
+interface Uploads {
+  readonly files: readonly IncomingFile[];
+  /** The description of the picture beside a text. */
+  readonly alt: Said | null;
+}
+
+const uploadLabels: Readonly<Partial<Record<SectionKind, Said>>> = {
+  people: w.portraits,
+  partners: w.logos,
+  gallery: w.images,
+  picture: w.picture,
+};
+
+/** The files come last, since what follows an oversized one is never read. */
+export function uploadFields({ kind, images = [] }: Section): FormField<Uploads> {
+  const label = uploadLabels[kind];
+  if (!label) return ask.fixed({ files: [], alt: null });
+  const isSingle = kind === 'picture';
+  const hint = isSingle ? w.imageHint : w.uploadsHint;
+  const files = ask.files(label, { hint, accept: pictureAccept, multiple: !isSingle });
+  return ask.group<Uploads>({
+    alt: isSingle ? plainSaid(w.pictureAlt, { max: 300 }) : ask.fixed(null),
+    files: isSingle && images.length === 0 ? files : files.or([]),
+  });
+}
+
+type SectionContent = Omit<Section, 'id' | 'kind' | 'images' | 'documents' | 'syntax' | 'pictures'>;
+
+/** These kinds are nothing without their title. */
+function needsTitle(kind: SectionKind): boolean {
+  if (isHighlight(kind)) return kind === 'invitation';
+  return !['text', 'people', 'picture', 'gallery', 'documents'].includes(kind);
+}
 
 export function sectionFields(
   visit: Visit,
@@ -127,27 +217,39 @@ export function sectionFields(
 ): FormField<SectionContent> {
   const { kind } = section;
   const isText = kind === 'text' || kind === 'column';
-  const text = textField(w.text, { hint: w.textHint, lines: isText ? 10 : 3, markdown: true, max: 20_000 });
+  const text = textField(w.text, {
+    hint: w.textHint,
+    lines: isWritten(kind) ? 10 : 3,
+    markdown: true,
+    max: 20_000,
+  });
   const actors = actorsField(visit, section);
   const slug = ask.choice(w.shownIndicator, indicators, { prompt: formWords.choose });
+  const items = ask
+    .rows(w.item, itemFields(actors, indicators, section), { hint: w.rowHint, more: w.addItem })
+    .ifBlank(undefined)
+    .askedIf(itemKinds.some((one) => one === kind));
+  const rare = kind === 'invitation' ? [] : isWritten(kind) || section.text ? ['links'] : ['text', 'links'];
   return ask
     .group<SectionContent>({
-      title: kind === 'text' || isHighlight(kind) ? plainSaid(w.title).or(undefined) : plainSaid(w.title),
+      title: needsTitle(kind) ? plainSaid(w.title) : plainSaid(w.title).or(undefined),
       text: isText ? text.ifBlank(undefined) : text.or(undefined),
+      side: ask
+        .choice<'left' | 'right'>(w.side, w, { among: ['right', 'left'], kind: 'radio' })
+        .or(undefined)
+        .askedIf(kind === 'picture'),
       actors: actors.askedIf(isText),
-      items: ask
-        .rows(w.item, itemFields(actors, indicators, section), { hint: w.rowHint, more: w.addItem })
-        .ifBlank(undefined)
-        .askedIf(itemKinds.some((one) => one === kind)),
+      items: kind === 'people' ? peopleField(section) : items,
       indicators: ask
         .rows(w.indicator, { slug }, { more: w.addIndicator })
         .or(undefined)
         .askedIf(kind === 'figures'),
-      links: linkRows,
+      links: kind === 'invitation' ? links : linkRows,
       sources: ask.rows(w.source, sourceFields, { hint: w.rowHint, more: w.addSource }).or(undefined),
     })
     .check(
       (typed) =>
         kind === 'text' && !typed.title && !typed.text && !typed.links && { field: 'text', code: 'REQUIRED' },
-    );
+    )
+    .folding(w.more, [...rare, 'actors', 'sources']);
 }

@@ -121,6 +121,7 @@ const highlights: Readonly<Record<HighlightKind, Draw>> = {
   posts,
   partners,
   join,
+  invitation: async () => ({ title: '', body: <></> }),
 };
 
 /** One of the sections that present a territory; null while it has nothing to show. `footer` has its sources. */
@@ -136,7 +137,12 @@ export async function drawHighlight(
   const links = section.links?.filter((one) => one.address !== shown.more?.path);
   const isPlain = kind === 'totals' && !title && !text;
   return (
-    <section class="page-section home-section" data-kind={kind} aria-labelledby={id}>
+    <section
+      class="page-section home-section"
+      data-kind={kind === 'invitation' ? 'join' : kind}
+      data-section={id}
+      aria-labelledby={id}
+    >
       <header class={isPlain ? 'visually-hidden' : undefined}>
         <h2 id={id} lang={langOf(title, visit)}>
           {title?.[visit.lang] ?? shown.title}
@@ -145,11 +151,11 @@ export async function drawHighlight(
       </header>
       {text && <PageText visit={visit} text={text} topHeading={3} />}
       {shown.body}
-      {links?.map(({ label, address }) => (
+      {links?.map(({ label, address }, at) => (
         <a
           key={address}
           class="button"
-          data-kind="secondary"
+          data-kind={kind === 'invitation' && at === 0 ? undefined : 'secondary'}
           href={hrefOf(visit, address)}
           lang={langOf(label, visit)}
         >

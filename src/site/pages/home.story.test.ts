@@ -102,9 +102,10 @@ for (const [mandate, editor, path] of [
     const [anna, visitor] = [newUser(world, await world.enter(`mandate/${mandate}`)), world.visitor()];
     const alt = imageWords.altFr.fr;
     await anna.open(editor);
-    await anna.follow(w.photo.fr);
+    await anna.follow(w.banner.fr, w.choosePhoto.fr);
     await anna.submit(w.save.fr, { [alt]: 'Le port' }, { status: 422 });
-    await anna.submit(w.save.fr, { Image: await picture(2000, 'teal'), [siteWords.keepAsDraft.fr]: true });
+    await anna.submit(w.save.fr, { Image: await picture(2000, 'teal') });
+    await anna.open(`${editor}/apercu`);
     const photo = anna.root.querySelector('img[alt="Le port"]');
     const src = photo?.getAttribute('src') ?? '';
     assert.deepEqual([photo?.getAttribute('width'), photo?.getAttribute('height')], ['1600', '800']);
@@ -116,7 +117,10 @@ for (const [mandate, editor, path] of [
     }
 
     await anna.open(`${editor}/ajouter/partners`);
-    await anna.submit(w.save.fr, { 'Titre, en français': 'Soutiens', Position: '1' });
+    await anna.submit(w.save.fr, { 'Titre, en français': 'Soutiens' });
+    await anna.open(
+      `${editor}/images/${anna.root.querySelectorAll('[data-part]').at(-1)?.getAttribute('data-part')}`,
+    );
     const logo = { Image: await picture(600, 'navy'), [alt]: 'La Région' };
     await anna.submit(
       siteWords.addImage.fr,
@@ -128,25 +132,31 @@ for (const [mandate, editor, path] of [
     await anna.submit(w.save.fr, { [alt]: 'Région Bretagne' });
     await anna.open(editor);
     const rank = () =>
-      anna.root.querySelectorAll('tbody tr').findIndex((one) => one.text.includes('Soutiens'));
-    await anna.submit(`${w.down.fr}, Soutiens`);
-    assert.equal(rank(), 1);
+      anna.root
+        .querySelectorAll('[data-part]')
+        .reverse()
+        .findIndex((one) => one.text.includes('Soutiens'));
     await anna.submit(`${w.up.fr}, Soutiens`);
+    assert.equal(rank(), 1);
+    await anna.submit(`${w.down.fr}, Soutiens`);
     assert.equal(rank(), 0);
     assert.doesNotMatch((await visitor.get(path)).text, /Soutiens/);
 
-    await anna.submit(w.publishDraft.fr);
+    await anna.submit(w.publish.fr);
     const link = (await visitor.get(path)).root.querySelector(
       '.home-partners a[href="https://www.region.example"] img',
     );
     assert.equal(link?.getAttribute('alt'), 'Région Bretagne');
     await anna.open(`${editor}/en-tete`);
-    await anna.submit(w.save.fr, { 'Titre, en français': 'Essai', [siteWords.keepAsDraft.fr]: true });
+    await anna.submit(w.save.fr, { 'Titre, en français': 'Essai' });
+    await anna.follow(w.discardDraft.fr);
     await anna.submit(w.discardDraft.fr);
+    await anna.open(`${path}?apercu=1`);
     assert.doesNotMatch(anna.text, /Essai|Brouillon/);
     assert.equal((await visitor.raw(src)).status, 200);
     await anna.open(`${editor}/images/en-tete`);
     await anna.follow(w.editImage.fr);
     await anna.submit(siteWords.removeImage.fr);
+    await anna.submit(w.publish.fr);
     assert.equal((await visitor.raw(src)).status, 404);
   });

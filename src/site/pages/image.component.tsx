@@ -10,11 +10,11 @@ interface Props {
   readonly eager?: boolean;
 }
 
-export function PageImg({ visit, image: { files, alt }, eager }: Props): VNode {
+export function PageImg({ visit, image: { files, alt, path }, eager }: Props): VNode {
   const [{ sha256, width, height }] = files;
   return (
     <img
-      src={`/images/${sha256}`}
+      src={path ? visit.href(path) : `/images/${sha256}`}
       srcset={files.length > 1 ? files.map((one) => `/images/${one.sha256} ${one.width}w`).join() : undefined}
       sizes={files.length > 1 ? '100vw' : undefined}
       alt={alt[visit.lang]}

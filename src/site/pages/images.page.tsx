@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
@@ -7,6 +8,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { altField, creditField } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
+import type { FileLimits } from '#kit/files/incoming-file.ts';
 import { pictureAccept } from '#kit/files/photo-upload.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { imageResponse } from '#kit/http/image-response.ts';
@@ -19,7 +21,7 @@ import {
   imagesOf,
   type PageContent,
   type PageImage,
-  pages,
+  placeOf,
   type SectionItem,
   takesImages,
   takesPortraits,
@@ -30,21 +32,28 @@ import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
 import { postImageRefusals, siteWords } from '../posts/messages.ts';
 import { storePageImage } from './actions.ts';
-import { formPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
-import { PageFigure } from './image.component.tsx';
-import { imageUses, type Page } from './queries.ts';
+import { type EditedPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
+import { PageFigure, PageImg } from './image.component.tsx';
+import { uploadRefusals } from './messages.ts';
+import { formPage } from './outline.page.tsx';
+import { imageUses } from './queries.ts';
 
-const refusals = {
+export const pageImageLimits: FileLimits = { maxBytes: 15_000_000, allowed: ['png', 'jpeg', 'svg'] };
+
+export const pageImageRefusals = {
   ...siteRefusals,
   ...imageRefusals,
   ...postImageRefusals,
+  ...uploadRefusals,
   FILE_TYPE_NOT_ALLOWED: siteRefusals.FILE_TYPE_NOT_ALLOWED,
 };
 
 /** The heading or a section of a page. */
-interface Part extends Page {
+interface Part extends EditedPage {
   readonly id: string;
   readonly holds: 'photo' | 'logos' | 'images' | 'portraits';
+  /** A new picture replaces the last. */
+  readonly isSingle: boolean;
   readonly items: readonly SectionItem[];
   readonly images: readonly PageImage[];
 }
@@ -74,24 +83,12 @@ export const addImageScreens: ActScreens = fieldScreens({
   }),
   page: (visit, part) => {
     const w = inLang(editorWords, visit.lang);
-    const edit = (one: PageImage): string => visit.href(`${imagesPath(part)}/${one.id}`);
     return {
       ...formPage(visit, part),
       title: w[part.holds],
       lead: w[`${part.holds}Lead`],
       button: part.holds === 'photo' ? w.save : siteWords.addImage[visit.lang],
-      before: part.images.length > 0 && (
-        <ul class="page-images">
-          {part.images.map((one) => (
-            <li key={one.id}>
-              <PageFigure visit={visit} image={{ ...one, address: undefined }} />
-              <a href={edit(one)} aria-label={`${w.editImage} — ${one.alt[visit.lang]}`}>
-                {w.editImage}
-              </a>
-            </li>
-          ))}
-        </ul>
-      ),
+      before: <ImageLinks visit={visit} path={imagesPath(part)} images={part.images} />,
     };
   },
   act: async (visit, part, sent) => {
@@ -104,12 +101,12 @@ export const addImageScreens: ActScreens = fieldScreens({
       id: newId(visit.ctx.now()),
       files: files.value,
     };
-    const images = part.holds === 'photo' ? [image] : [...part.images, image];
+    const images = part.isSingle ? [image] : [...part.images, image];
     return saveEdit(visit, part, withImages(withPortrait(part, item, image.id), part.id, images), sent);
   },
-  refusals,
+  refusals: pageImageRefusals,
   reloads: true,
-  files: { maxBytes: 15_000_000, allowed: ['png', 'jpeg', 'svg'] },
+  files: pageImageLimits,
   next: (path, _, part) => (part.holds === 'logos' || part.holds === 'portraits' ? imagesPath(part) : path),
 });
 
@@ -148,20 +145,43 @@ export const editImageScreens: ActScreens = fieldScreens({
       images.splice(position ? position - 1 : part.images.indexOf(image), 0, { ...image, ...description });
     return saveEdit(visit, part, withImages(part.content, part.id, images), sent);
   },
-  refusals,
+  refusals: pageImageRefusals,
   reloads: true,
   next: (path) => path,
 });
 
-function imagesPath({ name, id }: Part): string {
-  return `${pages[name].editor}/images/${id}`;
+/** Each picture leads to its form, under `path`. */
+export function ImageLinks(props: {
+  visit: Visit;
+  path: string;
+  images: readonly PageImage[];
+}): VNode | null {
+  const { visit, path, images } = props;
+  if (images.length === 0) return null;
+  return (
+    <ul class="page-images">
+      {images.map((image) => (
+        <li key={image.id}>
+          <a href={visit.href(`${path}/${image.id}`)}>
+            <PageImg visit={visit} image={{ ...image, alt: { fr: '', en: '' } }} />
+            <span class="visually-hidden">{editorWords.editImage[visit.lang]}, </span>
+            {image.alt[visit.lang]}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function imagesPath(part: Part): string {
+  return `${placeOf(part).editor}/images/${part.id}`;
 }
 
 async function loadPart(visit: Visit): Promise<Part> {
   const edited = await loadPage(visit);
   const id = visit.params['section'] ?? '';
   const images = imagesOf(edited.content, id);
-  if (id === headingId) return { ...edited, id, images, items: [], holds: 'photo' };
+  if (id === headingId) return { ...edited, id, images, items: [], holds: 'photo', isSingle: true };
   const section = found(edited.content.sections.find((one) => one.id === id && takesImages(one)));
   const others = section.kind === 'partners' ? 'logos' : 'images';
   return {
@@ -169,6 +189,7 @@ async function loadPart(visit: Visit): Promise<Part> {
     id,
     images,
     items: section.items ?? [],
+    isSingle: section.kind === 'picture',
     holds: takesPortraits(section) ? 'portraits' : others,
   };
 }

@@ -1,3 +1,6 @@
+import { peopleMax } from '../core/page.rules.ts';
+import { uploadsMax } from './uploads.rules.ts';
+
 /** Fixed words of the public pages. */
 export const pageWords = {
   edit: { fr: 'Modifier cette page', en: 'Edit this page' },
@@ -5,6 +8,7 @@ export const pageWords = {
     fr: 'Ce site n’est pas encore installé. Si c’est le vôtre, ouvrez le lien que Totem a affiché à son démarrage.',
     en: 'This site is not set up yet. If it is yours, open the link that Totem displayed when it started.',
   },
+  documents: { fr: 'Documents', en: 'Documents' },
   source: { fr: 'Source', en: 'Source' },
   sourceIs: { fr: 'Source :', en: 'Source:' },
   unknownDate: { fr: 'date non connue', en: 'date not known' },
@@ -36,4 +40,19 @@ export const pageWords = {
     en: 'Each territory has its own pages, directory, figures and news.',
   },
   noTerritory: { fr: 'Aucun territoire pour l’instant.', en: 'No territories yet.' },
+} as const;
+
+export const uploadRefusals = {
+  UPLOAD_UNREADABLE: {
+    fr: '« {text} » n’est pas une image lisible, ou est trop grande. Exportez-la de nouveau en JPEG ou en PNG.',
+    en: '“{text}” is not a readable image, or is too large. Export it again as JPEG or PNG.',
+  },
+  TOO_MANY_FILES: {
+    fr: `Choisissez ${uploadsMax} fichiers au plus à la fois.`,
+    en: `Choose ${uploadsMax} files or fewer at a time.`,
+  },
+  TOO_MANY_PEOPLE: {
+    fr: `Une section présente ${peopleMax} personnes au plus. Ajoutez une autre section.`,
+    en: `A section shows ${peopleMax} people at most. Add another section.`,
+  },
 } as const;

@@ -9,11 +9,12 @@ import { siteWords } from '../posts/messages.ts';
 import { settingsWords } from '../settings/messages.ts';
 
 const { editor } = pages.home;
+const atOnce = { draft: '' };
 
 onPeople('a portrait stays with its item, and is no longer served without it', async (world) => {
   const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
   const names = { 'items-1-titleFr': 'Ana (fictive)', 'items-2-titleFr': 'Léo (fictif)' };
-  await saveForm(team, `${editor}/ajouter/cards`, { titleFr: 'Le bureau', ...names });
+  await saveForm(team, `${editor}/ajouter/cards`, { titleFr: 'Le bureau', ...names, ...atOnce });
   const { number, content } = await storedRow(world, 'site.page_version', {
     page: 'home',
     number: (await storedRows(world, 'site.page_version', { page: 'home' })).length,
@@ -26,21 +27,22 @@ onPeople('a portrait stays with its item, and is no longer served without it', a
     item: '2 Léo (fictif)',
     files: new File([new Uint8Array(photo)], 'leo.png'),
   });
+  await team.post(`${editor}/brouillon`, {});
   const shown = async () => (await visitor.get('/')).root.querySelectorAll('.item-portrait');
   const address = (await shown())[0]?.querySelector('img')?.getAttribute('src') ?? assert.fail('no portrait');
 
   // A program of an earlier release sends no `image`.
   const section = `${editor}/sections/${id}`;
   const earlier = { titleFr: 'Le bureau', 'items-1-titleFr': 'Léo (fictif)', position: '1' };
-  await team.post(section, { ...earlier, version: String(Number(number) + 1), once: crypto.randomUUID() });
-  await saveForm(team, section, { 'items-1-titleFr': 'Léo Fictif' });
+  await team.post(section, { ...earlier, version: String(Number(number) + 2), once: crypto.randomUUID() });
+  await saveForm(team, section, { 'items-1-titleFr': 'Léo Fictif', ...atOnce });
   assert.deepEqual(
     (await shown()).map((one) => one.text),
     ['Léo Fictif'],
   );
   assert.equal((await visitor.raw(address)).status, 200);
 
-  await saveForm(team, section, { 'items-1-image': '' });
+  await saveForm(team, section, { 'items-1-image': '', ...atOnce });
   assert.deepEqual([(await shown()).length, (await visitor.raw(address)).status], [0, 404]);
 });
 

@@ -6,6 +6,7 @@ import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { StoryLink } from '#kit/ui/frame-parts.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
@@ -13,18 +14,29 @@ import { entryIds, readTerritories } from '#label/public.ts';
 import { applicationCards, labelLine } from '#network/parts.tsx';
 import { callListings, nationalListing, readNetwork } from '#network/public.ts';
 import { hasAdministrator } from '#people/public.ts';
-import { type PageContent, type PageHeading, type PageName, pages } from '../core/page.rules.ts';
+import {
+  headingId,
+  type PageContent,
+  type PageHeading,
+  type PageName,
+  pages,
+  placeOf,
+} from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
+import { asVisitor } from '../core/preview.component.tsx';
 import { canEdit } from '../core/scope.page.ts';
 import { filledSections, identityOf, sitePath, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
 import { privacyNotice } from '../legal/processing.component.tsx';
+import { readablePage } from '../own-pages/forms.page.tsx';
+import { summaryOfPage } from './added.rules.ts';
 import { announcedLinks } from './announced.component.tsx';
+import { DraftNotice } from './draft.page.tsx';
+import { loadPage } from './editing.page.ts';
 import { PageFigure, PageImg } from './image.component.tsx';
 import { LinkCards } from './items.component.tsx';
 import { pageWords } from './messages.ts';
-import { DraftNotice } from './outline.page.tsx';
-import { findPage } from './queries.ts';
+import { findAddedPage, findPage, type Page } from './queries.ts';
 import { drawSections } from './sections.component.tsx';
 
 interface Props {
@@ -48,7 +60,7 @@ export function Hero(props: Props & { readonly signature: Said | undefined }): V
   const buttons = [...links, ...(join ? [{ label: frameWords.join, address: joinPath }] : [])].slice(0, room);
   return (
     <>
-      <section class="hero" data-illustration={illustration}>
+      <section class="hero" data-illustration={illustration} data-section={headingId}>
         {photo && <PageImg visit={visit} image={photo} eager />}
         {illustration === 'mountains' && <Mountains />}
         <div class="hero-inner">
@@ -62,10 +74,30 @@ export function Hero(props: Props & { readonly signature: Said | undefined }): V
   );
 }
 
+/** The opening of a page that the team added. */
+function Banner(props: Props): VNode {
+  const photo = props.heading.images?.[0];
+  return (
+    <section
+      class="hero"
+      data-size="small"
+      data-illustration={photo ? 'photo' : 'waves'}
+      data-section={headingId}
+    >
+      {photo && <PageImg visit={props.visit} image={photo} eager />}
+      <div class="hero-inner">
+        <Titles {...props} within="hero" />
+        <Buttons visit={props.visit} links={offeredLinks(props)} editor={props.editor} />
+      </div>
+      {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
+    </section>
+  );
+}
+
 /** The opening of any other editable page. */
 export function PageHead(props: Props): VNode {
   return (
-    <header class="page-head">
+    <header class="page-head" data-section={headingId}>
       <Titles {...props} within="page" />
       <Buttons visit={props.visit} links={offeredLinks(props)} editor={props.editor} />
     </header>
@@ -160,62 +192,106 @@ const plainLayout: PageLayout = async (_visit, _content, { head, photo, links, s
   body: [head, photo, links, sections],
 });
 
-/** The screen that shows one of the editable pages. */
+/** The screen that shows one of the fixed pages. With `?apercu`, its editors get its draft. */
 export function showPage(name: PageName, layout: PageLayout = plainLayout): Screen {
   return async (visit) => {
     const edits = await canEdit(visit, pageVerbs[name]);
     const previews = edits && visit.url.searchParams.has('apercu');
-    const shown = await findPage(visit.ctx, name, previews ? 'latest' : 'published');
-    const { heading, sections } = shown.content;
-    const notice = shown.draft && <DraftNotice visit={visit} edited={shown} />;
-    const { signature } = identityOf(await siteState(visit.ctx), visit.ctx.territory);
-    const top = {
-      visit,
-      heading,
-      editor: edits ? editorPath(visit, name) : null,
-    };
-    const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
-    const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
-    const about = {
-      title: heading.title?.[visit.lang] ?? visit.site.identity.name,
-      description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
-    };
-    if (name !== 'home') {
-      const privacy = name === 'privacy' ? await privacyNotice(visit) : null;
-      const parts = {
-        head: (
-          <>
-            {notice}
-            <PageHead {...top} />
-            {name === 'territory' && (await applicationCards(visit))}
-          </>
-        ),
-        photo: heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />,
-        links: await subsections(visit, pages[name].path),
-        sections: [privacy?.before, drawn, privacy?.after],
-      };
-      return page(visit, { ...about, ...(await layout(visit, shown.content, parts)) });
-    }
+    return drawPage(visit, await findPage(visit.ctx, name, previews ? 'latest' : 'published'), layout, edits);
+  };
+}
+
+/** GET /pages/:slug. An earlier address leads to the present one. */
+export const showAddedPage: Screen = async (visit) => {
+  const post = await readablePage(visit);
+  if (post.slug !== visit.params['slug']) {
+    // Browsers must ask again, since the page may take this address back.
+    const headers = { location: visit.href(post.path) + visit.url.search, 'cache-control': 'no-cache' };
+    return new Response(null, { status: 301, headers });
+  }
+  const shown = await findAddedPage(visit.ctx, post, post.withdrawn ? 'latest' : 'published');
+  return drawPage(visit, shown, plainLayout, await canEdit(visit, 'post.write'));
+};
+
+/** The editor's preview: the page with its draft, as a visitor would get it. */
+export function showPreview(layout: PageLayout = plainLayout): Screen {
+  return async (visit) => {
+    const edited = await loadPage(visit);
+    return drawPage(asVisitor(visit, placeOf(edited).path), edited, layout, false);
+  };
+}
+
+async function drawPage(visit: Visit, shown: Page, layout: PageLayout, edits: boolean): Promise<Response> {
+  const { name, content } = shown;
+  const { heading, sections } = content;
+  const notice = edits && (shown.draft || shown.post?.withdrawn) && (
+    <DraftNotice visit={visit} edited={shown} />
+  );
+  const { signature } = identityOf(await siteState(visit.ctx), visit.ctx.territory);
+  const top = {
+    visit,
+    heading,
+    editor: edits ? editorPath(visit, shown) : null,
+  };
+  const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
+  const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
+  const about = {
+    title: heading.title?.[visit.lang] ?? visit.site.identity.name,
+    description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
+  };
+  if (name === 'added')
     return page(visit, {
       ...about,
+      description: summaryOfPage(content)[visit.lang] || about.description,
       layout: 'home',
-      feed: '/actualites.atom',
       body: (
         <>
           {notice}
-          <Hero {...top} signature={signature} />
-          <div class="page">
-            {await labelLine(visit)}
-            {await announcedLinks(visit)}
-            {!(await hasAdministrator(visit.ctx)) && (
-              <Notice kind="info" text={pageWords.notSetUp[visit.lang]} />
-            )}
+          <Banner {...top} />
+          <div class="page added-page">
             {drawn}
+            {edits && !shown.post?.withdrawn && (
+              <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(visit.path)} />
+            )}
           </div>
         </>
       ),
     });
-  };
+  if (name !== 'home') {
+    const privacy = name === 'privacy' ? await privacyNotice(visit) : null;
+    const parts = {
+      head: (
+        <>
+          {notice}
+          <PageHead {...top} />
+          {name === 'territory' && (await applicationCards(visit))}
+        </>
+      ),
+      photo: heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />,
+      links: await subsections(visit, pages[name].path),
+      sections: [privacy?.before, drawn, privacy?.after],
+    };
+    return page(visit, { ...about, ...(await layout(visit, content, parts)) });
+  }
+  return page(visit, {
+    ...about,
+    layout: 'home',
+    feed: '/actualites.atom',
+    body: (
+      <>
+        {notice}
+        <Hero {...top} signature={signature} />
+        <div class="page">
+          {await labelLine(visit)}
+          {await announcedLinks(visit)}
+          {!(await hasAdministrator(visit.ctx)) && (
+            <Notice kind="info" text={pageWords.notSetUp[visit.lang]} />
+          )}
+          {drawn}
+        </div>
+      </>
+    ),
+  });
 }
 
 /** Links to the sections that belong under this page. */
@@ -237,9 +313,9 @@ async function subsections(visit: Visit, path: string): Promise<VNode | null> {
 }
 
 /** An administrator's link names the territory: without a prefix it would open another one that they lead. */
-function editorPath({ ctx: { territory }, viewer }: Visit, name: PageName): string {
+function editorPath({ ctx: { territory }, viewer }: Visit, shown: Page): string {
   const main = viewer.acting?.role !== 'administrator';
-  return scopedPath('territory', territory && { ...territory, main }, pages[name].editor);
+  return scopedPath('territory', territory && { ...territory, main }, placeOf(shown).editor);
 }
 
 /** The labelled territories that have no site, each leading to its results. */

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { RivalFigures } from '#evidence/parts.tsx';
 import { allFigures, figuresOf, listEvents } from '#evidence/public.ts';
 import { countryName } from '#kit/base/countries.ts';
@@ -18,9 +18,10 @@ import { TextLink } from '../core/text.component.tsx';
 import { itemList, LinkCards } from './items.component.tsx';
 import { MandateEntry, MandateList } from './mandate.component.tsx';
 import { pageWords } from './messages.ts';
+import { documentList, gallery, peopleList } from './pictures.component.tsx';
 import { Timeline } from './timeline.component.tsx';
 
-type Body = (visit: Visit, section: Section) => Promise<ComponentChildren>;
+type Body = (visit: Visit, section: Section) => Promise<ComponentChildren> | VNode | false;
 
 const figures: Body = async (visit, { indicators }) => {
   const all = await (indicators
@@ -160,6 +161,10 @@ const contents: Body = async (visit) => {
 export const sectionBodies: Readonly<Record<Exclude<SectionKind, HighlightKind>, Body | null>> = {
   text: null,
   column: null,
+  picture: null,
+  people: peopleList,
+  gallery,
+  documents: documentList,
   cards: itemList,
   highlights: itemList,
   layers: itemList,

@@ -4,15 +4,9 @@ import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
-import {
-  isHighlight,
-  pages,
-  type Section,
-  type SectionKind,
-  sectionAreas,
-  takesPortraits,
-} from '../core/page.rules.ts';
-import { langOf, PageText, TextLink } from '../core/text.component.tsx';
+import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
+import { isHighlight, pages, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
+import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { drawHighlight } from './highlights.component.tsx';
 import { PageFigure } from './image.component.tsx';
 import { actorLinks } from './items.component.tsx';
@@ -79,7 +73,8 @@ async function drawSection(
   section: Section,
   folded: readonly SectionKind[],
 ): Promise<VNode | null> {
-  const { id, kind, title, text } = section;
+  const { id, kind } = section;
+  const title = section.title ?? (kind === 'documents' ? pageWords.documents : undefined);
   const { lang } = visit;
   if (!isOffered(visit.ctx, { area: sectionAreas[kind] })) return null;
   const sources = <Sources visit={visit} section={section} />;
@@ -91,12 +86,12 @@ async function drawSection(
       {title[lang]}
     </h2>
   );
+  const figures = section.images?.map((image) => <PageFigure key={image.id} visit={visit} image={image} />);
   const content = (
     <>
-      {text && <PageText visit={visit} text={text} topHeading={title ? 3 : 2} />}
+      <SectionText visit={visit} section={section} topHeading={title ? 3 : 2} />
       {body}
-      {!takesPortraits(section) &&
-        section.images?.map((image) => <PageFigure key={image.id} visit={visit} image={image} />)}
+      {(kind === 'text' || kind === 'column') && figures}
       {await actorLinks(visit, section.actors)}
       {section.links
         ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))
@@ -110,14 +105,52 @@ async function drawSection(
       {sources}
     </>
   );
+  if (kind === 'picture')
+    return (
+      <section
+        class="page-section page-picture"
+        data-side={section.side}
+        data-section={id}
+        aria-labelledby={title && id}
+      >
+        <div class="stack">
+          {heading}
+          {content}
+        </div>
+        {figures}
+      </section>
+    );
   const isFolded = heading && folded.includes(kind);
   const drawn = (
-    <section class="stack page-section" aria-labelledby={title && id}>
+    <section class="stack page-section" data-kind={kind} data-section={id} aria-labelledby={title && id}>
       {!isFolded && heading}
       {content}
     </section>
   );
   return isFolded ? <Fold title={heading}>{drawn}</Fold> : drawn;
+}
+
+function SectionText(props: { visit: Visit; section: Section; topHeading: number }): VNode | null {
+  const { visit, section, topHeading } = props;
+  const { text, syntax, pictures = [] } = section;
+  if (!text) return null;
+  if (!syntax) return <PageText visit={visit} text={text} topHeading={topHeading} />;
+  // A page's pictures are served by their hash.
+  const source = pictures.reduce(
+    (all, one) => all.replaceAll(`(image:${one.id}`, `(image:${one.sha256}`),
+    text[visit.lang],
+  );
+  return (
+    <RichText
+      visit={visit}
+      text={source}
+      lang={langOf(text, visit)}
+      pictures={pictures.map((one) => ({ ...one, id: one.sha256 }))}
+      images="/images"
+      topHeading={topHeading}
+      href={(address) => hrefOf(visit, address)}
+    />
+  );
 }
 
 function Sources({ visit, section }: { readonly visit: Visit; readonly section: Section }): VNode {

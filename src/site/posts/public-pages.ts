@@ -3,15 +3,15 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { listPosts } from './queries.ts';
 import { summaryOf } from './text.rules.ts';
 
-async function posts({ ctx, writesPosts }: SearchReader, kind: 'news' | 'page'): Promise<Entry[]> {
-  const all = await listPosts(ctx, writesPosts ? { kind, state: 'any' } : { kind });
+async function posts({ ctx, writesPosts }: SearchReader): Promise<Entry[]> {
+  const all = await listPosts(ctx, writesPosts ? { state: 'any' } : {});
   return all.map((post) => ({
     path: post.path,
     title: post.title,
     detail: inBoth((lang) => summaryOf(post.body[lang])),
     text: `${post.typedBody.fr}\n${post.typedBody.en}`,
-    date: kind === 'page' ? null : (post.happenedOn ?? civilDay(post.publishedAt)),
-    listedOn: kind === 'news' ? ['/actualites'] : [],
+    date: post.happenedOn ?? civilDay(post.publishedAt),
+    listedOn: ['/actualites'],
     changedAt: post.versionAt,
     picture: post.cover?.sha256,
     flag: post.withdrawn ? 'restricted' : null,
@@ -25,14 +25,7 @@ export const postPages: PublicPages = {
       foundAs: 'actualites',
       isBySite: true,
       isReadEachTime: true,
-      entries: (reader) => posts(reader, 'news'),
-    },
-    {
-      routes: ['/pages/:slug'],
-      foundAs: 'pages',
-      isBySite: true,
-      isReadEachTime: true,
-      entries: (reader) => posts(reader, 'page'),
+      entries: posts,
     },
   ],
   notIndexed: ['/pages/:slug/documents/:id'],

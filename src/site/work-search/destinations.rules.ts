@@ -63,7 +63,6 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/logos/import': 'organisation',
   '/territoire/mises-en-relation': 'rendez rdv investisseur investor intro',
   '/territoire/pages': 'ajouter menu propos partenaire faq about partner',
-  '/territoire/pages/accueil': 'modifier texte image homepage text',
   '/territoire/perimetre/modifier': 'ajouter commune epci zone',
   '/territoire/personnes':
     'désabonner désinscrire consentement rgpd abonnés brevo mailchimp unsubscribe consent subscribers',

@@ -93,16 +93,31 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
       ? [{ ...tool, path: scopedPath('territory', owner && { ...owner, main }, tool.path) }]
       : [];
   const editor = (name: PageName, owner?: Ctx['territory']): Tool[] =>
-    offer(owner, pageVerbs[name], tab('site', pages[name].editor, pageNames[name]));
+    offer(owner, pageVerbs[name], {
+      kind: 'searched',
+      path: pages[name].editor,
+      label: pageNames[name],
+      place: ownPageWords.title,
+      words: 'modifier texte image section homepage edit text',
+    });
+  const pagesTab = offer(
+    territory,
+    'page.edit',
+    tab('site', pageListPath, ownPageWords.title, [pages.programme.editor]),
+  );
+  const programmeTab = offer(
+    undefined,
+    pageVerbs.programme,
+    tab('site', pages.programme.editor, pageNames.programme),
+  );
   const legal = (name: 'legal' | 'privacy'): Tool[] =>
     offer(undefined, pageVerbs[name], setting(pages[name].editor, pageNames[name], words[name]));
   return [
     ...offer(territory, 'post.write', shortcut('/actualites/nouvelle', siteWords.write)),
+    ...(pagesTab.length > 0 ? [...pagesTab, ...editor('programme')] : programmeTab),
     ...offer(territory, 'post.write', tab('site', '/actualites', words.news, ['/actualites'])),
     ...editor('home', territory),
     ...(territory ? editor('territory', territory) : []),
-    ...editor('programme'),
-    ...offer(territory, 'post.write', tab('site', pageListPath, ownPageWords.title)),
     ...offer(territory, 'page.edit', tab('site', menuPaths.header, menuWords.title, [menuPaths.footer])),
     ...offer(territory, 'identity.edit', tab('site', '/territoire/identite', settingsWords.identity)),
     ...offer(territory, 'views.keep', tab('site', viewsPath, audienceWords.title)),

@@ -13,6 +13,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/actualites/:slug/images/:id/retrait': null,
   // The example's team has added no page.
   '/pages/:slug': null,
+  '/territoire/pages/:page/adresse': null,
   '/pages/:slug/images/:id': null,
   '/pages/:slug/documents': null,
   '/pages/:slug/documents/:id': null,
@@ -29,6 +30,9 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/sitemap.xml': null,
   '/apercu.png': null,
   '/territoire/pages/:page': '/territoire/pages/accueil',
+  '/territoire/pages/:page/apercu': '/territoire/pages/accueil/apercu',
+  '/territoire/pages/:page/ajouter': '/territoire/pages/accueil/ajouter',
+  '/territoire/pages/:page/brouillon': '/territoire/pages/accueil/brouillon',
   '/territoire/pages/:page/en-tete': '/territoire/pages/accueil/en-tete',
   '/territoire/pages/:page/ajouter/:kind': '/territoire/pages/accueil/ajouter/text',
   '/territoire/pages/:page/sections/:section': '/territoire/pages/accueil/sections/complete',
@@ -39,6 +43,9 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/images/:hash': null,
   '/site/pages/:page': '/site/pages/programme',
   // The same screens as a territory's.
+  '/site/pages/:page/apercu': null,
+  '/site/pages/:page/ajouter': null,
+  '/site/pages/:page/brouillon': null,
   '/site/pages/:page/en-tete': null,
   '/site/pages/:page/images/:section': null,
   '/site/pages/:page/images/:section/:image': null,

@@ -20,8 +20,10 @@ import eye from '@lucide/icons/icons/eye';
 import eyeOff from '@lucide/icons/icons/eye-off';
 import file from '@lucide/icons/icons/file-text';
 import globe from '@lucide/icons/icons/globe';
+import grip from '@lucide/icons/icons/grip-vertical';
 import handshake from '@lucide/icons/icons/handshake';
 import home from '@lucide/icons/icons/house';
+import picture from '@lucide/icons/icons/image';
 import inbox from '@lucide/icons/icons/inbox';
 import council from '@lucide/icons/icons/landmark';
 import layout from '@lucide/icons/icons/layout-template';
@@ -38,6 +40,7 @@ import search from '@lucide/icons/icons/search';
 import settings from '@lucide/icons/icons/settings';
 import smartphone from '@lucide/icons/icons/smartphone';
 import star from '@lucide/icons/icons/star';
+import trash from '@lucide/icons/icons/trash';
 import trophy from '@lucide/icons/icons/trophy';
 import people from '@lucide/icons/icons/users';
 import vote from '@lucide/icons/icons/vote';
@@ -66,6 +69,7 @@ const icons = {
   eye,
   eyeOff,
   globe,
+  grip,
   group,
   handshake,
   history,
@@ -78,6 +82,7 @@ const icons = {
   panel,
   people,
   phone,
+  picture,
   plane,
   plus,
   right,
@@ -85,6 +90,7 @@ const icons = {
   settings,
   smartphone,
   star,
+  trash,
   trophy,
   up,
   vote,
