@@ -8,9 +8,13 @@ import { tableSource } from '../formats/rich-table.ts';
 import { sourceOf, textOf } from './blocks.ts';
 import type { WordBlock, WordCell } from './model.ts';
 
+/** A paragraph is cut once for each of its lines and labels. */
+const readNodes = new WeakMap<object, Node | undefined>();
+
 /** A copy, since the editor keeps the source of a block that it has read. */
-function paragraphIn({ source }: WordBlock<unknown>): Node {
-  const [node] = readBlocks(source, 2);
+function paragraphIn(block: WordBlock<unknown>): Node {
+  const node = readNodes.get(block) ?? readBlocks(block.source, 2)[0];
+  readNodes.set(block, node);
   return paragraphOf(node?.isTextblock ? node.children : []);
 }
 

@@ -43,7 +43,7 @@ export function linesOf(block: UploadedBlock): UploadedBlock[] {
   if (block.items) return block.items.flatMap(linesOf);
   if (block.kind !== 'paragraph') return [block];
   const starts = lineStarts(block.text);
-  // Each cut reads the whole paragraph again.
+  // So many lines are somebody's text, and each cut goes through all of them.
   if (starts.length > 50) return [block];
   return starts.flatMap((from, rank) => sliced(block, from, starts[rank + 1]));
 }
@@ -86,7 +86,10 @@ function mayBeChoice(line: UploadedBlock, isAnyTicked: boolean): boolean {
   const { kind, text } = line;
   const isRemark =
     lookOf(line).isItalic || guidance.test(text) || /^[([<]|:$/.test(text) || lengthLimit.test(`(${text})`);
-  return kind === 'paragraph' && (hasBoxes(text) ? isAnyTicked : wordCount(text) < 4 && !isRemark);
+  return (
+    kind === 'paragraph' &&
+    (hasBoxes(text) ? isAnyTicked : wordCount(text) > 0 && wordCount(text) < 4 && !isRemark)
+  );
 }
 
 /** Without placeholders, and without the lines that have these hashes. */

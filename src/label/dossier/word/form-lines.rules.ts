@@ -9,8 +9,11 @@ export interface FormLine {
   readonly block: UploadedBlock;
   /** How many tables are around it. */
   readonly depth: number;
-  /** `label`: its cell has an answer's cell beside or below it. `hint`: it explains such a label. `space`: it awaits an answer. */
-  readonly role: 'text' | 'label' | 'hint' | 'space';
+  /**
+   * `label`: its cell has an answer's cell beside or below it. `group`: it heads several of those. `hint`: it explains one.
+   * `space`: it awaits an answer.
+   */
+  readonly role: 'text' | 'group' | 'label' | 'hint' | 'space';
 }
 
 const isBlank = (cell: Cell): boolean =>
@@ -51,7 +54,8 @@ function headsGrid(rows: readonly Row[], y: number): boolean {
   const [[first, ...others] = [], below, next] = rows.slice(y, y + 3);
   if (!first || !below || others.length === 0 || others.some(isBlank) || isRowNumber(first)) return false;
   if (asks(first) || isAboveAnswers(rows, y)) return false;
-  if (others.length > 1) return below.length > 2 && others.every((cell) => !hasBoxes(cellText(cell)));
+  if (others.length > 1)
+    return below.length > (others.length > 2 ? 1 : 2) && others.every((cell) => !hasBoxes(cellText(cell)));
   const isFigure = /^(?:montant|co[uû]t|total|amount|cost|\d{4}$)/i.test(others.map(cellText).join());
   return below.length === 2 && (isFigure || (isBlankRow(below) && (!next || isBlankRow(next))));
 }
@@ -61,30 +65,39 @@ function tableLines(table: UploadedBlock, rows: readonly Row[], depth: number): 
   const awaitsAnswers = rows.some((row) =>
     row.slice(1).some((cell) => isBlank(cell) || cell.blocks.every((block) => lookOf(block).isItalic)),
   );
+  const labelColumns = new Set(rows.map((row) => row.find((cell) => !isBlank(cell))?.start));
   let isInGrid = false;
   return rows.flatMap((row, y): FormLine[] => {
     if (namesColumns(row)) return [];
-    isInGrid = row.length > 1 && (isInGrid || ((y === 0 || rows[y - 1]?.length === 1) && headsGrid(rows, y)));
+    const mayStartGrid = y === 0 || rows[y - 1]?.length === 1 || row.length > 4;
+    isInGrid = row.length > 1 && (isInGrid || (mayStartGrid && headsGrid(rows, y)));
     if (isInGrid || isBlankRow(row)) return [space];
     const isAbove =
       row.length > 1 ? isAboveAnswers(rows, y) : rows[y + 1]?.length === 1 && isBlankRow(rows[y + 1]);
     const cells = row.filter((cell, x) => x > 0 || row.length < 3 || !isRowNumber(cell));
-    return cells.flatMap((cell, x) => {
-      const [before, lines] = [cells[x - 1], formLines(cell.blocks, depth)];
+    // Its first cell names a group of rows, whose labels are in the next column.
+    const namesGroup =
+      !isAbove &&
+      cells.length > 2 &&
+      cells.slice(0, 2).every((cell) => !isBlank(cell) && labelColumns.has(cell.start));
+    return cells.flatMap((cell, x): FormLine[] => {
       if (isBlank(cell)) return [space];
-      if (
-        cells.length === 1 &&
-        (!isAbove || lines.filter(({ block }) => /[:?]$/.test(block.text)).length > 1)
-      )
-        return lines;
-      const isFirst = (!before || isBlank(before)) && x < cells.length - 1;
-      const isLabel = isAbove || (isFirst && (awaitsAnswers || asks(cell)));
-      const cellLines = lines.map((line, rank): FormLine => {
-        if (line.role !== 'text') return line;
-        if (isLabel) return { ...line, role: rank === 0 ? 'label' : 'hint' };
-        return /:[\s….]*$/.test(line.block.text) ? line : { ...line, role: 'hint' };
-      });
-      return isAbove ? [...cellLines, space] : cellLines;
+      const [before, lines] = [cells[x - 1], formLines(cell.blocks, depth)];
+      const hasSeveral = lines.filter(({ block }) => /[:?]$/.test(block.text)).length > 1;
+      if (cells.length === 1 && (!isAbove || hasSeveral)) return lines;
+      if (namesGroup && x === 0) return inRoles(lines, 'group');
+      const isFirst = (!before || isBlank(before) || (namesGroup && x === 1)) && x < cells.length - 1;
+      if (isAbove) return [...inRoles(lines, 'label'), space];
+      if (isFirst && (awaitsAnswers || asks(cell))) return inRoles(lines, 'label');
+      const isField = lines.length === 1 && /:[\s….]*$/.test(cellText(cell));
+      return isField ? lines : inRoles(lines, 'hint');
     });
   });
+}
+
+/** The first line of a cell takes this role, and the others explain it. */
+function inRoles(lines: readonly FormLine[], first: FormLine['role']): FormLine[] {
+  return lines.map((line, rank) =>
+    line.role === 'text' ? { ...line, role: rank === 0 ? first : 'hint' } : line,
+  );
 }

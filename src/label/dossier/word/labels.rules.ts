@@ -62,7 +62,7 @@ function wordingsOf(all: readonly Label[]): Wordings {
 }
 
 const labelEnd = new RegExp(
-  `^(?:[^\\S\\n]*(?:[.?!:：;*)）\\]»”…_]|[–—-](?=\\s)|\\(note [^)]{1,5}\\)|${lengthLimit.source}))*`,
+  `^(?:[^\\S\\n]*(?:[.?!:：;*)）\\]»”…_]|[–—-](?=\\s|$)|[€$£](?= ?:)|,$|\\(note [^)]{1,5}\\)|${lengthLimit.source}))*`,
   'i',
 );
 /** A parenthesis is the form's if it ends the line or comes before the colon. */
