@@ -34,7 +34,8 @@ export function readTable(element: Xml, place: Place, reading: Reading, readCell
   if (hasHeader && !isMarked) own.push('header');
   if (pictures.length > 0) own.push('picturesMoved');
   if (hasTable || items.some(isList)) own.push('cellLines');
-  for (const notice of own) notices.add(notice);
+  // They are this table's alone, and not those of all that a frame around it holds.
+  for (const notice of own) notices.add(notice).recent.delete(notice);
   spend(reading, 'items', cells.length / 4);
   const origin = joinOrigins(items.filter(({ kind }) => kind !== 'pictures'));
   const table: Item = {

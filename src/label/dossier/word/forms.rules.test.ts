@@ -57,6 +57,15 @@ test('a question is found wherever a form puts it, and a table in its answer sta
     assert.deepEqual([name, ...shared(body, call)], [name, ['q0', 'Un atelier.'], ['q1', figuresText]]);
 });
 
+test('a notice about a table in a frame names only the part that has this table', () => {
+  const body = table(row([numbered(project) + p('Un atelier.') + numbered(budget) + figures]));
+  const { sections } = divide(blocksOf(body), call, new Map());
+  assert.deepEqual(
+    sections.map(({ heading, content }) => [heading, ...content].flatMap(({ notices }) => notices)),
+    [[], ['header']],
+  );
+});
+
 test('a row that the call does not ask for is a part of its own', () => {
   const body = table(row([project, 'Un atelier.']), row(['Adresse', 'Brest']), row([budget, '9 €']));
   assert.deepEqual(shared(body, call), [
