@@ -8,7 +8,7 @@
 #show heading.where(level: 3): set text(..if is-strong { (size: 13.5pt, fill: deep) } else { (size: 12.5pt, fill: ink) })
 #show heading.where(level: 3): set block(above: 0.7cm, below: 0.35cm)
 #show heading.where(level: 4): set text(
-  ..if is-strong { (size: 12pt, weight: "bold", fill: deep) } else { (size: 11pt, weight: "semibold", fill: soft) },
+  ..if is-strong { (size: 12.5pt, weight: "bold", fill: deep) } else { (size: 11pt, weight: "semibold", fill: soft) },
 )
 #show heading.where(level: 4): set block(above: 0.55cm, below: 0.3cm)
 

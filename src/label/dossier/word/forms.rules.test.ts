@@ -66,13 +66,19 @@ test('a notice about a table in a frame names only the part that has this table'
   );
 });
 
-test('a row that the call does not ask for is a part of its own', () => {
-  const body = table(row([project, 'Un atelier.']), row(['Adresse', 'Brest']), row([budget, '9 €']));
-  assert.deepEqual(shared(body, call), [
-    ['q0', 'Un atelier.'],
-    ['Adresse', 'Brest'],
-    ['q1', '9 €'],
-  ]);
+test('a row or a numbered question that the call does not ask is a part of its own', () => {
+  const asked = [
+    [project, 'Un atelier.'],
+    ['Où ?', 'Brest'],
+    [budget, '9 €'],
+  ];
+  const inList = asked.map(([question, answer]) => numbered(question) + p(answer)).join('');
+  for (const body of [table(...asked.map((cells) => row(cells))), inList])
+    assert.deepEqual(shared(body, call), [
+      ['q0', 'Un atelier.'],
+      ['Où ?', 'Brest'],
+      ['q1', '9 €'],
+    ]);
 });
 
 test('an answer’s own table or list is not cut at a word that is also a question', () => {

@@ -8,7 +8,7 @@ import { type Answered, formAnswers, labelOf, withoutFormText } from './form-ans
 import { wordCount } from './form-text.rules.ts';
 import { questionFinder, questionsOf } from './headings.rules.ts';
 import { keyOfQuestion, readAnswerKey } from './keys.rules.ts';
-import { type Found, findLabels } from './labels.rules.ts';
+import { type Found, findLabels, textsIn } from './labels.rules.ts';
 import { asAnswer, type OpenedForm, openForm } from './open-form.rules.ts';
 import { type Region, regionsOf } from './regions.rules.ts';
 
@@ -128,13 +128,26 @@ function withQuestionsOut(blocks: readonly UploadedBlock[], call: CallContent): 
     const label = block.text.slice(from, to);
     return label.includes('?') || wordCount(label) > 4;
   };
-  const form = openForm(blocks, isForm ? found : found.filter(isSure), false);
+  const sure = isForm ? found : found.filter(isSure);
+  const form = openForm(blocks, [...sure, ...otherQuestions(blocks, sure)], false);
   if (form.labels.size === 0) return form;
   const cleaned = form.blocks.flatMap((block) => {
     if (form.labels.has(block) || findQuestion(block.text) !== null) return block;
     return withoutFormText(block.text.endsWith('.') ? asAnswer([block]) : [block], new Set());
   });
   return { ...form, blocks: cleaned };
+}
+
+/** Where the call's questions are numbered, a numbered question that it does not ask is for the writer to place. */
+function otherQuestions(blocks: readonly UploadedBlock[], found: readonly Found[]): Found[] {
+  const named = new Set(found.map(({ block }) => block));
+  const depths = new Set([...named].flatMap(({ number, listed }) => (number && listed ? listed.depth : [])));
+  return textsIn(blocks).flatMap(([block]) => {
+    const { number, listed, text } = block;
+    const isOther =
+      number !== '' && depths.has(listed?.depth ?? 0) && text.endsWith('?') && !named.has(block);
+    return isOther ? { label: { texts: [text], question: null }, block, from: 0, to: text.length } : [];
+  });
 }
 
 /** A question that nobody answered keeps its section. A title with nothing under it needs none. */
