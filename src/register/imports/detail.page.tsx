@@ -297,7 +297,6 @@ async function drawSummary(
         />
       )}
       {draft && (await headlineTable(visit, storedGain(made)))}
-      {await duesSection(visit, one, dues)}
       {await drawClosed(visit, one, remarks)}
       {await linksSummary(visit, one)}
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
@@ -320,6 +319,7 @@ async function drawSummary(
           </a>
         </p>
       )}
+      {await duesSection(visit, one, dues)}
     </section>
   );
 }

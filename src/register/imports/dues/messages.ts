@@ -10,6 +10,11 @@ export const duesWords = {
     fr: (count: number) => `Adhésions à enregistrer : ${count}.`,
     en: (count: number) => `Memberships to record: ${count}.`,
   },
+  ofYear: {
+    fr: (year: number, paid: number, unpaid: number) =>
+      `${year} : ${counted(paid, 'fr', 'payée')}, ${counted(unpaid, 'fr', 'non payée', 'non payées')}.`,
+    en: (year: number, paid: number, unpaid: number) => `${year}: ${paid} paid, ${unpaid} not paid.`,
+  },
   stored: {
     fr: (count: number) => `Adhésions enregistrées : ${count}.`,
     en: (count: number) => `Memberships recorded: ${count}.`,

@@ -42,6 +42,7 @@ onPeople(
     columns.shows(followerWords.colleagues);
     const preview = await checkColumns(lead, columns);
     preview.shows(summaryWords.contactCount.fr(4)).shows(duesWords.toStore.fr(3));
+    preview.shows(duesWords.ofYear.fr(2026, 2, 1));
     assert.deepEqual(await members(world), []);
     const done = await confirmImport(lead, preview);
     done.shows(duesWords.stored.fr(3));

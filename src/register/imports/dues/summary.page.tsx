@@ -34,10 +34,16 @@ export async function duesSection(
   const years = plan ? [] : await changedYears(ctx, one.id);
   const stored = years.reduce((sum, { count }) => sum + count, 0);
   const [payments, ...warnings] = plan?.notes ?? [];
+  const byYear = [...Map.groupBy(plan?.items ?? [], ({ year }) => year)]
+    .sort(([a], [b]) => b - a)
+    .map(([year, rows]) => {
+      const paid = rows.filter((row) => row.paid).length;
+      return w.ofYear(year, paid, rows.length - paid);
+    });
   return (
     <section class="stack" aria-labelledby="dues">
       <h3 id="dues">{w.title}</h3>
-      <p>{plan ? payments : w.stored(stored)}</p>
+      <p>{plan ? [...byYear, payments].join(' ') : w.stored(stored)}</p>
       {plan?.isOpen && <Notice kind="warning" text={duesRefusals.DUES_QUESTION[lang]} />}
       {warnings.map((text) => (
         <Notice key={text} kind="warning" text={text} />
