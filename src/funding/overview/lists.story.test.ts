@@ -87,7 +87,8 @@ story('a manager writes to the beneficiaries from each list, once an address', a
   const manager = await world.enter('mandate/fund-manager');
   for (const path of [applications, awards, payments]) {
     const form = await openMail(manager, await manager.get(path), 'tout');
-    assert.doesNotMatch(form.text, /@/);
+    // The preview is signed with the writer's own address.
+    assert.doesNotMatch(form.text.replace(/écrivez à \S+/, ''), /@/);
     assert.equal((await sendMail(manager, form, path)).status, 200);
     const addresses = await mailedTo(world, path);
     assert.ok(addresses.length > 0, path);

@@ -138,7 +138,8 @@ story(
     const office = await world.enter('mandate/programme-office');
     const form = await openMail(office, await office.get('/instruction?tri=depuis'), [0, 1]);
     assert.match(form.text, /1 destinataire .*\(1 adresse\) Ne recevront pas ce courriel .* Essai 1 \(/);
-    assert.doesNotMatch(form.text, /@/);
+    // The preview is signed with the writer's own address.
+    assert.doesNotMatch(form.text.replace(/écrivez à \S+/, ''), /@/);
     await sendMail(office, form);
     const leads = await sqlOn(
       world,

@@ -8,7 +8,6 @@ import { Card } from '#kit/ui/record/card.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { mailingWords } from './mailing.messages.ts';
 import type { Mailing } from './mailing.rules.ts';
-import { writingWords } from './mailings/messages.ts';
 import { type Merged, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 const namesShown = 10;
@@ -18,13 +17,10 @@ export function Preview({
   lang,
   merged: { messages },
   cards,
-  time,
 }: {
   lang: Lang;
   merged: Merged;
   cards: readonly MailCard[];
-  /** How long sending takes. */
-  time: string;
 }): VNode {
   const w = inLang(mailingWords, lang);
   const french = messages.filter((one) => one.lang === 'fr').length;
@@ -40,7 +36,7 @@ export function Preview({
     <section class="stack" aria-labelledby="preview">
       <h2 id="preview">{w.preview}</h2>
       <p>
-        {w.wouldSend(messages.length)} {w.versions(french, messages.length - french)} {time}
+        {w.wouldSend(messages.length)} {w.versions(french, messages.length - french)}
       </p>
       {[...samples].map((one, rank) => (
         <article key={rank} class="panel">
@@ -141,7 +137,6 @@ export function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }):
     <>
       {reached.length > 0 && (
         <Card id="recipients" title={w.recipients(addresses.length)}>
-          {missed.length > 0 && <p>{writingWords.total[lang](addresses.length, missed.length)}</p>}
           <FoldedList
             lang={lang}
             items={reached.map((one, rank) => (

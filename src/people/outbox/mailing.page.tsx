@@ -274,6 +274,12 @@ function Notices({ visit, state }: { visit: Visit; state: PageState }): VNode {
         />
       )}
       <div id="mail-warnings" class="stack" data-mail-part="" aria-live="polite">
+        {mailing.reached.length + mailing.missed.length > 0 && (
+          <p>
+            <strong>{writingWords.total[lang](mailing.addresses.length, mailing.missed.length)}</strong>{' '}
+            {sendingTime(visit, state.sendingSeconds, state.trial.messages.length)}
+          </p>
+        )}
         {recent && <RecentNotice lang={lang} recent={recent} />}
         <LinksNotice lang={lang} links={state.links} />
       </div>
@@ -320,12 +326,7 @@ function mailingPage(
     after: open && !closed && <deletion.Form visit={visit} thing={templates} />,
     side: !closed && (
       <div id="mail-preview" class="stack" data-mail-part="">
-        <Preview
-          lang={lang}
-          merged={trial}
-          cards={state.cards}
-          time={sendingTime(visit, state.sendingSeconds, trial.messages.length)}
-        />
+        <Preview lang={lang} merged={trial} cards={state.cards} />
         {recipients}
       </div>
     ),

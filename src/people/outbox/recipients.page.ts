@@ -102,7 +102,8 @@ export async function chooseRecipients(
     obstacle,
     closedNames: [...closed.values()],
     groups: offeredGroups(reachable),
-    skippedGroups,
+    // Only some lists have groups.
+    skippedGroups: recipients.every((one) => one.groups) ? skippedGroups : [],
   };
 }
 

@@ -21,6 +21,14 @@ const countColumns = [
   ['annules', 'dropped'],
 ] as const;
 
+/** The list of a territory's people, which is in a higher module. */
+const peoplePath = '/territoire/personnes';
+const writePath = `${mailPath(peoplePath)}?selection=tout`;
+
+function isTeam({ viewer }: Visit): boolean {
+  return viewer.mandates.some((one) => scopeKindOfMandate(one) === 'territory');
+}
+
 export async function mailingList(visit: Visit): Promise<List<CountedMailing>> {
   const { ctx, lang, viewer } = visit;
   const w = inLang(historyWords, lang);
@@ -84,24 +92,24 @@ export async function mailingList(visit: Visit): Promise<List<CountedMailing>> {
         value: (row) => row.author,
       },
     ],
-    empty: { title: w.empty, text: w.emptyHint },
+    empty: {
+      title: w.empty,
+      text: w.emptyHint,
+      action: isTeam(visit) && { path: writePath, label: w.write },
+    },
   };
 }
 
-/** The list of a territory's people, which is in a higher module. */
-const peoplePath = '/territoire/personnes';
-
 export const showMailings: Screen = async (visit) => {
-  const { lang, viewer, site } = visit;
+  const { lang, site } = visit;
   const w = inLang(historyWords, lang);
-  const writes =
-    site.mail !== 'none' && viewer.mandates.some((one) => scopeKindOfMandate(one) === 'territory');
+  const writes = site.mail !== 'none' && isTeam(visit);
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
     actions: [
       writes && { path: newsMailPath(peoplePath), label: listWords.writeNews[lang], main: true },
-      writes && { path: `${mailPath(peoplePath)}?selection=tout`, label: w.write, icon: 'mail' },
+      writes && { path: writePath, label: w.write },
     ],
     body: await listView(visit, await mailingList(visit)),
   });
