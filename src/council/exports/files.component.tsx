@@ -17,7 +17,7 @@ export function ExportList({
 }) {
   const w = inLang(exportWords, visit.lang);
   return (
-    <ul>
+    <ul class="stack" data-gap="small">
       {lines.map(({ format, address, missing }) => {
         const name = exportNames[format][visit.lang];
         return (
@@ -56,7 +56,7 @@ export function DeliberationData({ visit, deliberation, scdl }: Props) {
           ))}
         </ul>
       )}
-      <ul>
+      <ul class="stack" data-gap="small">
         <li>
           <a href={visit.href(extractPath(deliberation.slug))}>{w.extractPdf}</a>
         </li>

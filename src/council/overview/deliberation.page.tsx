@@ -75,7 +75,7 @@ function Annexes({ visit, sitting, item, annexes }: HeldItem & { readonly visit:
   if (annexes.length === 0) return null;
   return (
     <Card id="annexes" title={minutesPhrases.annexes[visit.lang](annexes.length)}>
-      <ul>
+      <ul class="stack" data-gap="small">
         {annexes.map(({ id, filename }) => (
           <li key={id}>
             <a
@@ -357,7 +357,7 @@ function Sources({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   return (
     <Card id="sources" title={w.sources}>
-      <ul>
+      <ul class="stack" data-gap="small">
         {deliberation.sources.map(({ title, url }) => (
           <li key={title}>
             <SourceTitle source={{ title, url }} />

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { rehearsal } from '../../../test/harness/rehearsal.ts';
+import { convenedWithTwoItems } from '../../../test/harness/seven-members.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
+import { convocationWords } from '../convocations/messages.ts';
 import { resultWords } from '../votes/messages.ts';
+import { sittingPageWords } from './messages.ts';
 
 const stagesOf = ({ root }: SeenPage) =>
   root.querySelectorAll('.stages li').map((one) => one.attributes['data-state']);
@@ -43,3 +46,11 @@ story(
     assert.deepEqual(sides.slice(0, 3), ['2,0', '0,1', '0,0']);
   },
 );
+
+story('before a sitting, its secretariat reads the replies and a visitor only the rule', async (world) => {
+  const { secretary, base } = await convenedWithTwoItems(world);
+  (await secretary.get(base)).shows(convocationWords.expected.fr(0, 7));
+  (await world.visitor().get(base))
+    .shows(sittingPageWords.presentsNeeded.fr(4, 7))
+    .lacks(convocationWords.expectedTitle);
+});
