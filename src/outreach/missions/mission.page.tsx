@@ -31,7 +31,7 @@ import { findMission, listMissions } from './queries.ts';
 import { resultFigures } from './result-figures.component.ts';
 import { Results } from './results.page.tsx';
 import { startedMissions } from './started.queries.ts';
-import { TeamCompanies, TeamFigures, TeamSide, teamFrame } from './team-page.component.tsx';
+import { TeamCompanies, TeamFigures, TeamSide, teamFrame } from './team/record.component.tsx';
 import { mayReceive, otherOwnMissions } from './withdrawn.queries.ts';
 
 const all = { ...words, ...missionWords, ...delegationWords };
