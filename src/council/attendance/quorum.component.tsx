@@ -75,7 +75,9 @@ export function QuorumBar({
     <svg class="quorum-bar" viewBox={`0 0 ${inOffice} 10`} preserveAspectRatio="none" aria-hidden="true">
       <rect class="quorum-all" width={inOffice} height="10" />
       <rect class="quorum-present" width={present} height="10" />
-      {required > 0 && <rect class="quorum-need" x={required - 0.5} width="1" height="10" />}
+      {required > 0 && (
+        <rect class="quorum-need" x={required - inOffice / 100} width={inOffice / 100} height="10" />
+      )}
     </svg>
   );
 }

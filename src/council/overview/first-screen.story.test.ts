@@ -49,7 +49,8 @@ story(
 
 story('before a sitting, its secretariat reads the replies and a visitor only the rule', async (world) => {
   const { secretary, base } = await convenedWithTwoItems(world);
-  (await secretary.get(base)).shows(convocationWords.expected.fr(0, 7));
+  const page = (await secretary.get(base)).shows(convocationWords.expected.fr(0, 7));
+  assert.equal(mainAction(page), `${base}/convocation`);
   (await world.visitor().get(base))
     .shows(sittingPageWords.presentsNeeded.fr(4, 7))
     .lacks(convocationWords.expectedTitle);

@@ -19,6 +19,8 @@ export const sittingPageWords = {
     fr: (required: number, all: number) => `Il faudra ${required} présents sur ${all} pour délibérer.`,
     en: (required: number, all: number) => `${required} of the ${all} members must be present.`,
   },
+  followReplies: { fr: 'Suivre les réponses', en: 'Follow the replies' },
+  reply: { fr: 'Dire si je viens', en: 'Say if I am coming' },
   chair: { fr: 'Présider la séance', en: 'Chair the meeting' },
   record: { fr: 'Noter les présences', en: 'Record attendance' },
   takePart: { fr: 'Participer à la séance', en: 'Take part in the meeting' },

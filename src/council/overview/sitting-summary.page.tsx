@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import type { PageOptions } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
@@ -82,6 +82,13 @@ function actionsOf({ visit, sitting, after }: Props): PageAction[] {
       writes && after?.minutes === 'draft' && to('/proces-verbal', w.write),
       openedAt(sitting) && openTo === 'everybody' && to('/rejeu', replayWords.replay[lang]),
     ];
+  }
+  const { state, plannedAt } = sitting;
+  if (state === 'convened' && plannedAt && civilDay(visit.ctx.now()) < civilDay(plannedAt)) {
+    const tabs = deskTabs(visit, sitting);
+    const has = (desk: string): boolean => tabs.some(({ path }) => path === addressOf(sitting, desk));
+    if (has('/convocation')) return [to('/convocation', w.followReplies)];
+    return [has('/ma-convocation') && to('/ma-convocation', w.reply)];
   }
   if (may('presence.note')) return [to('/secretariat', w.record)];
   if (may('chair_desk.keep') || isActingChair(sitting, viewer)) return [to('/bureau', w.chair)];
