@@ -49,7 +49,6 @@ export const siteWords = {
     fr: 'Brouillons, actualités programmées ou dépubliées, visibles de votre équipe seulement',
     en: 'Drafts, scheduled and unpublished posts, visible only to your team',
   },
-  keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
   english: { fr: 'Version anglaise', en: 'English version' },
   englishHint: {
     fr: 'Elle suffit : vous pouvez laisser le français vide.',
