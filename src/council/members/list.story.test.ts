@@ -64,7 +64,7 @@ story('the secretariat writes to the ticked members, and is told who has no addr
     /Ne recevront pas ce courriel .* Siège 2 \(fictif\), Siège 2 \(aucune adresse connue\)/,
   );
   assert.match((await sendMail(clerk, form)).text, /2 courriels sont en cours d’envoi/);
-  assert.deepEqual(await mailedTo(world), form.text.match(/[^\s(]+@[^\s)]+/g)?.sort());
+  assert.deepEqual(await mailedTo(world), form.text.match(/(?<=\()[^\s(]+@[^\s)]+/g)?.sort());
 });
 
 story('several members change group at once', async (world) => {

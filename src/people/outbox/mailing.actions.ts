@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -187,6 +188,11 @@ async function queueMessages(
           );
     for (const [{ recipient: email, ranks }, messageId] of added) queued.push({ email, ranks, messageId });
   }
+  // With statistics that expect an empty queue, each message would be found by sorting all the others.
+  if (queued.length > batchSize)
+    await sql`analyze (skip_locked) people.outbox_message (state, paused, bulk, mailing_id, next_attempt_at)`.execute(
+      tx,
+    );
   if (!bulk) return queued.length;
   const aboutActors = queued.flatMap(({ ranks, messageId }) => {
     const actorIds = new Set(ranks.flatMap((rank) => recipients[rank]?.actorId ?? []));
