@@ -68,6 +68,9 @@ test('a dossier keeps its bytes', async () => {
       'f63c372a98a32a09d5d06021464354778db6c74d965f5d7e1617c5947186f561',
     ],
   );
+  const later = async (issuedBefore010: boolean) =>
+    sha256(await renderPdf({ ...dossier, issuedBefore09: false, issuedBefore010 }, head));
+  assert.notEqual(await later(true), await later(false));
 });
 
 test('a caption stays with its table and a signature with its letter, and a header repeats', {

@@ -81,14 +81,14 @@ export function pageData(
 type SetText = (text: string, limit?: number) => string;
 
 function dossierData(
-  { lang, coverText, contentsDepth, opening, meta, issuedBefore09, appendices }: Dossier,
+  { lang, coverText, contentsDepth, opening, meta, issuedBefore09, issuedBefore010, appendices }: Dossier,
   set: SetText,
 ): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
     splitsRows: !issuedBefore09,
     keepsTogether: !issuedBefore09,
-    hasStrongSubheadings: !issuedBefore09,
+    hasStrongSubheadings: !issuedBefore09 && !issuedBefore010,
     coverText: set(coverText),
     contentsDepth,
     opening: blocksData(opening, set),

@@ -49,6 +49,7 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
     colour: look.colour ?? undefined,
     // With a single criterion, the contents would have one line for all the answers.
     contentsDepth: call.content.criteria.length === 1 && !dossier.isBefore09 ? 2 : 1,
+    issuedBefore010: dossier.isBefore010,
     opening: [
       ...chapter(w.summary, summaryBlocks(dossier, lang)),
       ...chapter(w.keyFigures, figures.keyFigures()),

@@ -6,7 +6,7 @@ import {
 } from '#council/public.ts';
 import { findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { issuedBefore09 } from '#kit/context/releases.ts';
+import { issuedBefore09, ranReleaseAt } from '#kit/context/releases.ts';
 import { answeredCall, type Call, lastEdition } from '../calls/queries.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
@@ -57,6 +57,7 @@ export interface PrintedDossier extends DossierVersion {
   readonly votes: RecordedVotes;
   readonly at: Date;
   readonly isBefore09: boolean;
+  readonly isBefore010: boolean;
   /** Empty for an outside call, and for a version that was filed before release 0.9. */
   readonly rules: readonly RuleAnswer[];
 }
@@ -85,6 +86,7 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
     deliberations: votesHeldBy(votes, at, deposit?.timeZone),
     votes,
     isBefore09,
+    isBefore010: deposit !== null && (await ranReleaseAt(ctx, 'c2007be21', deposit.at)),
     at,
   };
 }
