@@ -16,8 +16,12 @@ export interface FormLine {
   readonly role: 'text' | 'group' | 'label' | 'hint' | 'space';
 }
 
+/** What a blank form may show in place of an answer. */
+const standIn =
+  /^(?:\[.*\]|[€$%]|EUR|(?:(?:ce )?champ (?:est )?)?(?:obligatoire|facultatif|requis)\.?|mandatory|optional|required|\d+ (?:caractères restants|characters (?:left|remaining)))$/i;
+
 const isBlank = (cell: Cell): boolean =>
-  cell.blocks.every(({ text }) => isPlaceholder(text) || /^[[<].*[\]>]$|^[€$%]$/.test(text));
+  cell.blocks.every(({ text }) => isPlaceholder(text) || standIn.test(text) || /^[[<].*[\]>]$/.test(text));
 const isBlankRow = (row: Row | undefined): boolean => row?.every(isBlank) ?? false;
 const asks = (cell: Cell): boolean => /[:?]$/.test(cell.blocks[0]?.text ?? '');
 
@@ -29,7 +33,8 @@ export function formLines(blocks: readonly UploadedBlock[], depth = 0): FormLine
     return linesOf(block)
       .flatMap(fieldsOf)
       .map((line) => {
-        const isSpace = isPlaceholder(line.text) || /^[☐☒☑□]|^\[.*\]$/.test(line.text);
+        const isSpace =
+          isPlaceholder(line.text) || standIn.test(line.text) || /^[☐☒☑□]|^\[ ?\]/.test(line.text);
         return { block: line, depth, role: isSpace ? 'space' : 'text' };
       });
   });

@@ -99,7 +99,10 @@ function asksSomething({ line, under }: Labelled, next: Traits | undefined, hasS
   if (line.depth > 0 && !hasRoom && !line.isField && next?.asks) return false;
   return (
     !isProse &&
-    (line.isField || line.level !== null || line.isNumbered || (hasStarted && (hasRoom || line.isBullet)))
+    (line.isField ||
+      line.level !== null ||
+      line.isNumbered ||
+      (hasStarted && (hasRoom || line.isBullet || next?.rank === line.rank)))
   );
 }
 
@@ -113,6 +116,9 @@ export function formItems(lines: readonly FormLine[]): FormItem[] {
   const items: FormItem[] = [];
   let titles: Traits[] = [];
   let hasStarted = false;
+  // The few lines after a form's last signature are read like its cover.
+  const signedAt = labels.findLastIndex(({ line }) => /\bsignature\b/i.test(line.text));
+  const end = signedAt >= labels.length / 2 ? signedAt : labels.length;
   for (const [at, label] of labels.entries()) {
     const { line, under } = label;
     const name = nameOf(line);
@@ -123,7 +129,9 @@ export function formItems(lines: readonly FormLine[]): FormItem[] {
     const isAside: boolean =
       isSigned || aboutTheForm.test(name) || (!hasStarted && line.role === 'text' && cover.test(name));
     const isQuestion: boolean =
-      !isAside && !attachments.test(name) && asksSomething(label, labels[at + 1]?.line, hasStarted);
+      !isAside &&
+      !attachments.test(name) &&
+      asksSomething(label, labels[at + 1]?.line, hasStarted && at < end);
     titles = titles.filter(({ rank }) => rank < line.rank);
     const [section = null] = titles.slice(-1).map(nameOf);
     items.push({

@@ -160,3 +160,23 @@ test('a blank form gives its questions, and the filled one only what was written
     'Non',
   ]);
 });
+
+test('a blank form may show a remark or typed boxes in place of an answer, and ends at its signature', () => {
+  const body =
+    bold('Ville') +
+    p('Ce champ est requis.') +
+    bold('Début') +
+    bold('Résumé') +
+    p('1000 caractères restants') +
+    table(row(['Porteur', 'Obligatoire']), row(['Site', 'Facultatif'])) +
+    numbered('Déjà aidé ?') +
+    p('[ ] Oui [ ] Non Précisez : ______') +
+    bold('Signature') +
+    bold('Fondation Armor') +
+    bold('Brest');
+  const asked = readBlankForm(blocksOf(body)).items.filter(({ kind }) => kind === 'question');
+  assert.deepEqual(
+    asked.map(({ name }) => name),
+    ['Ville', 'Début', 'Résumé', 'Porteur', 'Site', 'Déjà aidé ?'],
+  );
+});
