@@ -13,8 +13,9 @@ import type { WordNotice } from '#kit/word/messages.ts';
 import type { WordDocument } from '#kit/word/model.ts';
 import { openPackage } from '#kit/word/package.ts';
 import { readWord } from '#kit/word/read-word.ts';
+import { isOn } from '#kit/word/styles.ts';
 import { wordText } from '#kit/word/word-text.ts';
-import { descendants, parseXml, type Xml } from '#kit/word/xml.ts';
+import { child, descendants, parseXml, type Xml } from '#kit/word/xml.ts';
 
 /** Words, numbers, and the signs that carry a meaning. Other punctuation, bullets and case are not compared. */
 function wordsOf(text: string): string[] {
@@ -188,7 +189,13 @@ function compare(
   const { left, placed, apart, descriptions } = announced(flat);
   const wordsIn = (groups: [WordNotice, string[]][]): string[] => groups.flatMap(([, words]) => words);
   const [ours, theirs] = [importedWords(document), wordsOf(plain)];
-  const expected = [...theirs, ...wordsIn(placed)];
+  // LibreOffice's plain text lacks the tick boxes of a form's fields.
+  const ticks = descendants(docx, 'w:checkBox').map((box) =>
+    isOn(child(box, 'w:checked') ?? child(box, 'w:default')) ? '☒' : '☐',
+  );
+  // It also puts a floating table in a text box, where the file has none.
+  const hasBoxes = everywhere(docx, /^(w:(txbxContent|framePr)|v:textpath)$/).length > 0;
+  const expected = [...theirs, ...wordsIn(placed), ...ticks];
   const [lost, added] = [without(expected, ours), without(ours, expected)];
   const [body] = descendants(flat, 'office:text');
   const labels = document.blocks.flatMap(({ pictures }) => pictures.flatMap(({ label }) => wordsOf(label)));
@@ -213,7 +220,7 @@ function compare(
       (word) => `+${word}`,
     ),
     ...[...placed, ...apart]
-      .filter((group) => group[1].length > 0 && !isTold(group))
+      .filter((group) => group[1].length > 0 && !isTold(group) && (hasBoxes || group[0] !== 'textBoxes'))
       .map(([notice]) => `(no notice of ${notice})`),
   ];
   const hasObjects = everywhere(body, /^draw:object/).length > 0;
